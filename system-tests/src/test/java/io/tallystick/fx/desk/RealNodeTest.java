@@ -99,6 +99,8 @@ class RealNodeTest {
     Trade trade =
         Samples.withUti(Samples.trade("A/" + id + " buys EUR 7000 from B for USD 7700"), "U");
     Capture capture = desk.capture(List.of(trade)).get(0);
-    return capture.isTaken() ? capture.view().state().name() : capture.refusal().code();
+    return capture.isTaken()
+        ? capture.view().state().name()
+        : capture.refusal().orElseThrow().code();
   }
 }

@@ -7,7 +7,6 @@ import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
-import io.tallystick.fx.trade.booking.Capture;
 import io.tallystick.program.cli.ProgramJson;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -48,11 +47,7 @@ final class AmendCommand extends TradeCommands.Change {
       requireUnmatched(wrong);
       requireUnmatched(agreed);
     }
-    Capture result = desk.apply(List.of(amendment)).get(0);
-    if (!result.isTaken()) {
-      throw result.refusal();
-    }
-    show(result.view(), rules);
+    show(desk.apply(List.of(amendment)).get(0).view(), rules);
     return DONE;
   }
 

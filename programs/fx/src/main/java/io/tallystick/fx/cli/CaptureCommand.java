@@ -91,9 +91,8 @@ final class CaptureCommand extends DeskCommand {
   private record Line(
       long line, String trade, String state, String match, String code, String message) {
     static Line of(Row row) {
-      return row.isTaken()
-          ? new Line(row.number(), row.trade(), row.state().name(), row.match(), "", row.message())
-          : new Line(row.number(), row.trade(), "", "", row.code(), row.message());
+      String state = row.state().map(Enum::name).orElse("");
+      return new Line(row.number(), row.trade(), state, row.match(), row.code(), row.message());
     }
   }
 

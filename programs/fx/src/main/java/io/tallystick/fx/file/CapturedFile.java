@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Result of a file of trades, with one entry per row, in file order. Entries are kept on disk until
@@ -41,17 +42,22 @@ public final class CapturedFile implements Closeable {
    *
    * @param number line of the row; in JSON the position of the trade
    * @param trade its label; empty if the row has none
-   * @param state of the trade; null if it was refused
+   * @param state of the trade; empty if it was refused
    * @param match the other bank's trade; empty if there is none
    * @param code of the refusal; empty if there is none
    * @param message why it was refused, and what to do; or the change that is pending or has
    *     replaced it
    */
   public record Row(
-      long number, String trade, TradeState state, String match, String code, String message) {
+      long number,
+      String trade,
+      Optional<TradeState> state,
+      String match,
+      String code,
+      String message) {
     /** Whether the trade was captured, now or before. */
     public boolean isTaken() {
-      return state != null;
+      return state.isPresent();
     }
   }
 
@@ -67,7 +73,7 @@ public final class CapturedFile implements Closeable {
     private Counts with(Row row) {
       return row.isTaken()
           ? new Counts(
-              taken + 1, matched + (row.state == TradeState.MATCHED ? 1 : 0), refused, known)
+              taken + 1, matched + (row.state.get() == TradeState.MATCHED ? 1 : 0), refused, known)
           : new Counts(taken, matched, refused + 1, known);
     }
 
@@ -108,7 +114,7 @@ public final class CapturedFile implements Closeable {
                   out.row(
                       Long.toString(row.number()),
                       row.trade(),
-                      row.isTaken() ? row.state().name() : "REFUSED",
+                      row.state().map(TradeState::name).orElse("REFUSED"),
                       row.match(),
                       row.code(),
                       row.message()));

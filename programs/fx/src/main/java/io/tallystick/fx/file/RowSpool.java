@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Results of rows in a temporary file, which keeps memory use constant. */
@@ -34,7 +35,7 @@ final class RowSpool implements Closeable {
 
   void add(Row row) throws IOException {
     out.writeLong(row.number());
-    out.writeByte(row.isTaken() ? row.state().ordinal() : -1);
+    out.writeByte(row.state().map(TradeState::ordinal).orElse(-1));
     write(row.trade());
     write(row.match());
     write(row.code());
@@ -69,7 +70,7 @@ final class RowSpool implements Closeable {
     return new Row(
         number,
         text(in),
-        state < 0 ? null : TradeState.values()[state],
+        state < 0 ? Optional.empty() : Optional.of(TradeState.values()[state]),
         text(in),
         text(in),
         text(in));

@@ -12,6 +12,7 @@ import io.tallystick.fx.trade.Action;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeMessage;
+import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.fx.trade.booking.Capture;
 import io.tallystick.program.cli.Failures;
@@ -127,18 +128,16 @@ final class RunningCapture implements Closeable {
   }
 
   private static Row placeholder(Submitted one) {
-    return new Row(one.number(), "", null, "", "", "");
+    return new Row(one.number(), "", Optional.empty(), "", "", "");
   }
 
   private Row outcome(Submitted one) {
     Capture capture = one.result();
     known += capture.isRepeat() ? 1 : 0;
-    return capture.isTaken()
-        ? row(one.number(), capture.view())
-        : refused(
-            one.number(),
-            one.message().bank() + '/' + one.message().reference(),
-            capture.refusal());
+    return capture instanceof Capture.Refused refused
+        ? refused(
+            one.number(), one.message().bank() + '/' + one.message().reference(), refused.reason())
+        : row(one.number(), capture.view());
   }
 
   /** Changes of this file whose trade is still missing. */
@@ -157,19 +156,20 @@ final class RunningCapture implements Closeable {
         view.match()
             .map(id -> desk.book().find(id).map(Trade::label).orElse(id.toString()))
             .orElse("");
-    return new Row(number, view.trade().label(), view.state(), match, "", ChangeText.of(view));
+    return new Row(
+        number, view.trade().label(), Optional.of(view.state()), match, "", ChangeText.of(view));
   }
 
   private Row refused(long number, String trade, TallystickException refusal) {
     boolean isExplained = refusals.merge(refusal.code(), 1, Integer::sum) <= EXPLAINED_MAX;
     String message = isExplained ? TerminalText.of(Failures.text(refusal)) : "";
-    return new Row(number, trade, null, "", refusal.code(), message);
+    return new Row(number, trade, Optional.empty(), "", refusal.code(), message);
   }
 
   private Row asItStands(Row spooled) {
     boolean isPlaceholder = !spooled.isTaken() && spooled.code().isEmpty();
     Row row = isPlaceholder ? lateRows.get(spooled.number()) : spooled;
-    if (!row.isTaken() || row.state().isEnd()) {
+    if (row.state().map(TradeState::isEnd).orElse(true)) {
       return row;
     }
     TradeId id = TradeId.ofLabel(row.trade());

@@ -67,9 +67,7 @@ final class WaitingChanges {
 
     /** A cancellation that has overtaken its trade may have overtaken an amendment, too. */
     private boolean mayFitAmendment() {
-      return hasWaited
-          && !result.isTaken()
-          && result.refusal().code().equals("cancellation_differs");
+      return hasWaited && isRefusedWith("cancellation_differs", result);
     }
 
     private TradeId named() {
@@ -137,7 +135,7 @@ final class WaitingChanges {
     one.result = result;
     if (!isFirstAttempt) {
       forget(List.of(one));
-    } else if (isTradeMissing(result) && size < CHANGES_MAX) {
+    } else if (isRefusedWith(TradeBook.TRADE_NOT_FOUND, result) && size < CHANGES_MAX) {
       waiting.computeIfAbsent(one.named(), id -> new LinkedHashSet<>()).add(one);
       one.isWaiting = true;
       one.hasWaited = true;
@@ -145,8 +143,8 @@ final class WaitingChanges {
     }
   }
 
-  private static boolean isTradeMissing(Capture result) {
-    return !result.isTaken() && result.refusal().code().equals(TradeBook.TRADE_NOT_FOUND);
+  private static boolean isRefusedWith(String code, Capture result) {
+    return result.refusal().filter(reason -> reason.code().equals(code)).isPresent();
   }
 
   /** Applies the changes whose trade has arrived another way, such as over FIX. */

@@ -37,8 +37,8 @@ final class ReportAcks {
 
   /** The acknowledgement of a report that the desk has applied or refused. */
   static Message of(FixFields report, Action action, Capture capture) {
-    if (!capture.isTaken()) {
-      return refused(report, capture.refusal());
+    if (capture instanceof Capture.Refused refused) {
+      return refused(report, refused.reason());
     }
     TradeView view = capture.view();
     if (action == Action.CANCEL && view.state().isEnd() && view.state() != TradeState.CANCELLED) {

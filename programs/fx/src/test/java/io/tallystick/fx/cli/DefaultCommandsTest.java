@@ -361,7 +361,7 @@ class DefaultCommandsTest {
             .amendmentLike(desk.find(TradeId.ofLabel("A/7")).orElseThrow().trade());
     assertThat(press(button("Amend A/7"))).contains("MATCHED");
 
-    assertThat(desk.apply(List.of(decidedEarlier)).get(0).refusal().code())
+    assertThat(desk.apply(List.of(decidedEarlier)).get(0).refusal().orElseThrow().code())
         .isEqualTo("trade_not_alleged");
     assertThat(page("now")).doesNotContain("without a match");
 

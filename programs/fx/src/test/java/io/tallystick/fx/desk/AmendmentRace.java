@@ -124,7 +124,7 @@ final class AmendmentRace {
 
   private void send(Desk one, TradeMessage message) {
     Capture capture = one.apply(List.of(message)).get(0);
-    assertThat(capture.isTaken() ? "" : capture.refusal().code())
+    assertThat(capture.isTaken() ? "" : capture.refusal().orElseThrow().code())
         .as(Samples.text(message))
         .isEqualTo(model.apply(message));
     if (capture.isTaken()) {

@@ -54,7 +54,9 @@ class AmendmentTest extends DeskCase {
   }
 
   private static String outcome(Capture capture) {
-    return capture.isTaken() ? capture.view().state().name() : capture.refusal().code();
+    return capture.isTaken()
+        ? capture.view().state().name()
+        : capture.refusal().orElseThrow().code();
   }
 
   /** Open trades, with {@code =} before a match and {@code ?} if a change is pending. */
@@ -216,7 +218,7 @@ class AmendmentTest extends DeskCase {
     try (CapturedFile result =
         new FileCapture(desk, Samples.rules(LIMITS))
             .capture(file, Optional.of(bank), ReadOptions.AUTOMATIC)) {
-      result.forEach(row -> rows.add(row.isTaken() ? row.state().name() : row.code()));
+      result.forEach(row -> rows.add(row.state().map(Enum::name).orElse(row.code())));
     }
     return rows;
   }

@@ -161,7 +161,10 @@ class DeskModelTest {
       Capture capture = captures.get(at);
       // A trade may match a later one in the same list.
       String state = day.model.states().get(trades.get(at).id().toString());
-      assertThat(capture.isTaken() ? capture.view().state().name() : capture.refusal().code())
+      assertThat(
+              capture.isTaken()
+                  ? capture.view().state().name()
+                  : capture.refusal().orElseThrow().code())
           .isEqualTo(capture.isTaken() ? state : expected.get(at));
     }
   }

@@ -215,7 +215,10 @@ class DeskTest extends DeskCase {
     open("A: all 0", "B: all 0");
     desk.capture(List.of(Samples.trade("A/0 buys EUR 1000 from B for USD 1100")));
     Capture capture = desk.capture(List.of(Samples.trade(trade))).get(0);
-    assertThat(capture.isTaken() ? capture.view().state().name() : capture.refusal().code())
+    assertThat(
+            capture.isTaken()
+                ? capture.view().state().name()
+                : capture.refusal().orElseThrow().code())
         .isEqualTo(result);
   }
 

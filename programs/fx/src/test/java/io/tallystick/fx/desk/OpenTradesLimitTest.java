@@ -55,7 +55,11 @@ class OpenTradesLimitTest extends DeskCase {
 
   private static String results(List<Capture> captures) {
     return captures.stream()
-        .map(one -> one.isTaken() ? "ok" : one.refusal().code().replace("open_trades_", ""))
+        .map(
+            one ->
+                one.isTaken()
+                    ? "ok"
+                    : one.refusal().orElseThrow().code().replace("open_trades_", ""))
         .collect(Collectors.joining(" "));
   }
 
@@ -95,7 +99,7 @@ class OpenTradesLimitTest extends DeskCase {
 
     TradeDesk reopened = limited(ledger);
     List<Trade> later = List.of(Samples.later(Samples.message("A new 6 60").trade(), 1));
-    assertThat(reopened.capture(later, now).get(0).refusal())
+    assertThat(reopened.capture(later, now).get(0).refusal().orElseThrow())
         .hasMessageContaining(
             "A has used its share of the desk's limit of 8 places for open trades");
     now = Samples.CAPTURE.plus(Duration.ofDays(2));

@@ -77,7 +77,7 @@ class PastDaysTest extends DeskCase {
           .allMatch(one -> one.isTaken() && one.view().state() == TradeState.SETTLED);
     }
     Capture other = desk.capture(List.of(Samples.withQuote(trades.get(0), 1_101))).get(0);
-    assertThat(other.refusal())
+    assertThat(other.refusal().orElseThrow())
         .extracting(TallystickException::code)
         .isEqualTo(TradeBook.TRADE_ID_CONFLICT);
     assertThat(desk.cancel(id("A/7")).state()).isEqualTo(TradeState.SETTLED);

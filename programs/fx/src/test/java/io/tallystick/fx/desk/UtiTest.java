@@ -34,7 +34,9 @@ class UtiTest extends DeskCase {
 
   private static String outcome(Desk desk, Trade trade) {
     Capture capture = desk.capture(List.of(trade)).get(0);
-    return capture.isTaken() ? capture.view().state().name() : capture.refusal().code();
+    return capture.isTaken()
+        ? capture.view().state().name()
+        : capture.refusal().orElseThrow().code();
   }
 
   @Test
@@ -44,7 +46,7 @@ class UtiTest extends DeskCase {
     assertThat(outcome(desk, Samples.mirrored(first))).isEqualTo("MATCHED");
     Trade again = trade("A/2" + BUYS);
     assertThat(desk.capture(List.of(again, Samples.mirrored(again))))
-        .extracting(capture -> capture.refusal().getMessage())
+        .extracting(capture -> capture.refusal().orElseThrow().getMessage())
         .containsExactly(
             "it belongs to A/1: to replace a trade that has not settled, cancel it first",
             "it belongs to B/1: to replace a trade that has not settled, cancel it first");
@@ -113,7 +115,7 @@ class UtiTest extends DeskCase {
 
     Capture amended = desk.apply(List.of(Samples.message("A amend 3 2 1000 U"))).get(0);
 
-    assertThat(amended.refusal().code()).isEqualTo("uti_used");
+    assertThat(amended.refusal().orElseThrow().code()).isEqualTo("uti_used");
   }
 
   @Test

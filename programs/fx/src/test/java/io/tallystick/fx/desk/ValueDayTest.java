@@ -70,7 +70,7 @@ class ValueDayTest extends DeskCase {
         Desk.open(ledger, Samples.rules("A: all 0", "B: all 0"), folder.resolve("b"), () -> now);
     desk.closeDay(Samples.VALUE_DATE);
     Trade trade = Samples.trade("A/1 sells EUR 1000 to B for USD 1100");
-    assertThat(desk.capture(List.of(trade)).get(0).refusal())
+    assertThat(desk.capture(List.of(trade)).get(0).refusal().orElseThrow())
         .hasMessage("this value date is closed: use a later one");
     assertThat(other.capture(List.of(trade, Samples.mirrored(trade))))
         .as("it has not seen the close")

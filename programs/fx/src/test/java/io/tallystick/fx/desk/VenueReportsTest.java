@@ -140,7 +140,7 @@ class VenueReportsTest extends DeskCase {
   /** The reference of the last message's trade, or its refusal. */
   private static String send(Desk desk, List<TradeMessage> messages) {
     Capture last = desk.apply(messages).get(messages.size() - 1);
-    return last.isTaken() ? last.view().trade().reference() : last.refusal().code();
+    return last.isTaken() ? last.view().trade().reference() : last.refusal().orElseThrow().code();
   }
 
   private String send(String messages) {

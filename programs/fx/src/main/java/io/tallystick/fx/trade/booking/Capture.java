@@ -1,41 +1,47 @@
 package io.tallystick.fx.trade.booking;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeView;
-import java.util.Set;
+import java.util.Optional;
 
-/**
- * Result of one trade or message. Either the view or the refusal is null.
- *
- * @param view the current state of the trade; after an amendment, of the version that it stated
- * @param refusal why it was refused; it has no effect
- * @param isRepeat whether it had been applied before
- */
-public record Capture(TradeId id, TradeView view, TallystickException refusal, boolean isRepeat) {
-  /** Kinds of errors that concern the message. Others concern the connection to the ledger. */
-  private static final Set<ErrorKind> REFUSALS =
-      Set.of(ErrorKind.INVALID, ErrorKind.NOT_FOUND, ErrorKind.CONFLICT, ErrorKind.UNPROCESSABLE);
+/** Result of one trade or message. */
+public sealed interface Capture {
+  /**
+   * The current state of the trade; after an amendment, of the version that it stated.
+   *
+   * @throws TallystickException the refusal, if there is one
+   */
+  TradeView view();
 
-  /** Returns an error that concerns the message, and throws any other. */
-  static TallystickException asRefusal(TallystickException error) {
-    if (!REFUSALS.contains(error.kind())) {
-      throw error;
-    }
-    return error;
-  }
-
-  static Capture refused(TradeId id, TallystickException refusal) {
-    return new Capture(id, null, refusal, false);
-  }
-
-  static Capture taken(TradeView view, boolean isRepeat) {
-    return new Capture(view.id(), view, null, isRepeat);
+  default Optional<TallystickException> refusal() {
+    return this instanceof Refused refused ? Optional.of(refused.reason()) : Optional.empty();
   }
 
   /** Whether it was applied, now or before. */
-  public boolean isTaken() {
-    return refusal == null;
+  default boolean isTaken() {
+    return this instanceof Taken;
+  }
+
+  /** Whether it had been applied before. */
+  default boolean isRepeat() {
+    return false;
+  }
+
+  record Taken(TradeView view, boolean isRepeat) implements Capture {}
+
+  /** A message that had no effect. */
+  record Refused(TallystickException reason) implements Capture {
+    /** Returns an error that concerns the message, and throws one that concerns the connection. */
+    static TallystickException reasonOrThrow(TallystickException error) {
+      return switch (error.kind()) {
+        case INVALID, NOT_FOUND, CONFLICT, UNPROCESSABLE -> error;
+        default -> throw error;
+      };
+    }
+
+    @Override
+    public TradeView view() {
+      throw reason;
+    }
   }
 }

@@ -16,6 +16,8 @@ import io.tallystick.fx.trade.TradeRefusals;
 import io.tallystick.fx.trade.TradeRoom;
 import io.tallystick.fx.trade.TradeVersions;
 import io.tallystick.fx.trade.UnbookedTrades;
+import io.tallystick.fx.trade.booking.Capture.Refused;
+import io.tallystick.fx.trade.booking.Capture.Taken;
 import io.tallystick.fx.trade.booking.Chains.Answer;
 import io.tallystick.program.ledger.Posting;
 import java.time.Instant;
@@ -57,11 +59,11 @@ final class NewTrades {
 
     void take(TradeVersions versions) {
       boolean isRepeat = !(decision instanceof Fresh);
-      result = Optional.of(Capture.taken(versions.get(decision.reported()), isRepeat));
+      result = Optional.of(new Taken(versions.get(decision.reported()), isRepeat));
     }
 
     void refuse(TallystickException reason) {
-      result = Optional.of(Capture.refused(message.id(), reason));
+      result = Optional.of(new Refused(reason));
     }
   }
 
@@ -155,7 +157,7 @@ final class NewTrades {
       }
       return Optional.empty();
     } catch (TallystickException e) {
-      return Optional.of(Capture.asRefusal(e));
+      return Optional.of(Refused.reasonOrThrow(e));
     }
   }
 

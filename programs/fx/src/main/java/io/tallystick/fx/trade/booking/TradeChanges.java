@@ -15,6 +15,8 @@ import io.tallystick.fx.trade.TradeRoom;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeVersions;
 import io.tallystick.fx.trade.TradeView;
+import io.tallystick.fx.trade.booking.Capture.Refused;
+import io.tallystick.fx.trade.booking.Capture.Taken;
 import io.tallystick.fx.trade.booking.Chains.Answer;
 import io.tallystick.program.ledger.Posting;
 import java.time.Instant;
@@ -101,7 +103,7 @@ final class TradeChanges {
     try {
       Change change = new ChangeRules(versions).decide(message);
       if (change.isRepeat()) {
-        return new Done(Capture.taken(versions.get(change.reported()), true));
+        return new Done(new Taken(versions.get(change.reported()), true));
       }
       if (message.action() == Action.AMEND) {
         message.requireNoObjection();
@@ -110,8 +112,7 @@ final class TradeChanges {
           change.replacement().map(one -> admit(one, change, moment)).orElse(List.of());
       return new Booking(message, change, chains.rows().changed(change, claims));
     } catch (TallystickException e) {
-      return new Done(
-          Capture.refused(message.id(), message.objection().orElse(Capture.asRefusal(e))));
+      return new Done(new Refused(message.objection().orElse(Refused.reasonOrThrow(e))));
     }
   }
 
@@ -152,10 +153,10 @@ final class TradeChanges {
   private Capture retry(TradeMessage message, Answer answer, Instant moment, int tries) {
     RowResult result = answer.result();
     if (!result.isSettled() && !result.isTakenOtherwise() && !answer.wasBurnt()) {
-      return Capture.refused(message.id(), Refusals.error("change of a trade", result));
+      return new Refused(Refusals.error("change of a trade", result));
     }
     if (tries == TRIES_MAX) {
-      return Capture.refused(message.id(), TradeRefusals.changed(message.id()));
+      return new Refused(TradeRefusals.changed(message.id()));
     }
     Plan plan = plan(message, moment);
     return plan instanceof Booking again
@@ -175,8 +176,8 @@ final class TradeChanges {
             || (action == Action.AMEND && !change.reported().equals(standing.id()));
     if (isRequest
         && (standing.state() == TradeState.SETTLED || standing.state() == TradeState.FAILED)) {
-      return Capture.refused(booking.message.id(), TradeRefusals.ended(standing));
+      return new Refused(TradeRefusals.ended(standing));
     }
-    return Capture.taken(versions.get(change.reported()), false);
+    return new Taken(versions.get(change.reported()), false);
   }
 }

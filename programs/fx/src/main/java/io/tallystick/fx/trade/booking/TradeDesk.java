@@ -13,6 +13,7 @@ import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeRefusals;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
+import io.tallystick.fx.trade.booking.Capture.Taken;
 import io.tallystick.fx.trade.booking.Chains.Answer;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
@@ -93,8 +94,8 @@ public final class TradeDesk {
     }
     results.replaceAll(
         result ->
-            result.isTaken() && book.state(result.id()).isPresent()
-                ? Capture.taken(book.get(result.id()), result.isRepeat())
+            result.isTaken() && book.state(result.view().id()).isPresent()
+                ? new Taken(book.get(result.view().id()), result.isRepeat())
                 : result);
     return results;
   }
