@@ -169,6 +169,11 @@ public final class TradeBook {
     return matches;
   }
 
+  /** The matches that can be recorded together with these trades, which are not captured yet. */
+  public List<MatchedTrade> certainMatches(List<Trade> fresh) {
+    return waiting.certainMatches(fresh);
+  }
+
   /** Applies a recorded match, which overrides matches found by this book. */
   public void record(TradeId one, TradeId other) {
     CapturedTrade ours = entry(one);

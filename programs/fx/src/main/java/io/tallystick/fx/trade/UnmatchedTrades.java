@@ -1,7 +1,9 @@
 package io.tallystick.fx.trade;
 
 import io.tallystick.base.Checks;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,6 +86,26 @@ final class UnmatchedTrades {
     return exact.isEmpty() && !tolerance.equals(Tolerance.NONE)
         ? index().candidates(trade, tolerance)
         : exact;
+  }
+
+  /**
+   * The pairs that new trades form whatever their order: two sides with equal references and no
+   * known rival. A rival that this book has not read yet could not be a better match.
+   */
+  List<MatchedTrade> certainMatches(List<Trade> fresh) {
+    Map<Set<MatchKey>, List<Trade>> byExchange = new LinkedHashMap<>();
+    for (Trade trade : fresh) {
+      MatchKey key = MatchKey.of(trade);
+      List<Trade> sides =
+          byExchange.computeIfAbsent(Set.of(key, key.mirrored()), any -> new ArrayList<>());
+      candidates(trade).forEach(other -> sides.add(other.trade));
+      sides.add(trade);
+    }
+    return byExchange.values().stream()
+        .filter(sides -> sides.size() == 2 && MatchKey.areMirrored(sides.get(0), sides.get(1)))
+        .filter(sides -> sides.get(0).references().equals(sides.get(1).references()))
+        .map(sides -> new MatchedTrade(sides.get(0), sides.get(1)))
+        .toList();
   }
 
   /** Trades with the mirrored terms and no other UTI, oldest first. */

@@ -7,6 +7,7 @@ import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.ledger.Ids;
 import io.tallystick.fx.ledger.TradeRows;
 import io.tallystick.program.ledger.Body;
+import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.protocol.TransferResult;
 import java.util.ArrayList;
@@ -40,6 +41,11 @@ final class Chains {
   /** Makes rows whose ids are not known to be burnt. */
   TradeRows rows() {
     return rows;
+  }
+
+  /** Submits rows as one chain if a request holds them. Returns whether this call created them. */
+  boolean create(List<Posting> rows) {
+    return new Body().add(rows) && submit(List.of(Ops.chain(rows))).get(0).result().isCreated();
   }
 
   /** Returns one answer for each chain. If another desk was first, its transfers are read. */

@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides and books the new trades of files and of FIX reports, each once.
@@ -47,6 +48,9 @@ final class NewTrades {
 
     /** Begins at 0, so that the trade meets every earlier claim of its UTI. */
     int utiAttempt;
+
+    /** A retry goes alone: a joint chain could burn each new id before the trade tries it. */
+    boolean wasSubmitted;
 
     /** The ledger's refusal of {@link #decision}. It is final if deciding again changes nothing. */
     Optional<TallystickException> refusal = Optional.empty();
@@ -89,7 +93,10 @@ final class NewTrades {
     TradeVersions inMemory = past.versionsInMemory(past.find(trades));
     List<Pending> all = messages.stream().map(Pending::new).toList();
     for (List<Pending> left = all; !left.isEmpty(); ) {
-      book(decideRound(left, inMemory, moment));
+      List<Pending> round = decideRound(left, inMemory, moment);
+      if (!bookWithMatches(round)) {
+        book(round);
+      }
       left = left.stream().filter(one -> one.result.isEmpty()).toList();
     }
     return all.stream().map(one -> one.result.orElseThrow()).toList();
@@ -161,11 +168,36 @@ final class NewTrades {
     }
   }
 
+  /**
+   * Books reports and their matches in one request. They form one chain, since a match must not
+   * stand without its trades. Returns false if {@link #book} has to submit each trade on its own.
+   */
+  private boolean bookWithMatches(List<Pending> round) {
+    if (!round.stream().allMatch(one -> one.message.delivery().isPresent() && !one.wasSubmitted)) {
+      return false;
+    }
+    List<Trade> fresh =
+        round.stream()
+            .flatMap(one -> one.decision instanceof Fresh f ? Stream.of(f.trade()) : Stream.empty())
+            .toList();
+    List<Posting> matches =
+        history.book().certainMatches(fresh).stream()
+            .flatMap(pair -> chains.rows().matched(pair.second().id(), pair.first().id()).stream())
+            .toList();
+    Stream<Posting> trades = round.stream().flatMap(one -> chain(one).stream());
+    if (matches.isEmpty() || !chains.create(Stream.concat(trades, matches.stream()).toList())) {
+      return false;
+    }
+    round.forEach(one -> one.take(versions));
+    return true;
+  }
+
   private void book(List<Pending> round) {
     List<Answer> answers = chains.submit(round.stream().map(this::chain).toList());
     for (int at = 0; at < round.size(); at++) {
       Pending pending = round.get(at);
       Answer answer = answers.get(at);
+      pending.wasSubmitted = true;
       if (answer.result().isSettled()) {
         pending.take(versions);
       } else {

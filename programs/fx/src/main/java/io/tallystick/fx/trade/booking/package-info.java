@@ -7,7 +7,8 @@
  *   <li><b>Decide.</b> {@code CaptureRules} tells a new trade from a copy, and {@code ChangeRules}
  *       finds what a change does. {@code Admission} checks what is new.
  *   <li><b>Book.</b> {@code NewTrades} and {@code TradeChanges} submit chains of transfers that
- *       move no money. {@code TradeDesk} then records the matches that the book has found.
+ *       move no money. FIX reports take their certain matches with them; {@code TradeDesk} then
+ *       records the other matches that the book has found.
  *   <li><b>Report.</b> A {@code Capture} becomes a row of {@code file.CapturedFile}, or an
  *       acknowledgement of {@code fix.ReportAcks}.
  * </ol>
