@@ -22,7 +22,7 @@ final class CapAlarms {
     for (PositionView found : positions.takeAlarms()) {
       if (logged.add(new Logged(found.participant(), found.ledger()))) {
         LOG.warn(
-            "participant {} has a net debit of {} minor units in {}, at least half of the default cap: check its transfers, then suspend it or set a cap with participant change --cap",
+            "participant {} has a net debit of {} minor units in {}, at least half of the default cap: check its transfers, then suspend it or set a cap with participant update --cap",
             found.participantCode(),
             found.netDebit(),
             found.ledgerCode());
