@@ -26,6 +26,12 @@ public record Console(PrintWriter out, PrintWriter err, boolean terminal, Boolea
     return new Console(new PrintWriter(out, true), err, terminal, piped);
   }
 
+  /** Reports a step at once, since the next one may take long. */
+  public void tell(String step) {
+    err.println(step);
+    err.flush();
+  }
+
   /** Results that are not piped to another process. */
   public Console(PrintWriter out, PrintWriter err, boolean terminal) {
     this(out, err, terminal, () -> false);

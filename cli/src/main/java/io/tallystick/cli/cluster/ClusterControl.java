@@ -133,13 +133,26 @@ public final class ClusterControl {
         });
   }
 
-  /** Stops the cluster's own Cassandra if it is running. */
-  public void stopCassandra(Consumer<String> told) {
-    ClusterFile.Cassandra cassandra = store.load().cassandra();
-    if (cassandra.isKept()) {
-      ProcessNote keeper = cassandra.keeper().orElseThrow();
-      keeper.running().ifPresent(ProcessHandle::destroy);
-      endForSure("Cassandra's supervisor", keeper, CASSANDRA_STOP_MS_MAX, told);
+  /**
+   * Stops all running processes, first the nodes and then their Cassandra, and waits for them.
+   *
+   * @param told receives a description of each step
+   */
+  public void stop(Consumer<String> told) {
+    List<Integer> running =
+        file().nodes().stream()
+            .filter(ClusterFile.Node::isRunning)
+            .map(ClusterFile.Node::node)
+            .toList();
+    if (!running.isEmpty()) {
+      told.accept("stopping the nodes");
+      stopNodes(running, told);
+    }
+    Optional<ProcessNote> keeper = file().cassandra().runningKeeper();
+    if (keeper.isPresent()) {
+      told.accept("stopping Cassandra");
+      keeper.get().running().ifPresent(ProcessHandle::destroy);
+      endForSure("Cassandra's supervisor", keeper.get(), CASSANDRA_STOP_MS_MAX, told);
     }
   }
 

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -58,35 +59,22 @@ public final class ClusterStore {
 
   /** Writes the file of a new cluster. */
   void create(ClusterFile file) {
-    locked(
-        () -> {
-          write(file);
-          return file;
-        });
+    writeLocked(() -> file);
   }
 
-  /** Changes the file; returns its new content. */
-  ClusterFile update(UnaryOperator<ClusterFile> change) {
-    return locked(
-        () -> {
-          ClusterFile changed = change.apply(load());
-          write(changed);
-          return changed;
-        });
+  /** Changes the file. */
+  void update(UnaryOperator<ClusterFile> change) {
+    writeLocked(() -> change.apply(load()));
   }
 
-  @FunctionalInterface
-  private interface Change {
-    ClusterFile run() throws IOException;
-  }
-
-  private ClusterFile locked(Change change) {
+  /** The content is computed under the lock. */
+  private void writeLocked(Supplier<ClusterFile> content) {
     try {
       Files.createDirectories(folder.root());
       try (FileChannel channel =
           FileChannel.open(folder.lock(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
         lock(channel);
-        return change.run();
+        write(content.get());
       }
     } catch (IOException problem) {
       throw failed("written", problem);

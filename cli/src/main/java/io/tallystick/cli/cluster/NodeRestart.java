@@ -8,17 +8,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Restarts one node and waits until it has caught up. */
-public final class NodeRestart {
+public record NodeRestart(ClusterControl control, ClusterProbe probe) {
   /** Time for a node to start and catch up. */
   public static final long CATCH_UP_MS_MAX = 600_000;
-
-  private final ClusterControl control;
-  private final ClusterProbe probe;
-
-  public NodeRestart(ClusterControl control, ClusterProbe probe) {
-    this.control = control;
-    this.probe = probe;
-  }
 
   /**
    * Stops the node if it is running, starts it, and waits.

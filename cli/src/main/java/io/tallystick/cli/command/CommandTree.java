@@ -89,7 +89,6 @@ import io.tallystick.cli.command.transfer.TransferSubmitCommand;
 import io.tallystick.cli.command.transfer.TransferSumCommand;
 import io.tallystick.cli.console.Remedies;
 import io.tallystick.node.NodeLauncher;
-import io.tallystick.options.Console;
 import io.tallystick.options.Invocation;
 import io.tallystick.options.grammar.CommandRunner;
 import io.tallystick.options.grammar.Grammar;
@@ -101,12 +100,12 @@ import java.util.function.Supplier;
 /** The engine's commands, with the spellings of earlier releases. */
 public final class CommandTree {
   private final Invocation invocation;
-  private final Console console;
+
   private final Supplier<NodeLauncher> launcher;
 
   private CommandTree(Invocation invocation, Supplier<NodeLauncher> launcher) {
     this.invocation = invocation;
-    this.console = invocation.console();
+
     this.launcher = launcher;
   }
 
@@ -120,6 +119,7 @@ public final class CommandTree {
         new CommandTree(invocation, launcher).grammar(), Remedies::explain, invocation);
   }
 
+  /** Lambdas instead of constructor references, which would load every command's class. */
   private Grammar grammar() {
     return new Grammar(
         "tallystick",
@@ -127,36 +127,34 @@ public final class CommandTree {
         List.of(
             task(
                 "Get started",
-                verb("demo", () -> new DemoCommand(console, launcher)),
-                verb("start", () -> new StartCommand(console, launcher))
+                verb("demo", () -> new DemoCommand(launcher)),
+                verb("start", () -> new StartCommand(launcher))
                     .optionAlias("--ledger", "--ledger-url"),
-                verb("status", () -> new StatusCommand(console))),
+                verb("status", () -> new StatusCommand())),
             task("Move money", ledger(), account(), transfer(), hold(), escrow()),
             task(
                 "Work with files",
-                withFiles(verb("import", () -> new ImportCommand(console))),
-                withFiles(verb("export", () -> new ExportCommand(console)))),
+                withFiles(verb("import", () -> new ImportCommand())),
+                withFiles(verb("export", () -> new ExportCommand()))),
             task("Clear cards").programs("cards"),
             task("Settle FX and payments").programs("fx", "queue"),
             task("Control access", participant(), key(), tls(), policy(), approval()),
             task(
                 "Audit",
-                verb("verify", () -> new VerifyCommand(console, launcher)),
+                verb("verify", () -> new VerifyCommand(launcher)),
                 receipt(),
                 batch(),
                 log()),
             task("Run a cluster", cluster(), node()),
             recovery(),
-            task("Test", verb("simulate", () -> new SimulateCommand(console)))
+            task("Test", verb("simulate", () -> new SimulateCommand()))
                 .programs("load-test", "gatling"),
             task(
                 "Use the shell",
-                verb("version", () -> new VersionCommand(console)),
+                verb("version", () -> new VersionCommand()),
                 verb(
                     "completion",
-                    () ->
-                        new CompletionCommand(
-                            console, () -> create(invocation, launcher).commands())))),
+                    () -> new CompletionCommand(() -> create(invocation, launcher).commands())))),
         List.of("demo", "account show customer:1 --history", "help transfer submit"));
   }
 
@@ -177,130 +175,127 @@ public final class CommandTree {
     return noun(
         "ledger",
         "Declare and list ledgers; show the holders and supply of issued ones.",
-        verb("create", () -> new LedgerCreateCommand(console)),
-        verb("list", () -> new LedgerListCommand(console)),
+        verb("create", () -> new LedgerCreateCommand()),
+        verb("list", () -> new LedgerListCommand()),
         noun(
             "holder",
             "List the holders of an issued ledger.",
-            verb("list", () -> new HolderListCommand(console))
+            verb("list", () -> new HolderListCommand())
                 .alias("ledger register")
                 .optionAlias("--csv", "--out")),
         noun(
             "supply",
             "Show and prove the supply of an issued ledger.",
-            verb("show", () -> new LedgerSupplyCommand(console)).alias("ledger supply")));
+            verb("show", () -> new LedgerSupplyCommand()).alias("ledger supply")));
   }
 
   private Noun account() {
     return noun(
         "account",
         "Create, list, show and block accounts.",
-        verb("create", () -> new AccountCreateCommand(console)),
-        verb("list", () -> new AccountListCommand(console)).unlessName(),
-        verb("show", () -> new AccountShowCommand(console))
+        verb("create", () -> new AccountCreateCommand()),
+        verb("list", () -> new AccountListCommand()).unlessName(),
+        verb("show", () -> new AccountShowCommand())
             .alias("account")
             .unlessName()
             .releasedAsParent(),
-        verb("restrict", () -> new AccountRestrictCommand(console)),
-        verb("block", () -> new AccountBlockCommand(console)),
-        verb("unblock", () -> new AccountUnblockCommand(console)));
+        verb("restrict", () -> new AccountRestrictCommand()),
+        verb("block", () -> new AccountBlockCommand()),
+        verb("unblock", () -> new AccountUnblockCommand()));
   }
 
   private Noun transfer() {
     return noun(
         "transfer",
         "Submit, search, reverse and trace transfers.",
-        verb("submit", () -> new TransferSubmitCommand(console)),
-        withPeriod(verb("list", () -> new TransferListCommand(console)))
-            .alias("transfers")
-            .unlessName(),
-        verb("show", () -> new TransferShowCommand(console))
+        verb("submit", () -> new TransferSubmitCommand()),
+        withPeriod(verb("list", () -> new TransferListCommand())).alias("transfers").unlessName(),
+        verb("show", () -> new TransferShowCommand())
             .alias("transfer")
             .unlessName()
             .releasedAsParent(),
         verb("create", TransferCreateCommand::new).unlessName().hidden(),
-        verb("state", () -> new TransferStateCommand(console)),
-        verb("abandon", () -> new TransferAbandonCommand(console)),
-        verb("reverse", () -> new TransferReverseCommand(console)),
-        verb("split", () -> new TransferSplitCommand(console)).optionAlias("--to", "--payee"),
-        withPeriod(verb("sum", () -> new TransferSumCommand(console))).alias("sums").unlessName(),
-        verb("net", () -> new NetCommand(console)).alias("net").unlessName(),
-        verb("trace", () -> new TraceCommand(console)).alias("trace").unlessName());
+        verb("state", () -> new TransferStateCommand()),
+        verb("abandon", () -> new TransferAbandonCommand()),
+        verb("reverse", () -> new TransferReverseCommand()),
+        verb("split", () -> new TransferSplitCommand()).optionAlias("--to", "--payee"),
+        withPeriod(verb("sum", () -> new TransferSumCommand())).alias("sums").unlessName(),
+        verb("net", () -> new NetCommand()).alias("net").unlessName(),
+        verb("trace", () -> new TraceCommand()).alias("trace").unlessName());
   }
 
   private Noun hold() {
     return noun(
         "hold",
         "Reserve an amount, then post or void it.",
-        verb("create", () -> new HoldCreateCommand(console)),
-        verb("list", () -> new HoldListCommand(console)),
-        verb("show", () -> new HoldShowCommand(console)),
-        verb("post", () -> new HoldPostCommand(console)),
-        verb("void", () -> new HoldVoidCommand(console)));
+        verb("create", () -> new HoldCreateCommand()),
+        verb("list", () -> new HoldListCommand()),
+        verb("show", () -> new HoldShowCommand()),
+        verb("post", () -> new HoldPostCommand()),
+        verb("void", () -> new HoldVoidCommand()));
   }
 
   private Noun escrow() {
     return noun(
         "escrow",
         "Hold money that the payer cannot take back, until an agent or a secret releases it.",
-        verb("create", () -> new EscrowCreateCommand(console)),
-        verb("list", () -> new EscrowListCommand(console)),
-        verb("release", () -> new EscrowReleaseCommand(console)),
-        verb("refund", () -> new EscrowRefundCommand(console)),
+        verb("create", () -> new EscrowCreateCommand()),
+        verb("list", () -> new EscrowListCommand()),
+        verb("release", () -> new EscrowReleaseCommand()),
+        verb("refund", () -> new EscrowRefundCommand()),
         noun(
             "secret",
             "Create the secret of a hash lock.",
-            verb("create", () -> new EscrowSecretCommand(console)).alias("escrow secret")));
+            verb("create", () -> new EscrowSecretCommand()).alias("escrow secret")));
   }
 
   private Noun participant() {
     return noun(
         "participant",
         "Manage banks, card schemes and other participants: their roles and keys.",
-        verb("create", () -> new ParticipantCreateCommand(console)),
-        verb("list", () -> new ParticipantListCommand(console)),
-        verb("show", () -> new ParticipantShowCommand(console)),
-        verb("update", () -> new ParticipantUpdateCommand(console)).alias("participant change"),
+        verb("create", () -> new ParticipantCreateCommand()),
+        verb("list", () -> new ParticipantListCommand()),
+        verb("show", () -> new ParticipantShowCommand()),
+        verb("update", () -> new ParticipantUpdateCommand()).alias("participant change"),
         noun(
             "key",
             "Add, list, rotate and revoke a participant's keys.",
-            verb("add", () -> new ParticipantKeyAddCommand(console))
+            verb("add", () -> new ParticipantKeyAddCommand()).optionAlias("--limit", "--allow"),
+            verb("list", () -> new ParticipantKeyListCommand()),
+            verb("rotate", () -> new ParticipantKeyRotateCommand())
                 .optionAlias("--limit", "--allow"),
-            verb("list", () -> new ParticipantKeyListCommand(console)),
-            verb("rotate", () -> new ParticipantKeyRotateCommand(console))
-                .optionAlias("--limit", "--allow"),
-            verb("revoke", () -> new ParticipantKeyRevokeCommand(console))),
+            verb("revoke", () -> new ParticipantKeyRevokeCommand())),
         noun(
             "recovery",
             "Restore a participant's access after its keys were lost or stolen: its officers authorise a new key.",
-            verb("sign", () -> new ParticipantRecoverySignCommand(console)),
-            verb("submit", () -> new ParticipantRecoverySubmitCommand(console))));
+            verb("sign", () -> new ParticipantRecoverySignCommand()),
+            verb("submit", () -> new ParticipantRecoverySubmitCommand())));
   }
 
   private Noun key() {
     return noun(
         "key",
         "Create and show signing keys, which are local files. Sends nothing to a server.",
-        verb("create", () -> new KeyCreateCommand(console)).alias("key new"),
-        verb("show", () -> new KeyShowCommand(console)));
+        verb("create", () -> new KeyCreateCommand()).alias("key new"),
+        verb("show", () -> new KeyShowCommand()));
   }
 
   private Noun tls() {
     return noun(
         "tls",
         "Create certificates for TLS between nodes and with clients.",
-        verb("create", () -> new TlsCreateCommand(console))
+        verb("create", () -> new TlsCreateCommand())
             .alias("tls dev")
             .optionAlias("--name", "--host-name"),
-        verb("issue", () -> new TlsIssueCommand(console)).alias("tls client"));
+        verb("issue", () -> new TlsIssueCommand()).alias("tls client"));
   }
 
   private Noun policy() {
     return noun(
         "policy",
         "Show and set the limits and approvers of a guarded account.",
-        verb("show", () -> new PolicyShowCommand(console)).alias("account policy"),
-        verb("set", () -> new PolicySetCommand(console))
+        verb("show", () -> new PolicyShowCommand()).alias("account policy"),
+        verb("set", () -> new PolicySetCommand())
             .alias("account policy")
             .optionAlias("--set", "--file")
             .optionAlias("--nobody", "--no-approvals"));
@@ -310,31 +305,29 @@ public final class CommandTree {
     return noun(
         "approval",
         "List, approve and decline requests that wait for a second person.",
-        verb("list", () -> new ApprovalListCommand(console))
+        verb("list", () -> new ApprovalListCommand())
             .alias("account approvals")
             .optionAlias("--for", "--approver-key"),
-        verb("history", () -> new ApprovalHistoryCommand(console)),
-        withApprover(verb("approve", () -> new ApproveCommand(console))).alias("account approve"),
-        withApprover(verb("decline", () -> new DeclineCommand(console))).alias("account decline"),
-        withApprover(verb("screen", () -> new ScreenCommand(console))).alias("screen"));
+        verb("history", () -> new ApprovalHistoryCommand()),
+        withApprover(verb("approve", () -> new ApproveCommand())).alias("account approve"),
+        withApprover(verb("decline", () -> new DeclineCommand())).alias("account decline"),
+        withApprover(verb("screen", () -> new ScreenCommand())).alias("screen"));
   }
 
   private Noun receipt() {
     return noun(
         "receipt",
         "Verify payment receipts offline.",
-        verb("verify", () -> new ReceiptVerifyCommand(console)).alias("receipt check"),
+        verb("verify", () -> new ReceiptVerifyCommand()).alias("receipt check"),
         noun(
             "page",
             "Write a page that verifies receipts in a browser.",
-            verb("create", () -> new ReceiptPageCommand(console)).alias("receipt page")));
+            verb("create", () -> new ReceiptPageCommand()).alias("receipt page")));
   }
 
   private Noun batch() {
     return noun(
-        "batch",
-        "Show settled batches.",
-        verb("show", () -> new BatchCommand(console)).alias("batch"));
+        "batch", "Show settled batches.", verb("show", () -> new BatchCommand()).alias("batch"));
   }
 
   private Noun log() {
@@ -344,12 +337,12 @@ public final class CommandTree {
         noun(
             "key",
             "Create the keys that sign the public log.",
-            verb("create", () -> new LogKeyCreateCommand(console)).alias("log key new")),
-        verb("witness", () -> new WitnessCommand(console))
+            verb("create", () -> new LogKeyCreateCommand()).alias("log key new")),
+        verb("witness", () -> new WitnessCommand())
             .alias("witness")
             .optionAlias("--state", "--data")
             .optionAlias("--key", "--witness-key"),
-        verb("monitor", () -> new MonitorCommand(console))
+        verb("monitor", () -> new MonitorCommand())
             .alias("monitor")
             .optionAlias("--state", "--data"));
   }
@@ -358,16 +351,16 @@ public final class CommandTree {
     return noun(
         "cluster",
         "Run a whole cluster on this machine: one process per node, and a shared Cassandra.",
-        verb("start", () -> new ClusterStartCommand(console)),
-        verb("status", () -> new ClusterStatusCommand(console)),
-        verb("kill", () -> new ClusterKillCommand(console)),
-        verb("restart", () -> new ClusterRestartCommand(console)),
-        verb("rolling-restart", () -> new ClusterRollingRestartCommand(console)),
-        verb("stop", () -> new ClusterStopCommand(console)),
-        verb("demo", () -> new ClusterDemoCommand(console, launcher))
+        verb("start", () -> new ClusterStartCommand()),
+        verb("status", () -> new ClusterStatusCommand()),
+        verb("kill", () -> new ClusterKillCommand()),
+        verb("restart", () -> new ClusterRestartCommand()),
+        verb("rolling-restart", () -> new ClusterRollingRestartCommand()),
+        verb("stop", () -> new ClusterStopCommand()),
+        verb("demo", () -> new ClusterDemoCommand(launcher))
             .optionAlias("--keep", "--keep-running"),
-        verb("rebuild", () -> new ClusterRebuildCommand(console, launcher)),
-        verb("keep-cassandra", () -> new ClusterKeepCassandraCommand(console)).hidden());
+        verb("rebuild", () -> new ClusterRebuildCommand(launcher)),
+        verb("keep-cassandra", () -> new ClusterKeepCassandraCommand()).hidden());
   }
 
   private Noun node() {
@@ -375,10 +368,10 @@ public final class CommandTree {
         "node",
         "List and change the members of a running cluster, one at a time, through any node. Changes"
             + " lose no settled or in-flight transfers.",
-        verb("list", () -> new NodeListCommand(console)),
-        verb("add", () -> new NodeAddCommand(console)),
-        verb("remove", () -> new NodeRemoveCommand(console)),
-        verb("transfer-leadership", () -> new NodeTransferCommand(console)));
+        verb("list", () -> new NodeListCommand()),
+        verb("add", () -> new NodeAddCommand()),
+        verb("remove", () -> new NodeRemoveCommand()),
+        verb("transfer-leadership", () -> new NodeTransferCommand()));
   }
 
   private Grammar.Task recovery() {
@@ -387,15 +380,15 @@ public final class CommandTree {
         noun(
             "archive",
             "Begin a node's continuous backup in a new folder.",
-            verb("create", () -> new ArchiveCreateCommand(console, launcher)).alias("archive new")),
-        verb("recover", () -> new RecoverCommand(console, launcher))
+            verb("create", () -> new ArchiveCreateCommand(launcher)).alias("archive new")),
+        verb("recover", () -> new RecoverCommand(launcher))
             .optionAlias("--from", "--other-data")
             .optionAlias("--keep", "--keep-source"),
-        verb("rebuild", () -> new RebuildCommand(console, launcher)),
-        verb("restore", () -> new RestoreCommand(console, launcher)).releasedAsParent(),
+        verb("rebuild", () -> new RebuildCommand(launcher)),
+        verb("restore", () -> new RestoreCommand(launcher)).releasedAsParent(),
         noun(
             "pay-out",
             "Resume the pay-outs that a recovery has stopped.",
-            verb("resume", () -> new PayOutResumeCommand(console)).alias("restore confirm")));
+            verb("resume", () -> new PayOutResumeCommand()).alias("restore confirm")));
   }
 }

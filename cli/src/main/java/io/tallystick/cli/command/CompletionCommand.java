@@ -1,7 +1,6 @@
 package io.tallystick.cli.command;
 
 import io.tallystick.cli.command.common.ConsoleCommand;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import java.util.function.Supplier;
 import picocli.AutoComplete;
@@ -19,8 +18,7 @@ final class CompletionCommand extends ConsoleCommand {
   /**
    * @param whole the command line with all commands
    */
-  CompletionCommand(Console console, Supplier<CommandLine> whole) {
-    super(console);
+  CompletionCommand(Supplier<CommandLine> whole) {
     this.whole = whole;
   }
 

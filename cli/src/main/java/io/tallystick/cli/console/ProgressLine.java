@@ -58,8 +58,7 @@ public final class ProgressLine implements Progress, AutoCloseable {
       console.err().print("\r" + CLEAR_TO_END);
       drawn = false;
     }
-    console.err().println(text);
-    console.err().flush();
+    console.tell(text);
   }
 
   /** Ends the line, so that further output starts on a new one. */

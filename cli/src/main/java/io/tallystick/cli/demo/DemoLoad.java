@@ -6,7 +6,6 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.BinaryResults;
 import io.tallystick.client.Retries;
-import io.tallystick.protocol.TransferResult;
 import io.tallystick.settlement.Body;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,20 +66,9 @@ final class DemoLoad {
     while (body < plan.bodies() && !Thread.currentThread().isInterrupted()) {
       int rows = workload.write(body, records);
       BinaryResults others = retries.run(() -> api.postRecords(records, rows * Body.RECORD_BYTES));
-      settled.addAndGet(rows - countRefused(others));
+      settled.addAndGet(rows - DemoWorkload.countRefused(others));
       body = nextBody.getAndIncrement();
     }
-  }
-
-  /** A resent body returns {@code exists}, which also means settled. */
-  private static int countRefused(BinaryResults others) {
-    int refused = 0;
-    for (int i = 0; i < others.count(); i++) {
-      if (others.result(i) != TransferResult.EXISTS.number()) {
-        refused++;
-      }
-    }
-    return refused;
   }
 
   private static void await(Future<?> one, Runnable watch, long watchMs) {

@@ -10,14 +10,7 @@ import io.tallystick.toolkit.format.Quantities;
 import java.util.List;
 
 /** Declares a demonstration's ledgers and creates its accounts. */
-public final class DemoSetup {
-  private final LedgerClient client;
-  private final Console console;
-
-  public DemoSetup(LedgerClient client, Console console) {
-    this.client = client;
-    this.console = console;
-  }
+public record DemoSetup(LedgerClient client, Console console) {
 
   /** Existing ledgers and accounts stay unchanged. */
   public DemoWorkload run(DemoPlan plan) {

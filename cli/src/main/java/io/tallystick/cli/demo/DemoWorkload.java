@@ -1,8 +1,10 @@
 package io.tallystick.cli.demo;
 
+import io.tallystick.client.BinaryResults;
 import io.tallystick.client.NewAccount;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferRequest;
+import io.tallystick.protocol.TransferResult;
 import io.tallystick.settlement.Body;
 import java.util.Arrays;
 import java.util.List;
@@ -83,5 +85,11 @@ public final class DemoWorkload {
       TransferRequest.code(records, at, CODE);
     }
     return rows;
+  }
+
+  /** Rows that did not settle. A resent body returns {@code exists}, which also means settled. */
+  public static int countRefused(BinaryResults others) {
+    int exists = TransferResult.EXISTS.number();
+    return (int) IntStream.range(0, others.count()).filter(i -> others.result(i) != exists).count();
   }
 }

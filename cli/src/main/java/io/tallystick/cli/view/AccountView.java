@@ -10,14 +10,15 @@ import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 public final class AccountView {
   private AccountView() {}
 
   public static TextTable facts(JsonNode account, Ledgers ledgers) {
     LedgerInfo ledger = ledgers.ofAnswer(account);
-    String debits = Json.text(account, "debits_posted");
-    String credits = Json.text(account, "credits_posted");
+
     TextTable table = TextTable.facts();
     table.fact("account", Json.text(account, "id"));
     table.fact("ledger", ledger.code());
@@ -25,15 +26,15 @@ public final class AccountView {
     table.fact("flags", String.join(", ", Json.texts(account, "flags")));
     boolean restricted = account.path("restricted").asBoolean();
     table.fact("restricted", restricted ? "yes: only its owner and operators can credit it" : "");
-    table.fact("debits posted", ledger.amount(debits));
-    table.fact("credits posted", ledger.amount(credits));
-    table.fact("balance", balance(debits, credits, ledger));
+    table.fact("debits posted", ledger.amount(Json.text(account, "debits_posted")));
+    table.fact("credits posted", ledger.amount(Json.text(account, "credits_posted")));
+    table.fact("balance", balance(account, ledger));
     table.fact("debits pending", ledger.amount(Json.text(account, "debits_pending")));
     table.fact("credits pending", ledger.amount(Json.text(account, "credits_pending")));
     table.fact("available", ledger.amount(Long.toString(available(account))));
-    table.fact("user data 128", unlessZero(Json.text(account, "user_data_128")));
-    table.fact("user data 64", unlessZero(Json.text(account, "user_data_64")));
-    table.fact("user data 32", unlessZero(Json.text(account, "user_data_32")));
+    table.fact("user data 128", TransferView.unlessZero(Json.text(account, "user_data_128")));
+    table.fact("user data 64", TransferView.unlessZero(Json.text(account, "user_data_64")));
+    table.fact("user data 32", TransferView.unlessZero(Json.text(account, "user_data_32")));
     table.fact("created", Times.formatNanos(Json.number(account, "timestamp")));
     table.fact("as of height", Json.text(account, "height"));
     // For a future time: the ledger may still settle transfers before it.
@@ -55,27 +56,15 @@ public final class AccountView {
 
   /** Accounts, one per line. */
   public static TextTable list(List<JsonNode> accounts, Ledgers ledgers) {
-    TextTable table =
-        TextTable.titled(
-            "account",
-            "ledger",
-            ">code",
-            ">balance",
-            ">debits pending",
-            ">credits pending",
-            "flags");
-    for (JsonNode row : accounts) {
-      LedgerInfo ledger = ledgers.ofAnswer(row);
-      table.row(
-          Json.text(row, "id"),
-          ledger.code(),
-          Json.text(row, "code"),
-          balance(Json.text(row, "debits_posted"), Json.text(row, "credits_posted"), ledger),
-          ledger.amount(Json.text(row, "debits_pending")),
-          ledger.amount(Json.text(row, "credits_pending")),
-          String.join(", ", Json.texts(row, "flags")));
-    }
-    return table;
+    return new Columns()
+        .text("account", "id")
+        .add("ledger", ledgers, (row, ledger) -> ledger.code())
+        .text(">code", "code")
+        .add(">balance", ledgers, AccountView::balance)
+        .amount(">debits pending", "debits_pending", ledgers)
+        .amount(">credits pending", "credits_pending", ledgers)
+        .add("flags", row -> String.join(", ", Json.texts(row, "flags")))
+        .of(accounts);
   }
 
   /** Whether the ledger records its balances after each transfer. */
@@ -94,52 +83,36 @@ public final class AccountView {
     LedgerInfo ledger = ledgers.ofAnswer(account);
     String id = Json.text(account, "id");
     Map<String, String> balanceAt = new HashMap<>();
-    for (JsonNode row : balances) {
-      balanceAt.put(
-          Json.text(row, "timestamp"),
-          balance(Json.text(row, "debits_posted"), Json.text(row, "credits_posted"), ledger));
-    }
-    TextTable table =
-        TextTable.titled(
-            "time",
+    balances.forEach(row -> balanceAt.put(Json.text(row, "timestamp"), balance(row, ledger)));
+    Predicate<JsonNode> debit = row -> Json.text(row, "debit_account_id").equals(id);
+    Predicate<JsonNode> posted = TransferView::isPosted;
+    return new Columns()
+        .time("time", "timestamp")
+        .add(
             "counterparty",
-            ">debit",
-            ">credit",
-            ">balance",
-            ">not posted",
-            "value date",
-            "what",
-            "id",
-            "note");
-    for (JsonNode row : transfers) {
-      boolean debit = Json.text(row, "debit_account_id").equals(id);
-      String amount = ledger.amount(TransferView.amountOf(row));
-      boolean isPosted = TransferView.isPosted(row);
-      String time = Json.text(row, "timestamp");
-      table.row(
-          Times.formatNanos(Json.number(row, "timestamp")),
-          Json.text(row, debit ? "credit_account_id" : "debit_account_id"),
-          isPosted && debit ? amount : "",
-          isPosted && !debit ? amount : "",
-          balanceAt.getOrDefault(time, ""),
-          isPosted ? "" : amount,
-          Times.formatValueDate((int) Json.number(row, "user_data_32")),
-          TransferView.what(row),
-          TransferView.nameOf(row),
-          Json.text(row, "note"));
-    }
-    return table;
+            row -> Json.text(row, debit.test(row) ? "credit_account_id" : "debit_account_id"))
+        .add(">debit", amountIf(posted.and(debit), ledger))
+        .add(">credit", amountIf(posted.and(debit.negate()), ledger))
+        .add(">balance", row -> balanceAt.getOrDefault(Json.text(row, "timestamp"), ""))
+        .add(">not posted", amountIf(posted.negate(), ledger))
+        .add("value date", row -> Times.formatValueDate((int) Json.number(row, "user_data_32")))
+        .add("what", TransferView::what)
+        .add("id", TransferView::nameOf)
+        .text("note", "note")
+        .of(transfers);
+  }
+
+  private static Function<JsonNode, String> amountIf(Predicate<JsonNode> shown, LedgerInfo ledger) {
+    return row -> shown.test(row) ? ledger.amount(Json.text(row, "amount")) : "";
   }
 
   /** Credits less debits, with a sign. */
-  private static String balance(String debits, String credits, LedgerInfo ledger) {
+  private static String balance(JsonNode row, LedgerInfo ledger) {
+    String debits = Json.text(row, "debits_posted");
+    String credits = Json.text(row, "credits_posted");
     if (debits.isEmpty() || credits.isEmpty()) {
       return "";
     }
     return ledger.amount(new BigInteger(credits).subtract(new BigInteger(debits)).toString());
-  }
-
-  private static String unlessZero(String number) {
-    return number.equals("0") ? "" : number;
   }
 }

@@ -2,12 +2,10 @@ package io.tallystick.cli.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.client.Json;
-import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.Ledgers;
 import io.tallystick.protocol.Id;
 import io.tallystick.tables.TextTable;
 import java.util.List;
-import java.util.function.Function;
 
 /** Shows open holds, and escrows with their terms. */
 public final class HoldView {
@@ -15,37 +13,27 @@ public final class HoldView {
 
   /** Escrows, one per line. */
   public static TextTable escrows(List<JsonNode> escrows, Ledgers ledgers) {
-    return table(
-        escrows,
-        ledgers,
-        "released by",
-        row -> row.has("agent") ? agent(row) : "secret of " + Json.text(row, "condition"));
+    return terms(ledgers)
+        .add(
+            "released by",
+            row -> row.has("agent") ? agent(row) : "secret of " + Json.text(row, "condition"))
+        .of(escrows);
   }
 
   /** Holds, including escrows, one per line. */
   public static TextTable holds(List<JsonNode> holds, Ledgers ledgers) {
-    return table(
-        holds,
-        ledgers,
-        "kind",
-        row -> row.has("agent") || row.has("condition") ? "escrow" : "hold");
+    return terms(ledgers)
+        .add("kind", row -> row.has("agent") || row.has("condition") ? "escrow" : "hold")
+        .of(holds);
   }
 
-  private static TextTable table(
-      List<JsonNode> rows, Ledgers ledgers, String lastTitle, Function<JsonNode, String> lastCell) {
-    TextTable table = TextTable.titled("id", "payer", "payee", ">amount", "", "expires", lastTitle);
-    for (JsonNode row : rows) {
-      LedgerInfo ledger = ledgers.ofAnswer(row);
-      table.row(
-          reference(row),
-          Json.text(row, "debit_account_id"),
-          Json.text(row, "credit_account_id"),
-          ledger.amount(Json.text(row, "amount")),
-          ledger.code(),
-          Json.text(row, "expires_at", "never"),
-          lastCell.apply(row));
-    }
-    return table;
+  private static Columns terms(Ledgers ledgers) {
+    return new Columns()
+        .add("id", HoldView::reference)
+        .text("payer", "debit_account_id")
+        .text("payee", "credit_account_id")
+        .amountAndCode(ledgers)
+        .add("expires", row -> Json.text(row, "expires_at", "never"));
   }
 
   /** The hold's name with its sender's scope, if that is the id; every party can use either. */

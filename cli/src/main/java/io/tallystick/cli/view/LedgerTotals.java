@@ -7,6 +7,7 @@ import io.tallystick.node.VerifyReport;
 import io.tallystick.tables.TextTable;
 import io.tallystick.toolkit.format.Quantities;
 import java.util.List;
+import java.util.function.Function;
 
 /** Totals by ledger: debits, credits, and whether they are equal. */
 public final class LedgerTotals {
@@ -14,50 +15,31 @@ public final class LedgerTotals {
 
   /** From a server's list of ledgers. */
   public static TextTable table(JsonNode ledgers) {
-    TextTable table =
-        TextTable.titled(
-            "ledger",
-            ">number",
-            ">scale",
-            ">accounts",
-            ">debits posted",
-            ">credits posted",
-            ">debits pending",
-            ">credits pending",
-            "",
-            "");
-    for (JsonNode row : ledgers) {
-      LedgerInfo ledger = LedgerInfo.of(row);
-      if (!row.has("accounts")) {
-        // Only callers who can see all accounts get totals.
-        table.row(
-            ledger.code(),
-            ledger.unsignedNumber(),
-            ledger.scale(),
-            "",
-            "",
-            "",
-            "",
-            "",
-            "",
-            options(ledger));
-        continue;
-      }
-      table.row(
-          ledger.code(),
-          ledger.unsignedNumber(),
-          ledger.scale(),
-          Quantities.count(Json.number(row, "accounts")),
-          ledger.amount(Json.text(row, "debits_posted")),
-          ledger.amount(Json.text(row, "credits_posted")),
-          ledger.amount(Json.text(row, "debits_pending")),
-          ledger.amount(Json.text(row, "credits_pending")),
-          conserved(
-              Json.text(row, "debits_posted").equals(Json.text(row, "credits_posted"))
-                  && Json.text(row, "debits_pending").equals(Json.text(row, "credits_pending"))),
-          options(ledger));
-    }
-    return table;
+    return new Columns()
+        .add("ledger", row -> LedgerInfo.of(row).code())
+        .add(">number", row -> LedgerInfo.of(row).unsignedNumber())
+        .add(">scale", row -> LedgerInfo.of(row).scale())
+        .add(">accounts", ifTotalled(row -> Quantities.count(Json.number(row, "accounts"))))
+        .add(">debits posted", total("debits_posted"))
+        .add(">credits posted", total("credits_posted"))
+        .add(">debits pending", total("debits_pending"))
+        .add(">credits pending", total("credits_pending"))
+        .add("", ifTotalled(row -> conserved(isEqual(row, "posted") && isEqual(row, "pending"))))
+        .add("", row -> options(LedgerInfo.of(row)))
+        .of(ledgers);
+  }
+
+  /** Only callers who can see all accounts get totals. */
+  private static Function<JsonNode, String> ifTotalled(Function<JsonNode, String> cell) {
+    return row -> row.has("accounts") ? cell.apply(row) : "";
+  }
+
+  private static Function<JsonNode, String> total(String field) {
+    return ifTotalled(row -> LedgerInfo.of(row).amount(Json.text(row, field)));
+  }
+
+  private static boolean isEqual(JsonNode row, String kind) {
+    return Json.text(row, "debits_" + kind).equals(Json.text(row, "credits_" + kind));
   }
 
   private static String options(LedgerInfo ledger) {

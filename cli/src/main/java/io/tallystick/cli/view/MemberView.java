@@ -19,7 +19,7 @@ public final class MemberView {
     return TextTable.facts()
         .fact("code", Json.text(participant, "code"))
         .fact("name", Json.text(participant, "name"))
-        .fact("roles", list(participant.path("roles")))
+        .fact("roles", roles(participant))
         .fact("suspended", participant.path("suspended").asBoolean() ? "yes" : null)
         .fact("recovery", recovery(participant.path("recovery_quorum").asInt()))
         .fact("version", participant.path("version").asLong())
@@ -31,16 +31,13 @@ public final class MemberView {
   }
 
   public static TextTable participants(Iterable<JsonNode> rows) {
-    TextTable table = TextTable.titled("code", "name", "roles", ">recovery", "");
-    for (JsonNode row : rows) {
-      table.row(
-          Json.text(row, "code"),
-          Json.text(row, "name"),
-          list(row.path("roles")),
-          row.path("recovery_quorum").asInt(),
-          row.path("suspended").asBoolean() ? "suspended" : "");
-    }
-    return table;
+    return new Columns()
+        .text("code", "code")
+        .text("name", "name")
+        .add("roles", MemberView::roles)
+        .add(">recovery", row -> row.path("recovery_quorum").asInt())
+        .add("", row -> row.path("suspended").asBoolean() ? "suspended" : "")
+        .of(rows);
   }
 
   public static TextTable keys(JsonNode keys) {
@@ -57,7 +54,7 @@ public final class MemberView {
       table.row(
           Json.text(key, "id"),
           Json.text(key, "state"),
-          list(key.path("roles")),
+          roles(key),
           Times.formatNanos(key.path("valid_from").asLong()),
           key.path("valid_until").isNull()
               ? "no end"
@@ -100,9 +97,7 @@ public final class MemberView {
     return position.cap().isPresent() && !position.isOwnCap() ? "default" : "";
   }
 
-  private static String list(JsonNode names) {
-    List<String> texts = new ArrayList<>();
-    names.forEach(name -> texts.add(name.asText()));
-    return String.join(",", texts);
+  private static String roles(JsonNode owner) {
+    return String.join(",", Json.texts(owner, "roles"));
   }
 }

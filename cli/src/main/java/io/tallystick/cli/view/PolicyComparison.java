@@ -14,17 +14,9 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** A proposed policy beside the current one, field by field, for the approver. */
-final class PolicyComparison {
+record PolicyComparison(TextTable table, LedgerInfo ledger) {
   private static final String SAME = "same";
   private static final String NOT_THERE = "-";
-
-  private final TextTable table;
-  private final LedgerInfo ledger;
-
-  private PolicyComparison(TextTable table, LedgerInfo ledger) {
-    this.table = table;
-    this.ledger = ledger;
-  }
 
   /**
    * All fields of the policy that a statement approves.

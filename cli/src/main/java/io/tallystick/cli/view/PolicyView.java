@@ -8,20 +8,15 @@ import io.tallystick.client.Ledgers;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.tables.TextTable;
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Shows policies of guarded accounts and waiting requests. */
-public final class PolicyView {
-  private final Ledgers ledgers;
-
-  /**
-   * @param ledgers supply the decimal places; amounts in other ledgers are shown in minor units
-   */
-  public PolicyView(Ledgers ledgers) {
-    this.ledgers = ledgers;
-  }
+/**
+ * Shows policies of guarded accounts and waiting requests.
+ *
+ * @param ledgers supply the decimal places; amounts in other ledgers are shown in minor units
+ */
+public record PolicyView(Ledgers ledgers) {
 
   /** Prints an account's policy and waiting requests. */
   public void print(JsonNode document, PrintWriter out) {
@@ -57,8 +52,8 @@ public final class PolicyView {
               + window.path("count_max").asText("any"));
     }
     return table
-        .fact("counterparties", texts(policy.path("counterparties")))
-        .fact("approvers", texts(policy.path("approvers")))
+        .fact("counterparties", texts(policy, "counterparties"))
+        .fact("approvers", texts(policy, "approvers"))
         .fact("names", policy.has("key_names") ? names(policy.path("key_names")) : null)
         .fact(
             "approvals",
@@ -89,24 +84,20 @@ public final class PolicyView {
         .collect(Collectors.joining(", "));
   }
 
-  private static String texts(JsonNode list) {
-    List<String> all = new ArrayList<>();
-    list.forEach(one -> all.add(one.asText()));
+  private static String texts(JsonNode policy, String field) {
+    List<String> all = Json.texts(policy, field);
     return all.isEmpty() ? "any" : String.join(", ", all);
   }
 
   /** Waiting requests, one per line. */
   public TextTable list(JsonNode waiting) {
-    TextTable table = TextTable.titled("waits", "kind", ">amount", ">approved", "expires");
-    for (JsonNode one : waiting) {
-      table.row(
-          Json.text(one, "id"),
-          Json.text(one, "kind"),
-          one.has("legs") ? one.get("legs").size() + " legs" : amount(one),
-          approved(one),
-          Json.text(one, "expires_at"));
-    }
-    return table;
+    return new Columns()
+        .text("waits", "id")
+        .text("kind", "kind")
+        .add(">amount", one -> one.has("legs") ? one.get("legs").size() + " legs" : amount(one))
+        .add(">approved", PolicyView::approved)
+        .text("expires", "expires_at")
+        .of(waiting);
   }
 
   /** The amount of a waiting transfer, in the ledger that is signed; empty for other requests. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.TerminalText;
 import io.tallystick.node.RecoveryReport;
+import io.tallystick.options.JsonText;
 import io.tallystick.tables.TextTable;
 import io.tallystick.toolkit.format.Times;
 import java.io.PrintWriter;
@@ -97,15 +98,7 @@ public final class RecoveryView {
       source.timeNs().ifPresent(timeNs -> row.put("time", Times.formatNanos(timeNs)));
       source.problems().forEach(row.putArray("problems")::add);
     }
-    ArrayNode peers = json.putArray("peers");
-    for (RecoveryReport.Peer peer : report.peers()) {
-      peers
-          .addObject()
-          .put("node", peer.node())
-          .put("address", peer.address())
-          .put("answers", peer.answers())
-          .put("state", peer.state());
-    }
+    json.set("peers", JsonText.tree(report.peers()));
     report.kept().ifPresent(kept -> json.set("kept", toJson(kept)));
     report.warnings().forEach(json.putArray("warnings")::add);
     report.changes().forEach(json.putArray("changes")::add);
@@ -118,14 +111,7 @@ public final class RecoveryView {
   private static ObjectNode toJson(RecoveryReport.Kept kept) {
     ObjectNode json = JsonNodeFactory.instance.objectNode().put("height", kept.height());
     json.put("time", Times.formatNanos(kept.timeNs())).put("epoch", kept.epoch());
-    ArrayNode parts = json.putArray("parts");
-    for (RecoveryReport.Part part : kept.parts()) {
-      parts
-          .addObject()
-          .put("source", part.source())
-          .put("first_height", part.firstHeight())
-          .put("last_height", part.lastHeight());
-    }
+    json.set("parts", JsonText.tree(kept.parts()));
     json.set("discarded", RestoreView.toJson(kept.discarded()));
     return json;
   }

@@ -12,16 +12,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /** Shows the results of simulations. */
-public final class SimulationView {
+public record SimulationView(SimulationTotals totals, long elapsedNanos) {
   private static final long NANOS_PER_MS = 1_000_000L;
-
-  private final SimulationTotals totals;
-  private final long elapsedNanos;
-
-  public SimulationView(SimulationTotals totals, long elapsedNanos) {
-    this.totals = totals;
-    this.elapsedNanos = elapsedNanos;
-  }
 
   /** Progress of the runs; thread-safe. */
   public static final class Progress {

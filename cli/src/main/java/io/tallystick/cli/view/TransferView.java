@@ -35,7 +35,7 @@ public final class TransferView {
     table.fact("credit account", Json.text(transfer, "credit_account_id"));
     // An abandoned transfer names no ledger, nor does a refused post or void.
     String unit = abandoned || ledger.code().equals("0") ? "minor units" : ledger.code();
-    table.fact("amount", ledger.amount(amountOf(transfer)) + " " + unit);
+    table.fact("amount", ledger.amount(Json.text(transfer, "amount")) + " " + unit);
     table.fact("code", Json.text(transfer, "code"));
     table.fact("flags", String.join(", ", Json.texts(transfer, "flags")));
     table.fact("pending id", unlessZero(Json.text(transfer, "pending_id")));
@@ -66,33 +66,17 @@ public final class TransferView {
 
   /** Transfers of any accounts, one per line. */
   public static TextTable list(List<JsonNode> transfers, Ledgers ledgers) {
-    TextTable table =
-        TextTable.titled(
-            "time",
-            "debit account",
-            "credit account",
-            ">amount",
-            "",
-            "what",
-            "id",
-            "submitter",
-            "key",
-            "note");
-    for (JsonNode row : transfers) {
-      LedgerInfo ledger = ledgers.ofAnswer(row);
-      table.row(
-          Times.formatNanos(Json.number(row, "timestamp")),
-          Json.text(row, "debit_account_id"),
-          Json.text(row, "credit_account_id"),
-          ledger.amount(amountOf(row)),
-          ledger.code(),
-          what(row),
-          nameOf(row),
-          Json.text(row, "submitter"),
-          Json.text(row, "key"),
-          Json.text(row, "note"));
-    }
-    return table;
+    return new Columns()
+        .time("time", "timestamp")
+        .text("debit account", "debit_account_id")
+        .text("credit account", "credit_account_id")
+        .amountAndCode(ledgers)
+        .add("what", TransferView::what)
+        .add("id", TransferView::nameOf)
+        .text("submitter", "submitter")
+        .text("key", "key")
+        .text("note", "note")
+        .of(transfers);
   }
 
   /** The effect of a created transfer with these flags: held, voided or settled. */
@@ -120,11 +104,6 @@ public final class TransferView {
     return name.isEmpty() ? Json.text(transfer, "id") : name;
   }
 
-  /** The moved or held amount in minor units, as digits. */
-  public static String amountOf(JsonNode transfer) {
-    return Json.text(transfer, "amount");
-  }
-
   /** A summary of its flags or record type. */
   public static String what(JsonNode row) {
     String type = Json.text(row, "type");
@@ -133,7 +112,7 @@ public final class TransferView {
     return type.isEmpty() || type.equals("transfer_created") ? flags : type;
   }
 
-  private static String unlessZero(String number) {
+  static String unlessZero(String number) {
     return number.equals("0") ? "" : number;
   }
 }

@@ -2,11 +2,16 @@ package io.tallystick.cli.view;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.node.VerifyOptions;
+import io.tallystick.node.VerifyProgress;
 import io.tallystick.node.VerifyReport;
+import io.tallystick.options.Console;
+import io.tallystick.options.JsonText;
 import io.tallystick.toolkit.format.Progress;
 import io.tallystick.toolkit.format.Quantities;
 import java.io.PrintWriter;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /** Shows the results of a verification. */
@@ -23,6 +28,16 @@ public final class VerifyView {
    */
   public VerifyView(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
+  }
+
+  /** Runs work that verifies batches, and shows its progress. */
+  public static <T> T withProgress(Console console, Function<VerifyProgress, T> work) {
+    try (ProgressLine line = new ProgressLine(console, System::nanoTime)) {
+      VerifyView view = new VerifyView(System::nanoTime);
+      return work.apply(
+          (stage, height, last, records) ->
+              line.update(() -> view.progress(stage, height, last, records)));
+    }
   }
 
   public String progress(String currentStage, long height, long lastHeight, long records) {
@@ -120,16 +135,7 @@ public final class VerifyView {
           .put("credits_pending", row.creditsPending())
           .put("credits_posted", row.creditsPosted());
     }
-    for (VerifyReport.Damage damage : report.damages()) {
-      json.withArray("damages")
-          .addObject()
-          .put("height", damage.height())
-          .put("place", damage.place())
-          .put("first_byte", damage.firstByte())
-          .put("last_byte", damage.lastByte())
-          .put("code", damage.code())
-          .put("message", damage.message());
-    }
+    report.damages().forEach(damage -> json.withArray("damages").add(JsonText.tree(damage)));
     report.notes().forEach(json.withArray("notes")::add);
     return json;
   }

@@ -2,6 +2,7 @@ package io.tallystick.cli.cluster.demo;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.base.process.Waiting;
 import io.tallystick.cli.cluster.ClusterView;
 import io.tallystick.cli.cluster.NodeView;
 import io.tallystick.cli.console.ProgressLine;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -86,7 +86,10 @@ public final class ClusterDemo {
     mark(
         gap.toNanos(),
         progress,
-        "node " + leader + " leads; nothing settled for " + Quantities.duration(nanos(gap.ms())));
+        "node "
+            + leader
+            + " leads; nothing settled for "
+            + Quantities.duration(Waiting.nanos(gap.ms())));
     loadFor(times.afterRecovery(), load, progress);
     long restartNanos = System.nanoTime();
     mark(restartNanos, progress, "node " + killed + " was restarted");
@@ -97,7 +100,7 @@ public final class ClusterDemo {
     load.stop();
     long endNanos = System.nanoTime();
     long columnMs = RateChart.columnMs((endNanos - startNanos) / NANOS_PER_MS);
-    long[] columns = settled.perSlice(startNanos, endNanos, nanos(columnMs));
+    long[] columns = settled.perSlice(startNanos, endNanos, Waiting.nanos(columnMs));
     long[] checked = check(load, killNanos, gap.toNanos(), progress);
     return new DemoOutcome(
         settled.rows(),
@@ -117,7 +120,7 @@ public final class ClusterDemo {
 
   private void loadFor(long ms, ClusterLoad load, ProgressLine progress)
       throws InterruptedException {
-    long end = System.nanoTime() + nanos(ms);
+    long end = System.nanoTime() + Waiting.nanos(ms);
     while (System.nanoTime() - end < 0) {
       load.check();
       long elapsed = System.nanoTime() - startNanos;
@@ -134,7 +137,7 @@ public final class ClusterDemo {
 
   private static void until(BooleanSupplier holds, long ms, ClusterLoad load, String what)
       throws InterruptedException {
-    long end = System.nanoTime() + nanos(ms);
+    long end = System.nanoTime() + Waiting.nanos(ms);
     while (!holds.getAsBoolean()) {
       load.check();
       if (System.nanoTime() - end > 0) {
@@ -170,7 +173,9 @@ public final class ClusterDemo {
       ClusterLoad load, long killNanos, long recoveredNanos, ProgressLine progress)
       throws InterruptedException {
     List<Settled.Answer> answers =
-        load.settled().between(killNanos - nanos(CHECKED_MS), recoveredNanos + nanos(CHECKED_MS));
+        load.settled()
+            .between(
+                killNanos - Waiting.nanos(CHECKED_MS), recoveredNanos + Waiting.nanos(CHECKED_MS));
     long rows = 0;
     long lost = 0;
     for (Settled.Answer answer : answers) {
@@ -184,7 +189,7 @@ public final class ClusterDemo {
   }
 
   private ClusterView awaitLevel(ProgressLine progress) throws InterruptedException {
-    long end = System.nanoTime() + nanos(times.levelMax());
+    long end = System.nanoTime() + Waiting.nanos(times.levelMax());
     ClusterView view = cluster.look();
     while (!view.level() && System.nanoTime() - end < 0) {
       progress.update(() -> "waiting   until all nodes have the same head");
@@ -215,9 +220,5 @@ public final class ClusterDemo {
       }
     }
     return urls;
-  }
-
-  private static long nanos(long ms) {
-    return TimeUnit.MILLISECONDS.toNanos(ms);
   }
 }

@@ -3,7 +3,6 @@ package io.tallystick.cli.cluster.demo;
 import io.tallystick.cli.demo.DemoPlan;
 import io.tallystick.cli.demo.DemoWorkload;
 import io.tallystick.client.BinaryResults;
-import io.tallystick.protocol.TransferResult;
 import io.tallystick.settlement.Body;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +74,7 @@ final class ClusterLoad {
         long body = nextBody.getAndIncrement();
         int rows = workload.write(body, records);
         BinaryResults others = sender.send(records, rows * Body.RECORD_BYTES);
-        int notSettled = countOthers(others, TransferResult.EXISTS);
+        int notSettled = DemoWorkload.countRefused(others);
         refused.addAndGet(notSettled);
         settled.add(new Settled.Answer(body, rows - notSettled, System.nanoTime()));
       }
@@ -95,17 +94,6 @@ final class ClusterLoad {
     byte[] records = new byte[Body.ROWS_MAX * Body.RECORD_BYTES];
     int rows = workload.write(body, records);
     BinaryResults others = sender.send(records, rows * Body.RECORD_BYTES);
-    return rows - (others.count() - countOthers(others, TransferResult.EXISTS));
-  }
-
-  /** Number of rows with a result other than created and the given one. */
-  private static int countOthers(BinaryResults others, TransferResult allowed) {
-    int count = 0;
-    for (int i = 0; i < others.count(); i++) {
-      if (others.result(i) != allowed.number()) {
-        count++;
-      }
-    }
-    return count;
+    return rows - (others.count() - DemoWorkload.countRefused(others));
   }
 }

@@ -1,13 +1,13 @@
 package io.tallystick.cli.command.account;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.cli.view.Columns;
 import io.tallystick.client.Account;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Ledgers;
 import io.tallystick.client.Pages;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.tables.TextTable;
 import io.tallystick.toolkit.block.AccountBlock;
@@ -37,10 +37,6 @@ public final class AccountBlockCommand extends BlockingCommand {
       description = "Stored as the note of the hold, which the owner can read.")
   String reason;
 
-  public AccountBlockCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(LedgerClient client) {
     if (reason.isBlank()) {
@@ -58,7 +54,7 @@ public final class AccountBlockCommand extends BlockingCommand {
     Pages.forEach(
         client.api(), "/v1/escrows?account=" + ApiClient.encode(name), "escrows", escrows::add);
     if (output.json) {
-      output.print(console(), printed(result, Optional.of(escrows)));
+      output.print(printed(result, Optional.of(escrows)));
     } else if (!escrows.isEmpty()) {
       out().println("Open escrows; those that it pays can still be released:");
       table(escrows, Ledgers.read(client.api())).print(out());
@@ -69,16 +65,13 @@ public final class AccountBlockCommand extends BlockingCommand {
   }
 
   private static TextTable table(List<JsonNode> escrows, Ledgers ledgers) {
-    TextTable table = TextTable.titled("escrow", "payer", "payee", ">amount", "agent", "expires");
-    for (JsonNode escrow : escrows) {
-      table.row(
-          Json.text(escrow, "id"),
-          Json.text(escrow, "debit_account_id"),
-          Json.text(escrow, "credit_account_id"),
-          ledgers.ofAnswer(escrow).amountWithCode(Json.text(escrow, "amount")),
-          Json.text(escrow, "agent", "(hash lock)"),
-          Json.text(escrow, "expires_at"));
-    }
-    return table;
+    return new Columns()
+        .text("escrow", "id")
+        .text("payer", "debit_account_id")
+        .text("payee", "credit_account_id")
+        .add(">amount", row -> ledgers.ofAnswer(row).amountWithCode(Json.text(row, "amount")))
+        .add("agent", row -> Json.text(row, "agent", "(hash lock)"))
+        .text("expires", "expires_at")
+        .of(escrows);
   }
 }

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.cli.command.common.UserData;
+import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.options.Console;
 import io.tallystick.options.JsonText;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,10 +71,6 @@ public final class AccountCreateCommand extends ClientCommand {
   @Option(names = "--user-data-32", paramLabel = "N", description = "A number for your own use.")
   String userData32;
 
-  public AccountCreateCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(LedgerClient client) {
     ObjectNode row = JsonNodeFactory.instance.objectNode();
@@ -91,6 +87,6 @@ public final class AccountCreateCommand extends ClientCommand {
     return report(
         client.api().post("/v1/accounts", body),
         "account " + name,
-        result -> result + ": account " + name);
+        done -> Json.text(done, "result") + ": account " + name);
   }
 }

@@ -6,7 +6,6 @@ import io.tallystick.cli.command.common.LimitOption.Listing;
 import io.tallystick.cli.command.common.Query;
 import io.tallystick.cli.view.AccountView;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.options.Console;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,10 +36,6 @@ public final class AccountListCommand extends ClientCommand {
   String namePrefix;
 
   @Mixin final LimitOption limit = new LimitOption();
-
-  public AccountListCommand(Console console) {
-    super(console);
-  }
 
   @Override
   protected int run(LedgerClient client) {

@@ -8,7 +8,6 @@ import io.tallystick.cli.command.common.RowAnswer;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.RowResult;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -25,10 +24,6 @@ public final class AccountRestrictCommand extends ClientCommand {
       description = "Name, number, UUID or internal id of an existing account.")
   List<String> names;
 
-  public AccountRestrictCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(LedgerClient client) {
     List<RowResult> results =
@@ -37,7 +32,7 @@ public final class AccountRestrictCommand extends ClientCommand {
     for (int row = 0; row < names.size(); row++) {
       answer.addObject().put("id", names.get(row)).put("result", results.get(row).result());
     }
-    output.print(console(), answer, () -> answer.forEach(this::report));
+    output.print(answer, () -> answer.forEach(this::report));
     return results.stream().allMatch(RowResult::isSettled) ? ExitCode.DONE : ExitCode.REFUSED;
   }
 

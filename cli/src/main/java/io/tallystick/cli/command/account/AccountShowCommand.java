@@ -11,7 +11,6 @@ import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Ledgers;
 import io.tallystick.client.Pages;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.options.grammar.Lookup;
 import io.tallystick.toolkit.format.Times;
@@ -57,10 +56,6 @@ public final class AccountShowCommand extends ClientCommand implements Lookup {
       description = "Maximum number of transfers (default: ${DEFAULT-VALUE}).")
   int limit;
 
-  public AccountShowCommand(Console console) {
-    super(console);
-  }
-
   @Override
   public boolean exists() {
     return serverHas("/v1/accounts", name);
@@ -86,7 +81,7 @@ public final class AccountShowCommand extends ClientCommand implements Lookup {
     JsonNode account = accountOf(api, path);
     if (output.json) {
       String available = Long.toString(AccountView.available(account));
-      output.print(console(), ((ObjectNode) account).put("available", available));
+      output.print(((ObjectNode) account).put("available", available));
     } else {
       AccountView.facts(account, Ledgers.read(api)).print(out());
     }
@@ -118,7 +113,7 @@ public final class AccountShowCommand extends ClientCommand implements Lookup {
       answer.set("account", account);
       answer.putArray("transfers").addAll(transfers);
       answer.putArray("balances").addAll(balances);
-      output.print(console(), answer);
+      output.print(answer);
     } else {
       AccountView.history(account, transfers, balances, Ledgers.read(api)).print(out());
     }

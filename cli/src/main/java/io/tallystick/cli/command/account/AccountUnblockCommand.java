@@ -2,7 +2,6 @@ package io.tallystick.cli.command.account;
 
 import io.tallystick.client.Account;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.toolkit.block.AccountBlock;
 import io.tallystick.toolkit.block.PolicyFreeze;
@@ -17,9 +16,6 @@ import picocli.CommandLine.Command;
     },
     footer = {"", "Example:", "  ./tallystick account unblock @bank-a/mule"})
 public final class AccountUnblockCommand extends BlockingCommand {
-  public AccountUnblockCommand(Console console) {
-    super(console);
-  }
 
   @Override
   protected int run(LedgerClient client) {
@@ -29,7 +25,7 @@ public final class AccountUnblockCommand extends BlockingCommand {
             ? PolicyFreeze.set(client.api(), name, false)
             : byHold(client, account).unblock();
     if (output.json) {
-      output.print(console(), printed(result, Optional.empty()));
+      output.print(printed(result, Optional.empty()));
     } else {
       print(result.isBlocked() ? "still blocked" : "unblocked", result);
     }

@@ -11,7 +11,6 @@ import io.tallystick.client.Account;
 import io.tallystick.client.AccountFlag;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.options.Console;
 import io.tallystick.options.WaitingOption;
 import io.tallystick.toolkit.block.AccountBlock;
 import java.util.List;
@@ -33,10 +32,6 @@ abstract class BlockingCommand extends ClientCommand {
       @JsonInclude(JsonInclude.Include.ALWAYS) Optional<String> hold,
       List<String> remarks,
       Optional<List<JsonNode>> escrows) {}
-
-  BlockingCommand(Console console) {
-    super(console);
-  }
 
   /**
    * The account, if the caller is an operator. A participant's own block would be no block: it

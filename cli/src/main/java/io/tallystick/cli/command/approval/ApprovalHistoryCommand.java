@@ -9,7 +9,6 @@ import io.tallystick.cli.view.ProposedPolicy;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Pages;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -33,10 +32,6 @@ public final class ApprovalHistoryCommand extends ClientCommand {
       description = "Maximum number of requests (default: 20).")
   int limit = 20;
 
-  public ApprovalHistoryCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(LedgerClient client) {
     if (limit < 1) {
@@ -49,7 +44,7 @@ public final class ApprovalHistoryCommand extends ClientCommand {
     ArrayNode ended = all.putArray("ended").addAll(Pages.first(api, path, "ended", limit));
     if (output.json) {
       ProposedPolicy.addToAll(ended);
-      output.print(console(), all);
+      output.print(all);
     } else if (ended.isEmpty()) {
       out().println("No request has ended.");
     } else {

@@ -11,7 +11,6 @@ import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Pages;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.member.KeyIds;
@@ -49,10 +48,6 @@ public final class ApprovalListCommand extends ClientCommand {
       description = "An approver's private key: list only what it can still approve.")
   Path keyFile;
 
-  public ApprovalListCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(LedgerClient client) throws IOException {
     ApiClient api = client.api();
@@ -70,7 +65,7 @@ public final class ApprovalListCommand extends ClientCommand {
     Pages.forEach(api, path(id("account", name)) + approver, "waiting", waiting::add);
     if (output.json) {
       ProposedPolicy.addToAll(waiting);
-      output.print(console(), all);
+      output.print(all);
     } else if (waiting.isEmpty()) {
       nothing();
     } else {
@@ -101,7 +96,7 @@ public final class ApprovalListCommand extends ClientCommand {
         });
     if (output.json) {
       accounts.forEach(account -> ProposedPolicy.addToAll(account.path("waiting")));
-      output.print(console(), all);
+      output.print(all);
     } else if (accounts.isEmpty() && unanswered.isEmpty() && !all.has(others)) {
       nothing();
     } else {

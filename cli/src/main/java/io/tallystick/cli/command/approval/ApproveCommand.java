@@ -14,7 +14,6 @@ import io.tallystick.client.ApprovalStatement;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Pages;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.options.WaitingOption;
 import io.tallystick.protocol.Id;
@@ -55,10 +54,6 @@ public class ApproveCommand extends ClientCommand {
 
   @Mixin final WaitingOption failIfWaiting = new WaitingOption();
 
-  public ApproveCommand(Console console) {
-    super(console);
-  }
-
   /** The segment of the request's path after the account. */
   String path() {
     return "approvals";
@@ -95,7 +90,7 @@ public class ApproveCommand extends ClientCommand {
             : first(ids, id -> outcome(api, account, id, key)).orElseThrow(this::notFound);
     boolean refused = answer.has("result") && !RowAnswer.isDone(answer);
     if (view.isEmpty()) {
-      output.print(console(), answer);
+      output.print(answer);
     } else if (refused) {
       RowAnswer.printRefusal(
           console(), Json.text(answer, "kind", "transfer") + " " + what + ", approved,", answer);

@@ -1,7 +1,6 @@
 package io.tallystick.cli.command.approval;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.options.Console;
 import io.tallystick.protocol.policy.Approval;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,10 +19,6 @@ public final class DeclineCommand extends ApproveCommand {
       paramLabel = "TEXT",
       description = "Why, in up to 200 characters. The requester sees it in approval history.")
   String reason = "";
-
-  public DeclineCommand(Console console) {
-    super(console);
-  }
 
   @Override
   protected String path() {

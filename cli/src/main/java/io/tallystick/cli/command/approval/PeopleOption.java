@@ -2,6 +2,7 @@ package io.tallystick.cli.command.approval;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.cli.command.common.CommandOptions;
 import io.tallystick.cli.command.common.NewKeyOption;
 import io.tallystick.options.Invocation;
 import io.tallystick.protocol.member.KeyIds;
@@ -10,15 +11,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The options for an account's approvers, and for the names of their keys. */
-final class PeopleOption {
-  @Spec(Spec.Target.MIXEE)
-  CommandSpec spec;
+final class PeopleOption extends CommandOptions {
 
   @Option(
       names = "--approvers",
@@ -44,7 +40,7 @@ final class PeopleOption {
   ObjectNode addTo(ObjectNode policy) throws IOException {
     for (String entry : names) {
       if (nameEnd(entry) < 0) {
-        throw new ParameterException(spec.commandLine(), "--names takes NAME=KEY, not " + entry);
+        throw usage("--names takes NAME=KEY, not " + entry);
       }
       named(entry, policy);
     }

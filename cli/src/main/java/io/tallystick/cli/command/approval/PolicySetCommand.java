@@ -11,7 +11,6 @@ import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Ledgers;
-import io.tallystick.options.Console;
 import io.tallystick.options.WaitingOption;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,10 +58,6 @@ public final class PolicySetCommand extends ClientCommand {
 
   @Mixin final WaitingOption waiting = new WaitingOption();
 
-  public PolicySetCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(LedgerClient client) throws IOException {
     if (Stream.of(file != null, people.isGiven(), noApprovals).filter(given -> given).count()
@@ -79,7 +74,7 @@ public final class PolicySetCommand extends ClientCommand {
       answer = changed.equals(current(answer)) ? answer : api.post(path, changed);
     }
     if (output.json) {
-      output.print(console(), answer);
+      output.print(answer);
       return waiting.exitCode(answer.has("state"));
     }
     PolicyView view = new PolicyView(Ledgers.readIfSeen(api));

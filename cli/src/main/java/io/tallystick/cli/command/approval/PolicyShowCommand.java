@@ -6,7 +6,6 @@ import io.tallystick.cli.view.PolicyView;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Ledgers;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -19,16 +18,11 @@ public final class PolicyShowCommand extends ClientCommand {
   @Parameters(index = "0", paramLabel = "NAME", description = "The account.")
   String name;
 
-  public PolicyShowCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(LedgerClient client) {
     ApiClient api = client.api();
     JsonNode policy = api.get("/v1/accounts/" + ApiClient.encode(id("account", name)) + "/policy");
-    output.print(
-        console(), policy, () -> new PolicyView(Ledgers.readIfSeen(api)).print(policy, out()));
+    output.print(policy, () -> new PolicyView(Ledgers.readIfSeen(api)).print(policy, out()));
     return ExitCode.DONE;
   }
 }

@@ -7,7 +7,6 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
 import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.options.ReadingOption;
 import io.tallystick.toolkit.Toolkit;
@@ -82,10 +81,6 @@ public final class ScreenCommand extends ClientCommand {
   boolean once;
 
   private boolean anyLeft;
-
-  public ScreenCommand(Console console) {
-    super(console);
-  }
 
   @Override
   protected int run(LedgerClient client) throws IOException {

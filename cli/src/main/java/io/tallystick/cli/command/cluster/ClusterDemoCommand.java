@@ -25,7 +25,6 @@ import io.tallystick.node.KnownBatch;
 import io.tallystick.node.NodeLauncher;
 import io.tallystick.node.VerifyOptions;
 import io.tallystick.node.VerifyReport;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.tables.TextTable;
 import io.tallystick.toolkit.format.Quantities;
@@ -69,16 +68,9 @@ public final class ClusterDemoCommand extends ClusterWork {
   @Mixin final DemoOptions load = new DemoOptions();
 
   private final Supplier<NodeLauncher> launcher;
-  private final DemoTimes times;
 
-  public ClusterDemoCommand(Console console, Supplier<NodeLauncher> launcher) {
-    this(console, launcher, DemoTimes.STANDARD);
-  }
-
-  public ClusterDemoCommand(Console console, Supplier<NodeLauncher> launcher, DemoTimes times) {
-    super(console);
+  public ClusterDemoCommand(Supplier<NodeLauncher> launcher) {
     this.launcher = launcher;
-    this.times = times;
   }
 
   @Override
@@ -110,7 +102,7 @@ public final class ClusterDemoCommand extends ClusterWork {
 
   private int show(ClusterControl control, ClusterProbe probe, DemoPlan demo) {
     DemoOutcome outcome =
-        new ClusterDemo(new Actions(control, probe), demo, times, console()).run();
+        new ClusterDemo(new Actions(control, probe), demo, DemoTimes.STANDARD, console()).run();
     if (!output.json) {
       out().println();
       outcome.chart().forEach(out()::println);
@@ -126,7 +118,7 @@ public final class ClusterDemoCommand extends ClusterWork {
       reports.forEach(
           (node, report) ->
               nodes.addObject().put("node", node).set("report", VerifyView.toJson(report)));
-      output.print(console(), json);
+      output.print(json);
     } else {
       print(outcome, reports, histories);
     }

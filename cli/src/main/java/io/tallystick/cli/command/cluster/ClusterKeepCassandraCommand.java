@@ -3,7 +3,6 @@ package io.tallystick.cli.command.cluster;
 import io.tallystick.cli.cluster.CassandraSupervisor;
 import io.tallystick.cli.cluster.ClusterControl;
 import io.tallystick.cli.cluster.ClusterProbe;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import picocli.CommandLine.Command;
 
@@ -12,18 +11,10 @@ import picocli.CommandLine.Command;
     description = "Run the Cassandra of a cluster until it is stopped or no node is left.",
     footer = {"", "Example:", "  ./tallystick cluster keep-cassandra --data data/cluster"})
 public final class ClusterKeepCassandraCommand extends ClusterWork {
-  public ClusterKeepCassandraCommand(Console console) {
-    super(console);
-  }
 
   @Override
   protected int run(ClusterControl control, ClusterProbe probe) {
-    new CassandraSupervisor(control.folder(), this::tell).run();
+    new CassandraSupervisor(control.folder(), text -> console().tell("Cassandra: " + text)).run();
     return ExitCode.DONE;
-  }
-
-  private void tell(String text) {
-    err().println("Cassandra: " + text);
-    err().flush();
   }
 }

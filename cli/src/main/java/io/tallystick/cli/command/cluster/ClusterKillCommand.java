@@ -3,7 +3,6 @@ package io.tallystick.cli.command.cluster;
 import io.tallystick.cli.cluster.ClusterControl;
 import io.tallystick.cli.cluster.ClusterProbe;
 import io.tallystick.cli.command.common.NodeNumber;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -14,10 +13,6 @@ import picocli.CommandLine.Mixin;
     footer = {"", "Example:", "  ./tallystick cluster kill 1"})
 public final class ClusterKillCommand extends ClusterWork {
   @Mixin public final NodeNumber node = new NodeNumber();
-
-  public ClusterKillCommand(Console console) {
-    super(console);
-  }
 
   @Override
   protected int run(ClusterControl control, ClusterProbe probe) {

@@ -3,16 +3,14 @@ package io.tallystick.cli.command.cluster;
 import io.tallystick.cli.cluster.ClusterPlan;
 import io.tallystick.cli.cluster.ClusterPorts;
 import io.tallystick.cli.command.common.CassandraOption;
+import io.tallystick.cli.command.common.CommandOptions;
 import io.tallystick.options.Invocation;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Options of the cluster to start; shared with the demonstration. */
-final class ClusterPlanOption {
+final class ClusterPlanOption extends CommandOptions {
   /** Further JVM options of each node, which override the cluster's own. */
   private static final String NODE_OPTIONS_VARIABLE = "TALLYSTICK_JAVA_OPTS";
 
@@ -43,9 +41,6 @@ final class ClusterPlanOption {
 
   @Mixin final CassandraOption cassandra = new CassandraOption();
 
-  @Spec(Spec.Target.MIXEE)
-  CommandSpec spec;
-
   ClusterPlan plan() {
     if (nodes != null && !ClusterPlan.NODES_ALLOWED.contains(nodes)) {
       throw usage("--nodes " + nodes + ": takes 1, 3 or 5");
@@ -65,9 +60,5 @@ final class ClusterPlanOption {
         named ? Optional.of(cassandra.choice()) : Optional.empty(),
         Optional.ofNullable(heap),
         more == null ? "" : more);
-  }
-
-  private ParameterException usage(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 }

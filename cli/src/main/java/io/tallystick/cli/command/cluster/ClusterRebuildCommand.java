@@ -15,7 +15,6 @@ import io.tallystick.node.NodeOptions;
 import io.tallystick.node.NodeRole;
 import io.tallystick.node.RebuildOptions;
 import io.tallystick.node.store.NodeFolder;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import java.nio.file.Files;
 import java.util.Optional;
@@ -37,8 +36,7 @@ public final class ClusterRebuildCommand extends ClusterWork {
 
   private final Supplier<NodeLauncher> launcher;
 
-  public ClusterRebuildCommand(Console console, Supplier<NodeLauncher> launcher) {
-    super(console);
+  public ClusterRebuildCommand(Supplier<NodeLauncher> launcher) {
     this.launcher = launcher;
   }
 

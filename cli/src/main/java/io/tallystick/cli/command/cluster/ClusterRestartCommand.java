@@ -5,7 +5,6 @@ import io.tallystick.cli.cluster.ClusterProbe;
 import io.tallystick.cli.cluster.NodeRestart;
 import io.tallystick.cli.command.common.NodeNumber;
 import io.tallystick.cli.console.ProgressLine;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.toolkit.format.Quantities;
 import picocli.CommandLine.Command;
@@ -18,10 +17,6 @@ import picocli.CommandLine.Mixin;
     footer = {"", "Example:", "  ./tallystick cluster restart 1"})
 public final class ClusterRestartCommand extends ClusterWork {
   @Mixin public final NodeNumber node = new NodeNumber();
-
-  public ClusterRestartCommand(Console console) {
-    super(console);
-  }
 
   @Override
   protected int run(ClusterControl control, ClusterProbe probe) {

@@ -4,7 +4,6 @@ import io.tallystick.cli.cluster.ClusterControl;
 import io.tallystick.cli.cluster.ClusterProbe;
 import io.tallystick.cli.cluster.RollingRestart;
 import io.tallystick.cli.console.ProgressLine;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.toolkit.format.Quantities;
 import picocli.CommandLine.Command;
@@ -18,9 +17,6 @@ import picocli.CommandLine.Command;
     },
     footer = {"", "Example:", "  ./tallystick cluster rolling-restart"})
 public final class ClusterRollingRestartCommand extends ClusterWork {
-  public ClusterRollingRestartCommand(Console console) {
-    super(console);
-  }
 
   @Override
   protected int run(ClusterControl control, ClusterProbe probe) {

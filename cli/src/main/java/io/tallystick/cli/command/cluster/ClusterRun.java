@@ -1,7 +1,6 @@
 package io.tallystick.cli.command.cluster;
 
 import io.tallystick.cli.cluster.ClusterControl;
-import io.tallystick.cli.cluster.ClusterStop;
 import io.tallystick.options.Console;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -54,12 +53,7 @@ final class ClusterRun implements AutoCloseable {
   void stop() {
     if (stopping.compareAndSet(false, true)) {
       try {
-        new ClusterStop(control)
-            .run(
-                text -> {
-                  console.err().println(text);
-                  console.err().flush();
-                });
+        control.stop(console::tell);
       } finally {
         stopped.countDown();
       }

@@ -11,7 +11,6 @@ import io.tallystick.cli.cluster.ClusterWatch;
 import io.tallystick.cli.cluster.NodeView;
 import io.tallystick.cli.command.common.OutputOption;
 import io.tallystick.cli.console.ProgressLine;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.tables.TextTable;
 import io.tallystick.toolkit.format.Quantities;
@@ -46,10 +45,6 @@ public final class ClusterStartCommand extends ClusterWork {
       description = "Return once the cluster can settle, and leave it running.")
   boolean detach;
 
-  public ClusterStartCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(ClusterControl control, ClusterProbe probe) {
     ClusterPlan asked = plan.plan();
@@ -80,8 +75,7 @@ public final class ClusterStartCommand extends ClusterWork {
   private void print(ClusterControl control, ClusterView view, long startNanos) {
     PrintWriter out = out();
     if (output.json) {
-      output.print(
-          console(), new ClusterStatusText(control.folder(), control.file(), view).toJson());
+      output.print(new ClusterStatusText(control.folder(), control.file(), view).toJson());
       return;
     }
     ClusterFolder folder = control.folder();

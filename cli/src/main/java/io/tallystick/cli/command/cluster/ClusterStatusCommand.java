@@ -6,7 +6,6 @@ import io.tallystick.cli.cluster.ClusterProbe;
 import io.tallystick.cli.cluster.ClusterStatusText;
 import io.tallystick.cli.cluster.ClusterView;
 import io.tallystick.cli.command.common.OutputOption;
-import io.tallystick.options.Console;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -26,20 +25,12 @@ import picocli.CommandLine.Mixin;
 public final class ClusterStatusCommand extends ClusterWork {
   @Mixin final OutputOption output = new OutputOption();
 
-  public ClusterStatusCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(ClusterControl control, ClusterProbe probe) {
     ClusterFile file = control.file();
     ClusterView view = probe.look(file);
     ClusterStatusText text = new ClusterStatusText(control.folder(), file, view);
-    if (output.json) {
-      output.print(console(), text.toJson());
-    } else {
-      text.print(out());
-    }
+    output.print(text.toJson(), () -> text.print(out()));
     return view.exitCode();
   }
 }

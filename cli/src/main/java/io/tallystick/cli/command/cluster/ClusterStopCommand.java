@@ -2,8 +2,6 @@ package io.tallystick.cli.command.cluster;
 
 import io.tallystick.cli.cluster.ClusterControl;
 import io.tallystick.cli.cluster.ClusterProbe;
-import io.tallystick.cli.cluster.ClusterStop;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import picocli.CommandLine.Command;
 
@@ -12,19 +10,11 @@ import picocli.CommandLine.Command;
     description = "Stop all nodes of a cluster, then its Cassandra. The data stays.",
     footer = {"", "Example:", "  ./tallystick cluster stop"})
 public final class ClusterStopCommand extends ClusterWork {
-  public ClusterStopCommand(Console console) {
-    super(console);
-  }
 
   @Override
   protected int run(ClusterControl control, ClusterProbe probe) {
     boolean ran = control.file().isRunning();
-    new ClusterStop(control)
-        .run(
-            text -> {
-              err().println(text);
-              err().flush();
-            });
+    control.stop(console()::tell);
     out().println(ran ? "Stopped." : "The cluster is not running.");
     return ExitCode.DONE;
   }

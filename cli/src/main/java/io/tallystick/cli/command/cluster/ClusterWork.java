@@ -10,7 +10,6 @@ import io.tallystick.cli.command.common.DefaultFolder;
 import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.client.ClientConfig;
 import io.tallystick.client.ClientOptions;
-import io.tallystick.options.Console;
 import io.tallystick.options.Invocation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,10 +36,6 @@ abstract class ClusterWork extends ConsoleCommand {
       description =
           "An operator's private key, if the nodes require signed requests (default: environment variable TALLYSTICK_KEY).")
   Path key;
-
-  ClusterWork(Console console) {
-    super(console);
-  }
 
   final ClusterFolder folder() {
     return new ClusterFolder(
@@ -75,11 +70,6 @@ abstract class ClusterWork extends ConsoleCommand {
 
   /** Runs the command; returns the exit code. */
   abstract int run(ClusterControl control, ClusterProbe probe);
-
-  /** A line that is redrawn during a wait. */
-  final ProgressLine progress() {
-    return new ProgressLine(console(), System::nanoTime);
-  }
 
   /** A consumer that shows the current step. */
   static Consumer<String> on(ProgressLine line) {

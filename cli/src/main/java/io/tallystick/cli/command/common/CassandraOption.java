@@ -4,13 +4,10 @@ import io.tallystick.base.process.CassandraJava;
 import io.tallystick.node.CassandraChoice;
 import java.io.PrintWriter;
 import java.util.Optional;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code --cassandra} and {@code --without-cassandra}. */
-public final class CassandraOption {
+public final class CassandraOption extends CommandOptions {
   private static final int PORT_MAX = 65_535;
 
   @Option(
@@ -23,9 +20,6 @@ public final class CassandraOption {
 
   @Option(names = "--without-cassandra", description = "Use only the local store.")
   public boolean without;
-
-  @Spec(Spec.Target.MIXEE)
-  CommandSpec spec;
 
   /** Whether an external Cassandra is configured. */
   public boolean isExternal() {
@@ -69,9 +63,5 @@ public final class CassandraOption {
       }
     }
     throw usage("--cassandra takes HOST:PORT such as 10.0.0.5:9042, not " + address);
-  }
-
-  private ParameterException usage(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 }

@@ -6,10 +6,8 @@ import io.tallystick.base.TerminalText;
 import io.tallystick.cli.console.Remedies;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.ClientOptions;
-import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.LedgerInfo;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.options.Failure;
 import io.tallystick.options.grammar.FailureReport;
@@ -20,18 +18,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParameterException;
 
 /** Base class of commands that send requests to a server. */
-public abstract class ClientCommand extends ConsoleCommand implements FailureReport {
+public abstract class ClientCommand extends ResultCommand implements FailureReport {
   @Mixin protected final ServerOption server = new ServerOption();
-  @Mixin protected final OutputOption output = new OutputOption();
-
-  protected ClientCommand(Console console) {
-    super(console);
-  }
 
   @Override
   public final Integer call() throws Exception {
@@ -79,14 +72,14 @@ public abstract class ClientCommand extends ConsoleCommand implements FailureRep
    * Reports the result of a request with one row, and returns the exit code.
    *
    * @param what its subject, such as {@code account shop:7}
-   * @param done the line to print for a row that took effect, given its result
+   * @param done the line to print for a row that took effect
    */
-  protected final int report(JsonNode response, String what, UnaryOperator<String> done) {
+  protected final int report(JsonNode response, String what, Function<JsonNode, String> done) {
     JsonNode row = RowAnswer.only(response);
     if (output.json) {
-      output.print(console(), row);
+      output.print(row);
     } else if (RowAnswer.isDone(row)) {
-      out().println(done.apply(Json.text(row, "result")));
+      out().println(done.apply(row));
     } else {
       RowAnswer.printRefusal(console(), what, row);
     }

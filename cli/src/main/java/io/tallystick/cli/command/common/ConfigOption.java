@@ -3,13 +3,10 @@ package io.tallystick.cli.command.common;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code --config}. */
-public final class ConfigOption {
+public final class ConfigOption extends CommandOptions {
   @Option(
       names = "--config",
       paramLabel = "FILE",
@@ -18,9 +15,6 @@ public final class ConfigOption {
               + " settings.")
   Path config;
 
-  @Spec(Spec.Target.MIXEE)
-  CommandSpec spec;
-
   /** The absolute path; empty if the option is not given. */
   public Optional<Path> file() {
     if (config == null) {
@@ -28,8 +22,7 @@ public final class ConfigOption {
     }
     Path file = config.toAbsolutePath().normalize();
     if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
-      throw new ParameterException(
-          spec.commandLine(), "--config " + file + ": no such file, or it cannot be read");
+      throw usage("--config " + file + ": no such file, or it cannot be read");
     }
     return Optional.of(file);
   }

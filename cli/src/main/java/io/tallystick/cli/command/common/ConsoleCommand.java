@@ -1,7 +1,9 @@
 package io.tallystick.cli.command.common;
 
+import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.options.Console;
 import io.tallystick.options.HelpOption;
+import io.tallystick.options.Invocation;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
@@ -14,24 +16,23 @@ public abstract class ConsoleCommand implements Callable<Integer> {
   @Mixin final HelpOption help = new HelpOption();
   @Spec protected CommandSpec spec;
 
-  private final Console console;
-
-  protected ConsoleCommand(Console console) {
-    this.console = console;
-  }
-
   public final Console console() {
-    return console;
+    return Invocation.of(spec).console();
   }
 
   /** For results. */
   public final PrintWriter out() {
-    return console.out();
+    return console().out();
   }
 
   /** For progress, warnings and refusals. */
   public final PrintWriter err() {
-    return console.err();
+    return console().err();
+  }
+
+  /** A line that is redrawn during a wait. */
+  protected final ProgressLine progress() {
+    return new ProgressLine(console(), System::nanoTime);
   }
 
   /** Fails with a usage error unless an option's value is in an inclusive range. */

@@ -5,10 +5,9 @@ import java.nio.file.Path;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code --data} of commands that use a data folder. */
-public final class DataOption {
+public final class DataOption extends CommandOptions {
   static final String DEFAULT_FOLDER = "data";
 
   @Option(
@@ -18,9 +17,6 @@ public final class DataOption {
           "The data folder, relative to the current one (default: ./data, or below"
               + " ~/.local/share/tallystick if the current folder is not writable).")
   public Path data;
-
-  @Spec(Spec.Target.MIXEE)
-  CommandSpec spec;
 
   public boolean isNamed() {
     return data != null;

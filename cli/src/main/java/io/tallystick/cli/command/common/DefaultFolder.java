@@ -8,22 +8,12 @@ import picocli.CommandLine.Model.CommandSpec;
 /**
  * Default locations of folders: in the current one, or in the user's home if the current one is not
  * writable, as with an installed package. Users without a home get the temporary folder.
+ *
+ * @param current working directory
+ * @param home the user's home; may be missing
+ * @param temporary the last resort
  */
-public final class DefaultFolder {
-  private final Path current;
-  private final Path home;
-  private final Path temporary;
-
-  /**
-   * @param current working directory
-   * @param home the user's home; may be missing
-   * @param temporary the last resort
-   */
-  DefaultFolder(Path current, Path home, Path temporary) {
-    this.current = current;
-    this.home = home;
-    this.temporary = temporary;
-  }
+public record DefaultFolder(Path current, Path home, Path temporary) {
 
   public static DefaultFolder forCommand(CommandSpec command) {
     return new DefaultFolder(

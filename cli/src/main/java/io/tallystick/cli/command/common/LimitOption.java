@@ -8,7 +8,6 @@ import io.tallystick.client.Ledgers;
 import io.tallystick.client.Pages;
 import io.tallystick.options.ExitCode;
 import io.tallystick.tables.TextTable;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.function.BiFunction;
 import picocli.CommandLine.Option;
@@ -43,18 +42,16 @@ public final class LimitOption {
     List<JsonNode> found = Pages.first(api, query.text(), listing.name(), limit + 1);
     List<JsonNode> shown = found.subList(0, Math.min(limit, found.size()));
     boolean hasMore = found.size() > limit;
-    PrintWriter out = command.console().out();
-    if (command.output.json) {
-      ObjectNode answer = JsonNodeFactory.instance.objectNode();
-      answer.putArray(listing.name()).addAll(shown);
-      command.output.print(command.console(), answer.put("more", hasMore));
-    } else if (shown.isEmpty()) {
-      out.println(listing.none());
-    } else {
-      listing.table().apply(shown, Ledgers.read(api)).print(out);
-      if (hasMore) {
-        out.println(listing.more() + ": raise --limit.");
-      }
+    ObjectNode answer = JsonNodeFactory.instance.objectNode();
+    answer.putArray(listing.name()).addAll(shown);
+    answer.put("more", hasMore);
+    command.output.printList(
+        answer,
+        listing.name(),
+        listing.none(),
+        () -> listing.table().apply(shown, Ledgers.read(api)));
+    if (hasMore && !command.output.json) {
+      command.out().println(listing.more() + ": raise --limit.");
     }
     return ExitCode.DONE;
   }

@@ -14,13 +14,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** A public key to add, with its roles and validity. */
-public final class NewKeyOption {
+public final class NewKeyOption extends CommandOptions {
   @Option(
       names = "--public-key",
       required = true,
@@ -49,9 +46,6 @@ public final class NewKeyOption {
       paramLabel = "TIME",
       description = "End of validity (default: none).")
   String notAfter;
-
-  @Spec(Spec.Target.MIXEE)
-  CommandSpec spec;
 
   /** Bytes of the public key; for a private key file, its public part. */
   public byte[] bytes() throws IOException {
@@ -111,9 +105,5 @@ public final class NewKeyOption {
     } catch (TallystickException e) {
       throw usage(option + " " + text + ": " + e.getMessage());
     }
-  }
-
-  private ParameterException usage(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 }

@@ -2,18 +2,13 @@ package io.tallystick.cli.command.common;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.node.NodePeers;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** A node's number as the only argument. */
-public final class NodeNumber {
+public final class NodeNumber extends CommandOptions {
   @Parameters(paramLabel = "N", description = "The node's number.")
   public String node;
-
-  @Spec(Spec.Target.MIXEE)
-  CommandSpec spec;
 
   public int value() {
     try {

@@ -10,7 +10,6 @@ import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.Ledgers;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExplainedFailure;
 import io.tallystick.options.Failure;
 import io.tallystick.options.JsonText;
@@ -37,21 +36,27 @@ public abstract class SubmissionCommand extends ClientCommand {
 
   @Mixin final WaitingOption waiting = new WaitingOption();
 
+  private final String subject;
+  private final String effect;
+
   /** A row of the request. */
   public record Row(String id, @JsonUnwrapped Record fields, Optional<String> note) {}
 
-  protected SubmissionCommand(Console console) {
-    super(console);
+  /**
+   * @param subject the word for the transfer in messages, such as {@code escrow}
+   * @param effect the word for its effect on the amount, such as {@code held}
+   */
+  protected SubmissionCommand(String subject, String effect) {
+    this.subject = subject;
+    this.effect = effect;
   }
 
   /** All fields of the request but its id and note. Nothing is sent if it throws. */
   protected abstract Record fields(ApiClient api);
 
-  /** The word for the transfer in messages, such as {@code escrow}. */
-  protected abstract String subject();
-
-  /** The word for its effect on the amount, such as {@code held}. */
-  protected abstract String effect();
+  protected String effect() {
+    return effect;
+  }
 
   @Override
   protected final int run(LedgerClient client) {
@@ -63,8 +68,8 @@ public abstract class SubmissionCommand extends ClientCommand {
       err().println("id " + chosen);
     }
     JsonNode answer = submit(api, row);
-    String what = subject() + " " + chosen;
-    output.print(console(), answer, () -> RowAnswer.print(console(), api, what, effect(), answer));
+    String what = subject + " " + chosen;
+    output.print(answer, () -> RowAnswer.print(console(), api, what, effect(), answer));
     RowAnswer.requireWritten(console(), what, "the command with --id " + chosen, answer);
     return RowAnswer.exitCode(answer, waiting);
   }

@@ -7,7 +7,6 @@ import io.tallystick.cli.command.common.Seconds;
 import io.tallystick.cli.command.common.SubmissionCommand;
 import io.tallystick.cli.command.common.UserData;
 import io.tallystick.client.ApiClient;
-import io.tallystick.options.Console;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,8 +69,8 @@ public final class EscrowCreateCommand extends SubmissionCommand {
       Optional<String> pendingId,
       @JsonUnwrapped UserData userData) {}
 
-  public EscrowCreateCommand(Console console) {
-    super(console);
+  public EscrowCreateCommand() {
+    super("escrow", "held");
   }
 
   @Override
@@ -94,15 +93,5 @@ public final class EscrowCreateCommand extends SubmissionCommand {
         flags,
         optionalId("--pending-id", pendingId),
         references.userData(this));
-  }
-
-  @Override
-  protected String effect() {
-    return "held";
-  }
-
-  @Override
-  protected String subject() {
-    return "escrow";
   }
 }

@@ -11,7 +11,6 @@ import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.Ledgers;
 import io.tallystick.client.Transfer;
 import io.tallystick.client.WaitingApproval;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.options.WaitingOption;
 import io.tallystick.protocol.Id;
@@ -52,10 +51,6 @@ abstract class EscrowEndCommand extends ClientCommand {
 
   @Mixin final WaitingOption failIfWaiting = new WaitingOption();
 
-  EscrowEndCommand(Console console) {
-    super(console);
-  }
-
   /** The post or void of an escrow, with everything but its id. */
   abstract Transfer end(LedgerClient client, EscrowEnding.Hold hold);
 
@@ -73,7 +68,7 @@ abstract class EscrowEndCommand extends ClientCommand {
     EscrowEnding.Ended ended =
         ending.end(holds, holds.stream().map(hold -> end(client, hold)).toList(), name);
     if (output.json) {
-      output.print(console(), json(ended));
+      output.print(json(ended));
     } else if (ended.waiting().isPresent()) {
       printWaiting(ended.waiting().get());
     } else if (ended.isDone()) {

@@ -6,7 +6,6 @@ import io.tallystick.cli.command.common.LimitOption.Listing;
 import io.tallystick.cli.command.common.Query;
 import io.tallystick.cli.view.HoldView;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.options.Console;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,10 +25,6 @@ public final class EscrowListCommand extends ClientCommand {
   String account;
 
   @Mixin final LimitOption limit = new LimitOption();
-
-  public EscrowListCommand(Console console) {
-    super(console);
-  }
 
   @Override
   protected int run(LedgerClient client) {

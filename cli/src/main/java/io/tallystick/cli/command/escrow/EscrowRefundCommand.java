@@ -2,7 +2,6 @@ package io.tallystick.cli.command.escrow;
 
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Transfer;
-import io.tallystick.options.Console;
 import io.tallystick.toolkit.escrow.EscrowEnding;
 import picocli.CommandLine.Command;
 
@@ -15,9 +14,6 @@ import picocli.CommandLine.Command;
     },
     footer = {"", "Example:", "  ./tallystick escrow refund @insurer/claim-7"})
 public final class EscrowRefundCommand extends EscrowEndCommand {
-  public EscrowRefundCommand(Console console) {
-    super(console);
-  }
 
   @Override
   protected Transfer end(LedgerClient client, EscrowEnding.Hold hold) {

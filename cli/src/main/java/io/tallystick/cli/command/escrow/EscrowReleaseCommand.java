@@ -4,7 +4,6 @@ import io.tallystick.client.LedgerClient;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.Ledgers;
 import io.tallystick.client.Transfer;
-import io.tallystick.options.Console;
 import io.tallystick.toolkit.escrow.EscrowEnding;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -40,10 +39,6 @@ public final class EscrowReleaseCommand extends EscrowEndCommand {
 
   @Option(names = "--fulfilment", paramLabel = "HEX", description = "The secret of a hash lock.")
   String fulfilment;
-
-  public EscrowReleaseCommand(Console console) {
-    super(console);
-  }
 
   @Override
   protected Transfer end(LedgerClient client, EscrowEnding.Hold hold) {

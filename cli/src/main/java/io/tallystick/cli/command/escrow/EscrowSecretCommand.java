@@ -1,16 +1,12 @@
 package io.tallystick.cli.command.escrow;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.tallystick.cli.command.common.ConsoleCommand;
-import io.tallystick.cli.command.common.OutputOption;
+import io.tallystick.cli.command.common.ResultCommand;
 import io.tallystick.client.EscrowTerms;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.protocol.Escrows;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** {@code escrow secret create}. */
 @Command(
@@ -18,12 +14,9 @@ import picocli.CommandLine.Mixin;
         "Create a random fulfilment and its condition for a hash lock. Requires no server. Keep the"
             + " fulfilment secret until the payment is due.",
     footer = {"", "Example:", "  ./tallystick escrow secret create"})
-public final class EscrowSecretCommand extends ConsoleCommand {
-  @Mixin final OutputOption output = new OutputOption();
+public final class EscrowSecretCommand extends ResultCommand {
 
-  public EscrowSecretCommand(Console console) {
-    super(console);
-  }
+  record Printed(String condition, String fulfilment) {}
 
   @Override
   public Integer call() {
@@ -32,12 +25,7 @@ public final class EscrowSecretCommand extends ConsoleCommand {
     String fulfilment = HexFormat.of().formatHex(secret);
     String condition = EscrowTerms.conditionOf(fulfilment);
     if (output.json) {
-      output.print(
-          console(),
-          JsonNodeFactory.instance
-              .objectNode()
-              .put("condition", condition)
-              .put("fulfilment", fulfilment));
+      output.print(new Printed(condition, fulfilment));
     } else {
       out().println("condition   " + condition);
       out().println("fulfilment  " + fulfilment);

@@ -80,7 +80,6 @@ final class ChangesOption {
   }
 
   private static void note(Console console, String text) {
-    console.err().println(TerminalText.of(text));
-    console.err().flush();
+    console.tell(TerminalText.of(text));
   }
 }

@@ -5,7 +5,6 @@ import io.tallystick.cli.command.common.RetryOption;
 import io.tallystick.cli.command.common.SpreadsheetOption;
 import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.toolkit.Toolkit;
 import io.tallystick.toolkit.bulk.ExportJob;
@@ -51,10 +50,6 @@ public final class ExportCommand extends ClientCommand {
   @Mixin final ChangesOption changes = new ChangesOption();
   @Mixin final RetryOption retry = new RetryOption();
 
-  public ExportCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(LedgerClient client) throws IOException, InterruptedException {
     if (!changes.isChosen()) {
@@ -85,7 +80,7 @@ public final class ExportCommand extends ClientCommand {
     requireApart("--accounts-file", accounts, transfers);
     requireApart("--transfers-file", transfers, accounts);
     ExportJob.Summary summary;
-    try (ProgressLine progress = new ProgressLine(console(), System::nanoTime)) {
+    try (ProgressLine progress = progress()) {
       summary =
           Toolkit.on(client)
               .reportingTo(progress)
@@ -97,7 +92,7 @@ public final class ExportCommand extends ClientCommand {
                       writing.spreadsheet));
     }
     if (output.json) {
-      output.print(console(), summary.toJson());
+      output.print(summary.toJson());
     } else {
       out()
           .printf(

@@ -5,7 +5,6 @@ import io.tallystick.cli.command.common.RetryOption;
 import io.tallystick.cli.command.common.SpreadsheetOption;
 import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.options.Failure;
 import io.tallystick.options.ReadingOption;
@@ -75,10 +74,6 @@ public final class ImportCommand extends ClientCommand {
 
   @Mixin final WaitingOption waiting = new WaitingOption();
 
-  public ImportCommand(Console console) {
-    super(console);
-  }
-
   @Override
   public Failure explain(Throwable thrown) {
     Failure failure = super.explain(thrown);
@@ -108,11 +103,11 @@ public final class ImportCommand extends ClientCommand {
             writing.spreadsheet,
             reading.get());
     ImportJob.Summary summary;
-    try (ProgressLine progress = new ProgressLine(console(), System::nanoTime)) {
+    try (ProgressLine progress = progress()) {
       summary = Toolkit.on(client).reportingTo(progress).retryFor(retry.time()).importFiles(files);
     }
     if (output.json) {
-      output.print(console(), summary.toJson());
+      output.print(summary.toJson());
     } else {
       summary.toTable().print(out());
       out().println("took " + Quantities.duration(summary.elapsedNanos()));

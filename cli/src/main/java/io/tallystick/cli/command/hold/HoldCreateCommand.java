@@ -7,7 +7,6 @@ import io.tallystick.cli.command.common.Seconds;
 import io.tallystick.cli.command.common.SubmissionCommand;
 import io.tallystick.cli.command.common.UserData;
 import io.tallystick.client.ApiClient;
-import io.tallystick.options.Console;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -40,8 +39,8 @@ public final class HoldCreateCommand extends SubmissionCommand {
       Optional<Long> timeout,
       @JsonUnwrapped UserData userData) {}
 
-  public HoldCreateCommand(Console console) {
-    super(console);
+  public HoldCreateCommand() {
+    super("hold", "held");
   }
 
   @Override
@@ -51,15 +50,5 @@ public final class HoldCreateCommand extends SubmissionCommand {
         List.of("pending"),
         Optional.ofNullable(timeout),
         references.userData(this));
-  }
-
-  @Override
-  protected String subject() {
-    return "hold";
-  }
-
-  @Override
-  protected String effect() {
-    return "held";
   }
 }

@@ -6,7 +6,6 @@ import io.tallystick.cli.command.common.LimitOption.Listing;
 import io.tallystick.cli.command.common.Query;
 import io.tallystick.cli.view.HoldView;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.options.Console;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,10 +36,6 @@ public final class HoldListCommand extends ClientCommand {
   String ledger;
 
   @Mixin final LimitOption limit = new LimitOption();
-
-  public HoldListCommand(Console console) {
-    super(console);
-  }
 
   @Override
   protected int run(LedgerClient client) {

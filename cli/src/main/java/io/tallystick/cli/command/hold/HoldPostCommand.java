@@ -2,7 +2,6 @@ package io.tallystick.cli.command.hold;
 
 import io.tallystick.cli.command.common.SubmissionCommand;
 import io.tallystick.client.ApiClient;
-import io.tallystick.options.Console;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -30,8 +29,8 @@ public final class HoldPostCommand extends SubmissionCommand {
 
   record Fields(String pendingId, List<String> flags, Optional<String> amount) {}
 
-  public HoldPostCommand(Console console) {
-    super(console);
+  public HoldPostCommand() {
+    super("post", "settled");
   }
 
   @Override
@@ -42,15 +41,5 @@ public final class HoldPostCommand extends SubmissionCommand {
         List.of("post_pending_transfer"),
         Optional.ofNullable(amount)
             .map(typed -> Long.toString(minorUnits(typed, ledgerOfHold(api, hold)))));
-  }
-
-  @Override
-  protected String subject() {
-    return "post";
-  }
-
-  @Override
-  protected String effect() {
-    return "settled";
   }
 }

@@ -9,7 +9,6 @@ import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Ledgers;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -20,10 +19,6 @@ import picocli.CommandLine.Parameters;
 public final class HoldShowCommand extends ClientCommand {
   @Parameters(index = "0", paramLabel = "HOLD", description = "The id of the hold.")
   String hold;
-
-  public HoldShowCommand(Console console) {
-    super(console);
-  }
 
   @Override
   protected int run(LedgerClient client) {
@@ -36,9 +31,7 @@ public final class HoldShowCommand extends ClientCommand {
           "Transfer " + hold + " is not a hold: see ./tallystick transfer show.");
     }
     output.print(
-        console(),
-        transfer,
-        () -> TransferView.facts(hold, transfer, Ledgers.read(api)).print(out()));
+        transfer, () -> TransferView.facts(hold, transfer, Ledgers.read(api)).print(out()));
     return ExitCode.DONE;
   }
 }

@@ -2,7 +2,6 @@ package io.tallystick.cli.command.hold;
 
 import io.tallystick.cli.command.common.SubmissionCommand;
 import io.tallystick.client.ApiClient;
-import io.tallystick.options.Console;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -16,23 +15,13 @@ public final class HoldVoidCommand extends SubmissionCommand {
 
   record Fields(String pendingId, List<String> flags) {}
 
-  public HoldVoidCommand(Console console) {
-    super(console);
+  public HoldVoidCommand() {
+    super("void", "voided");
   }
 
   @Override
   protected Record fields(ApiClient api) {
     requireHold(api, id("hold", hold));
     return new Fields(hold, List.of("void_pending_transfer"));
-  }
-
-  @Override
-  protected String subject() {
-    return "void";
-  }
-
-  @Override
-  protected String effect() {
-    return "voided";
   }
 }

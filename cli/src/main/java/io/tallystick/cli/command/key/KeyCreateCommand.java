@@ -1,15 +1,12 @@
 package io.tallystick.cli.command.key;
 
-import io.tallystick.cli.command.common.ConsoleCommand;
-import io.tallystick.cli.command.common.OutputOption;
-import io.tallystick.options.Console;
+import io.tallystick.cli.command.common.ResultCommand;
 import io.tallystick.options.ExitCode;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.SigningKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code key create}. */
@@ -25,15 +22,10 @@ import picocli.CommandLine.Parameters;
       "  ./tallystick key create bank-a.pem",
       "  ./tallystick key create operator.pem --json"
     })
-public final class KeyCreateCommand extends ConsoleCommand {
-  @Mixin final OutputOption output = new OutputOption();
+public final class KeyCreateCommand extends ResultCommand {
 
   @Parameters(index = "0", paramLabel = "FILE", description = "Target file for the private key.")
   Path file;
-
-  public KeyCreateCommand(Console console) {
-    super(console);
-  }
 
   @Override
   public Integer call() throws IOException {

@@ -1,29 +1,21 @@
 package io.tallystick.cli.command.key;
 
-import io.tallystick.cli.command.common.ConsoleCommand;
-import io.tallystick.cli.command.common.OutputOption;
-import io.tallystick.options.Console;
+import io.tallystick.cli.command.common.ResultCommand;
 import io.tallystick.options.ExitCode;
 import io.tallystick.protocol.key.KeyFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code key show}. */
 @Command(
     description = "Show the id and public key of a private key file.",
     footer = {"", "Example:", "  ./tallystick key show bank-a.pem"})
-public final class KeyShowCommand extends ConsoleCommand {
-  @Mixin final OutputOption output = new OutputOption();
+public final class KeyShowCommand extends ResultCommand {
 
   @Parameters(index = "0", paramLabel = "FILE", description = "The private key file.")
   Path file;
-
-  public KeyShowCommand(Console console) {
-    super(console);
-  }
 
   @Override
   public Integer call() throws IOException {

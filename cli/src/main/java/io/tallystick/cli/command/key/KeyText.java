@@ -21,7 +21,7 @@ final class KeyText {
           .put("id", KeyIds.text(key.id()))
           .put("type", key.type().wireName())
           .put("public_key", PublicKeyText.write(key.publicKey()));
-      output.print(console, json);
+      output.print(json);
       return;
     }
     TextTable.facts()

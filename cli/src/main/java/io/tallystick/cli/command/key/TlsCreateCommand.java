@@ -3,15 +3,12 @@ package io.tallystick.cli.command.key;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.cli.command.common.ConsoleCommand;
-import io.tallystick.cli.command.common.OutputOption;
+import io.tallystick.cli.command.common.ResultCommand;
 import io.tallystick.config.tls.DevCertificates;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code tls create}. */
@@ -29,10 +26,8 @@ import picocli.CommandLine.Option;
       "  ./tallystick tls create --out /etc/tallystick/tls --nodes 5 \\",
       "      --host-name db1.example.org --host-name 10.0.0.1"
     })
-public final class TlsCreateCommand extends ConsoleCommand {
+public final class TlsCreateCommand extends ResultCommand {
   private static final int NODES_MAX = 99;
-
-  @Mixin final OutputOption output = new OutputOption();
 
   @Option(
       names = "--out",
@@ -54,10 +49,6 @@ public final class TlsCreateCommand extends ConsoleCommand {
       description = "Further host name or IP address of the nodes; repeatable.")
   List<String> names;
 
-  public TlsCreateCommand(Console console) {
-    super(console);
-  }
-
   @Override
   public Integer call() {
     if (nodes < 1 || nodes > NODES_MAX) {
@@ -76,7 +67,7 @@ public final class TlsCreateCommand extends ConsoleCommand {
       json.put("ca", folder.resolve("ca.crt").toString());
       ArrayNode folders = json.putArray("folders");
       made.forEach(path -> folders.add(path.toString()));
-      output.print(console(), json);
+      output.print(json);
     } else {
       out().println("CA       " + folder.resolve("ca.crt"));
       for (Path path : made) {

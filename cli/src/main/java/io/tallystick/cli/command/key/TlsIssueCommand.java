@@ -2,10 +2,8 @@ package io.tallystick.cli.command.key;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.cli.command.common.ConsoleCommand;
-import io.tallystick.cli.command.common.OutputOption;
+import io.tallystick.cli.command.common.ResultCommand;
 import io.tallystick.config.tls.DevCertificates;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.PublicKeyInfo;
@@ -15,7 +13,6 @@ import io.tallystick.tables.TextTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -33,10 +30,8 @@ import picocli.CommandLine.Parameters;
       "  ./tallystick tls issue bank-a.pem",
       "  ./tallystick tls issue bank-a.pem --ca data/tls --out bank-a.crt"
     })
-public final class TlsIssueCommand extends ConsoleCommand {
+public final class TlsIssueCommand extends ResultCommand {
   private static final String KEY_SUFFIX = ".pem";
-
-  @Mixin final OutputOption output = new OutputOption();
 
   @Parameters(index = "0", paramLabel = "FILE", description = "The private key, from key create.")
   Path keyFile;
@@ -55,10 +50,6 @@ public final class TlsIssueCommand extends ConsoleCommand {
           "Target file for the certificate (default: the key's name with the ending .crt).")
   public Path out;
 
-  public TlsIssueCommand(Console console) {
-    super(console);
-  }
-
   @Override
   public Integer call() throws IOException {
     SigningKey key = KeyFile.read(keyFile);
@@ -68,7 +59,7 @@ public final class TlsIssueCommand extends ConsoleCommand {
     if (output.json) {
       ObjectNode json = JsonNodeFactory.instance.objectNode();
       json.put("certificate", certificate.toString()).put("key_id", KeyIds.text(key.id()));
-      output.print(console(), json);
+      output.print(json);
     } else {
       TextTable.facts()
           .fact("certificate", certificate.toString())

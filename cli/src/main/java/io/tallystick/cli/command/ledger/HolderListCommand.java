@@ -5,7 +5,6 @@ import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.cli.command.common.SpreadsheetOption;
 import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.tables.TextTable;
 import io.tallystick.toolkit.Toolkit;
@@ -75,15 +74,11 @@ public final class HolderListCommand extends ClientCommand {
     }
   }
 
-  public HolderListCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(LedgerClient client) throws IOException {
     OptionalLong time = at == null ? OptionalLong.empty() : OptionalLong.of(nanos("--at", at));
     Register register;
-    try (ProgressLine progress = new ProgressLine(console(), System::nanoTime)) {
+    try (ProgressLine progress = progress()) {
       Toolkit toolkit = Toolkit.on(client).reportingTo(progress);
       register =
           time.isPresent()
@@ -94,7 +89,7 @@ public final class HolderListCommand extends ClientCommand {
       RegisterFile.write(register, file, format.spreadsheet);
     }
     if (output.json) {
-      output.print(console(), printed(register));
+      output.print(printed(register));
     } else {
       print(register);
     }

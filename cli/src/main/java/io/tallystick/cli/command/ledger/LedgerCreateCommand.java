@@ -5,11 +5,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.api.format.Iso4217;
 import io.tallystick.cli.command.common.ClientCommand;
-import io.tallystick.cli.command.common.RowAnswer;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.LedgerInfo;
-import io.tallystick.options.Console;
 import io.tallystick.protocol.LedgerRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -60,10 +58,6 @@ public final class LedgerCreateCommand extends ClientCommand {
           "Make it a private ledger: only this participant and operators open accounts. Cannot be changed.")
   String registrar;
 
-  public LedgerCreateCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(LedgerClient client) {
     boolean whole = id != null && scale != null;
@@ -83,18 +77,14 @@ public final class LedgerCreateCommand extends ClientCommand {
     if (registrar != null) {
       request.put("registrar", registrar);
     }
-    JsonNode answer = RowAnswer.only(client.api().post("/v1/ledgers", request));
-    if (output.json) {
-      output.print(console(), answer);
-    } else if (RowAnswer.isDone(answer)) {
-      LedgerInfo ledger = LedgerInfo.of(answer);
-      out()
-          .printf(
-              "%s: ledger %s, number %d, %d decimal places%n",
-              Json.text(answer, "result"), ledger.code(), ledger.unsignedNumber(), ledger.scale());
-    } else {
-      RowAnswer.printRefusal(console(), "ledger " + code, answer);
-    }
-    return RowAnswer.exitCode(answer);
+    return report(
+        client.api().post("/v1/ledgers", request), "ledger " + code, LedgerCreateCommand::done);
+  }
+
+  private static String done(JsonNode answer) {
+    LedgerInfo ledger = LedgerInfo.of(answer);
+    return "%s: ledger %s, number %d, %d decimal places"
+        .formatted(
+            Json.text(answer, "result"), ledger.code(), ledger.unsignedNumber(), ledger.scale());
   }
 }

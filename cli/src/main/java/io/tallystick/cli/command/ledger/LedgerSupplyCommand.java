@@ -7,7 +7,6 @@ import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.client.BalanceSheet;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.LedgerInfo;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.toolkit.format.Quantities;
 import io.tallystick.toolkit.format.Times;
@@ -47,10 +46,6 @@ public final class LedgerSupplyCommand extends ClientCommand {
           "Book a transfer of 0 on the issue account, and write the account's whole history with proofs, for receipt verify.")
   Path file;
 
-  public LedgerSupplyCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(LedgerClient client) throws IOException {
     IssuedLedger issued = IssuedLedger.read(client.api(), ledger);
@@ -73,7 +68,7 @@ public final class LedgerSupplyCommand extends ClientCommand {
     draft.toFile().deleteOnExit();
     try {
       ReceiptFetch proofs = ReceiptFetch.patient(client.api(), server.options().participant());
-      try (ProgressLine progress = new ProgressLine(console(), System::nanoTime);
+      try (ProgressLine progress = progress();
           Writer out = Files.newBufferedWriter(draft)) {
         new SupplyFetch(client, issued, proofs)
             .fetch(
@@ -92,20 +87,11 @@ public final class LedgerSupplyCommand extends ClientCommand {
   }
 
   private void print(LedgerInfo info, long supply, long timestampNs) {
-    if (output.json) {
-      ObjectNode json = JsonNodeFactory.instance.objectNode();
-      json.put("ledger", info.code()).put("supply", Long.toString(supply));
-      output.print(
-          console(),
-          json.put("timestamp", Long.toString(timestampNs))
-              .put("time", Times.formatNanos(timestampNs)));
-    } else {
-      out()
-          .println(
-              "supply "
-                  + info.amountWithCode(Long.toString(supply))
-                  + " at "
-                  + Times.formatNanos(timestampNs));
-    }
+    String time = Times.formatNanos(timestampNs);
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("ledger", info.code()).put("supply", Long.toString(supply));
+    json.put("timestamp", Long.toString(timestampNs)).put("time", time);
+    String text = "supply " + info.amountWithCode(Long.toString(supply)) + " at " + time;
+    output.print(json, () -> out().println(text));
   }
 }

@@ -5,13 +5,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.batch.BatchLimits;
 import io.tallystick.cli.command.common.ClientCommand;
+import io.tallystick.cli.view.Columns;
 import io.tallystick.cli.view.TransferView;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.Ledgers;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.tables.TextTable;
 import io.tallystick.toolkit.format.Times;
@@ -43,10 +42,6 @@ public final class BatchCommand extends ClientCommand {
       description = "Number of records to show (default: ${DEFAULT-VALUE}).")
   int records;
 
-  public BatchCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(LedgerClient client) {
     ApiClient api = client.api();
@@ -60,7 +55,7 @@ public final class BatchCommand extends ClientCommand {
       ObjectNode answer = JsonNodeFactory.instance.objectNode();
       answer.set("batch", batch);
       answer.putArray("records").addAll(rows);
-      output.print(console(), records == 0 ? batch : answer);
+      output.print(records == 0 ? batch : answer);
     } else {
       header(batch).print(out());
       if (records > 0) {
@@ -97,19 +92,13 @@ public final class BatchCommand extends ClientCommand {
   }
 
   private static TextTable table(List<JsonNode> rows, Ledgers ledgers) {
-    TextTable table =
-        TextTable.titled(">record", "debit account", "credit account", ">amount", "", "what", "id");
-    for (JsonNode row : rows) {
-      LedgerInfo ledger = ledgers.ofAnswer(row);
-      table.row(
-          Json.text(row, "number"),
-          Json.text(row, "debit_account_id"),
-          Json.text(row, "credit_account_id"),
-          ledger.amount(TransferView.amountOf(row)),
-          ledger.code(),
-          TransferView.what(row),
-          Json.text(row, "id"));
-    }
-    return table;
+    return new Columns()
+        .text(">record", "number")
+        .text("debit account", "debit_account_id")
+        .text("credit account", "credit_account_id")
+        .amountAndCode(ledgers)
+        .add("what", TransferView::what)
+        .text("id", "id")
+        .of(rows);
   }
 }

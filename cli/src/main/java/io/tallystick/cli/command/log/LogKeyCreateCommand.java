@@ -3,10 +3,8 @@ package io.tallystick.cli.command.log;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.cli.command.common.ConsoleCommand;
-import io.tallystick.cli.command.common.OutputOption;
+import io.tallystick.cli.command.common.ResultCommand;
 import io.tallystick.node.publiclog.LogKeyFolder;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.transparency.note.VerifierKey;
 import java.nio.file.Path;
@@ -14,7 +12,6 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -32,8 +29,7 @@ import picocli.CommandLine.Parameters;
       "  ./tallystick log key create log-keys --origin ledger.example.com/main",
       "  ./tallystick log key create log-keys"
     })
-public final class LogKeyCreateCommand extends ConsoleCommand {
-  @Mixin final OutputOption output = new OutputOption();
+public final class LogKeyCreateCommand extends ResultCommand {
 
   @Parameters(index = "0", paramLabel = "DIR", description = "Folder for the keys and log.conf.")
   Path root;
@@ -43,10 +39,6 @@ public final class LogKeyCreateCommand extends ConsoleCommand {
       paramLabel = "NAME",
       description = "The log's name, such as ledger.example.com/main.")
   String origin;
-
-  public LogKeyCreateCommand(Console console) {
-    super(console);
-  }
 
   @Override
   public Integer call() {
@@ -62,7 +54,7 @@ public final class LogKeyCreateCommand extends ConsoleCommand {
       json.put("origin", name).put("settings", folder.settings().toString());
       ArrayNode listed = json.putArray("keys");
       keys.forEach(key -> listed.add(key.toString()));
-      output.print(console(), json);
+      output.print(json);
     } else {
       keys.forEach(out()::println);
       out().flush();

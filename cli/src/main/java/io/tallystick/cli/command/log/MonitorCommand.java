@@ -15,8 +15,8 @@ import io.tallystick.cli.monitor.LogMonitor.Findings;
 import io.tallystick.cli.monitor.MonitorFolder;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
+import io.tallystick.options.JsonText;
 import io.tallystick.tables.TextTable;
 import io.tallystick.toolkit.format.Quantities;
 import io.tallystick.transparency.note.VerifierKey;
@@ -61,10 +61,6 @@ public final class MonitorCommand extends ClientCommand {
   @Option(names = "--follow", description = "Continue with each new checkpoint until Ctrl-C.")
   boolean follow;
 
-  public MonitorCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(LedgerClient client) {
     Path state = folder == null ? DefaultFolder.forCommand(spec).of("data/monitor") : folder;
@@ -86,7 +82,7 @@ public final class MonitorCommand extends ClientCommand {
                 state,
                 named,
                 () -> new String(api.getBytes("/log/keys", "text/plain"), StandardCharsets.UTF_8));
-        ProgressLine progress = new ProgressLine(console(), System::nanoTime)) {
+        ProgressLine progress = progress()) {
       kept.newKeys()
           .ifPresent(
               file ->
@@ -130,11 +126,7 @@ public final class MonitorCommand extends ClientCommand {
   }
 
   private void show(Findings found) {
-    if (output.json) {
-      output.print(console(), toJson(found));
-    } else {
-      print(found);
-    }
+    output.print(toJson(found), () -> print(found));
     out().flush();
   }
 
@@ -175,14 +167,7 @@ public final class MonitorCommand extends ClientCommand {
     json.put("height", found.head().map(BatchHead::height).orElse(0L));
     json.put("hash", found.head().map(head -> head.hash().toString()).orElse(""));
     json.put("new_batches", found.batches()).put("new_records", found.records());
-    found
-        .fault()
-        .ifPresent(
-            fault ->
-                json.putObject("fault")
-                    .put("height", fault.height())
-                    .put("code", fault.code())
-                    .put("message", fault.message()));
+    found.fault().ifPresent(fault -> json.set("fault", JsonText.tree(fault)));
     return json;
   }
 }

@@ -5,20 +5,16 @@ import io.tallystick.cli.command.common.CassandraOption;
 import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.cli.command.common.ConfigOption;
 import io.tallystick.cli.command.common.DataOption;
-import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.cli.view.VerifyView;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.node.KnownBatch;
 import io.tallystick.node.NodeLauncher;
 import io.tallystick.node.VerifyOptions;
-import io.tallystick.node.VerifyProgress;
 import io.tallystick.node.VerifyReport;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import java.nio.file.Files;
 import java.util.Locale;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -63,8 +59,7 @@ public final class VerifyCommand extends ClientCommand {
 
   private final Supplier<NodeLauncher> launcher;
 
-  public VerifyCommand(Console console, Supplier<NodeLauncher> launcher) {
-    super(console);
+  public VerifyCommand(Supplier<NodeLauncher> launcher) {
     this.launcher = launcher;
   }
 
@@ -79,23 +74,11 @@ public final class VerifyCommand extends ClientCommand {
     }
     KnownBatch head = expect == null ? null : expected();
     VerifyReport report =
-        withProgress(
+        VerifyView.withProgress(
+            console(),
             progress -> launcher.get().verifyArchive(archive, head, config.file(), progress));
-    if (output.json) {
-      output.print(console(), VerifyView.toJson(report));
-    } else {
-      VerifyView.printArchive(report, archive, out());
-    }
+    output.print(VerifyView.toJson(report), () -> VerifyView.printArchive(report, archive, out()));
     return report.intact() ? ExitCode.DONE : ExitCode.REFUSED;
-  }
-
-  private VerifyReport withProgress(Function<VerifyProgress, VerifyReport> verification) {
-    try (ProgressLine progress = new ProgressLine(console(), System::nanoTime)) {
-      VerifyView view = new VerifyView(System::nanoTime);
-      return verification.apply(
-          (stage, height, last, records) ->
-              progress.update(() -> view.progress(stage, height, last, records)));
-    }
   }
 
   private int verifyFolder(ApiClient api) {
@@ -117,11 +100,12 @@ public final class VerifyCommand extends ClientCommand {
     KnownBatch head = expect == null ? stated.head().orElse(null) : expected();
     VerifyOptions options =
         new VerifyOptions(data.folder(), head, cassandra.choice(), config.file());
-    VerifyReport report = withProgress(progress -> launcher.get().verify(options, progress));
+    VerifyReport report =
+        VerifyView.withProgress(console(), progress -> launcher.get().verify(options, progress));
     if (output.json) {
       ObjectNode json = VerifyView.toJson(report);
       json.put("compared_with_server", stated.head().isPresent());
-      output.print(console(), json.put("warning", stated.problem().orElse(null)));
+      output.print(json.put("warning", stated.problem().orElse(null)));
     } else {
       VerifyView.print(report, options, out());
       stated.problem().ifPresent(problem -> out().println("warning: " + problem));

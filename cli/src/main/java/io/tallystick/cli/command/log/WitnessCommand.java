@@ -5,7 +5,6 @@ import com.sun.net.httpserver.HttpServer;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cli.command.common.ConsoleCommand;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.toolkit.receipt.WitnessFiles;
 import io.tallystick.transparency.note.NoteKey;
@@ -104,10 +103,6 @@ public final class WitnessCommand extends ConsoleCommand {
       defaultValue = "data/witness",
       description = "Folder for the newest checkpoint of each log (default: ${DEFAULT-VALUE}).")
   Path folder;
-
-  public WitnessCommand(Console console) {
-    super(console);
-  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

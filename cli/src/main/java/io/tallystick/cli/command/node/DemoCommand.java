@@ -2,11 +2,9 @@ package io.tallystick.cli.command.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.cli.command.common.DemoOptions;
-import io.tallystick.cli.command.common.OutputOption;
+import io.tallystick.cli.command.common.ResultCommand;
 import io.tallystick.cli.command.common.ServerHead;
-import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.cli.demo.DemoPlan;
 import io.tallystick.cli.demo.DemoRun;
 import io.tallystick.cli.view.LedgerTotals;
@@ -21,7 +19,6 @@ import io.tallystick.node.NodeLauncher;
 import io.tallystick.node.NodeOptions;
 import io.tallystick.node.VerifyOptions;
 import io.tallystick.node.VerifyReport;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.settlement.Body;
 import java.io.PrintWriter;
@@ -45,9 +42,8 @@ import picocli.CommandLine.Option;
       "  ./tallystick demo",
       "  ./tallystick demo --clean --transfers 10000000"
     })
-public final class DemoCommand extends ConsoleCommand {
+public final class DemoCommand extends ResultCommand {
   @Mixin public final NodeOption node = new NodeOption();
-  @Mixin final OutputOption output = new OutputOption();
 
   @Option(
       names = "--clean",
@@ -65,8 +61,7 @@ public final class DemoCommand extends ConsoleCommand {
 
   private final Supplier<NodeLauncher> launcher;
 
-  public DemoCommand(Console console, Supplier<NodeLauncher> launcher) {
-    super(console);
+  public DemoCommand(Supplier<NodeLauncher> launcher) {
     this.launcher = launcher;
   }
 
@@ -102,7 +97,8 @@ public final class DemoCommand extends ConsoleCommand {
     Optional<KnownBatch> head = ServerHead.of(api.get("/v1/status"));
     VerifyOptions verifyOptions =
         new VerifyOptions(options.data(), head.orElse(null), options.cassandra());
-    VerifyReport report = verify(nodes, verifyOptions);
+    VerifyReport report =
+        VerifyView.withProgress(console(), progress -> nodes.verify(verifyOptions, progress));
     Receipt receipt = demo.receipt();
     if (output.json) {
       settled.put("url", api.base().toString());
@@ -110,21 +106,11 @@ public final class DemoCommand extends ConsoleCommand {
       settled.set("ledgers", demo.ledgers());
       settled.put("receipt_of", demo.receiptId());
       settled.set("receipt", receipt.toJson());
-      output.print(console(), settled);
+      output.print(settled);
     } else {
       print(report, verifyOptions, receipt, demo, api);
     }
     return report.intact() && receipt.holds();
-  }
-
-  private VerifyReport verify(NodeLauncher nodes, VerifyOptions options) {
-    try (ProgressLine progress = new ProgressLine(console(), System::nanoTime)) {
-      VerifyView view = new VerifyView(System::nanoTime);
-      return nodes.verify(
-          options,
-          (stage, height, last, records) ->
-              progress.update(() -> view.progress(stage, height, last, records)));
-    }
   }
 
   private void print(

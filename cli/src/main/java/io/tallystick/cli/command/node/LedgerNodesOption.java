@@ -1,18 +1,16 @@
 package io.tallystick.cli.command.node;
 
+import io.tallystick.cli.command.common.CommandOptions;
 import io.tallystick.node.NodeOptions;
 import io.tallystick.node.NodeRole;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The ledger nodes behind a gateway that is not part of the cluster. */
-final class LedgerNodesOption {
+final class LedgerNodesOption extends CommandOptions {
   private static final String SETTING = "gateway.ledger-urls.";
 
   @Option(
@@ -25,23 +23,18 @@ final class LedgerNodesOption {
               + " nodes accept only signed requests.")
   List<String> urls = new ArrayList<>();
 
-  @Spec(Spec.Target.MIXEE)
-  CommandSpec spec;
-
   /** Applies these options to the settings; a gateway must have nodes to forward to. */
   NodeOptions over(NodeOptions options) {
     NodeOptions.Place place = options.place();
     if (place.role() != NodeRole.GATEWAY && !urls.isEmpty()) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw usage(
           "--ledger-url requires --role gateway; without it a new ledger node would start here, with"
               + " none of their accounts");
     }
     boolean lost = place.role() == NodeRole.GATEWAY && place.peers().isEmpty() && urls.isEmpty();
     // The configuration file may set it.
     if (lost && options.config().isEmpty()) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw usage(
           "--role gateway requires --peers N=HOST:PORT,… to join a cluster, or --ledger-url URL,… to"
               + " forward requests over HTTP");
     }

@@ -10,7 +10,6 @@ import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Retries;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -29,10 +28,6 @@ abstract class MembershipCommand extends ClientCommand {
       description =
           "How long to wait for completion; 0 returns at once (default: ${DEFAULT-VALUE}).")
   long waitSeconds;
-
-  MembershipCommand(Console console) {
-    super(console);
-  }
 
   /** Requests the change, and waits for it. */
   abstract void carryOut(ApiClient api);
@@ -55,7 +50,7 @@ abstract class MembershipCommand extends ClientCommand {
     Retries retries = Retries.of(Math.max(1, waitSeconds) * 1_000);
     long end = System.nanoTime() + waitSeconds * 1_000_000_000L;
     Members members;
-    try (ProgressLine progress = new ProgressLine(console(), System::nanoTime)) {
+    try (ProgressLine progress = progress()) {
       members = read(api, retries);
       while (waitSeconds > 0 && !wanted.test(members)) {
         if (System.nanoTime() - end > 0) {
@@ -71,7 +66,7 @@ abstract class MembershipCommand extends ClientCommand {
       }
     }
     Members reached = members;
-    output.print(console(), reached.json(), () -> reached.print(out()));
+    output.print(reached.json(), () -> reached.print(out()));
   }
 
   /**

@@ -6,7 +6,6 @@ import io.tallystick.cli.cluster.Members;
 import io.tallystick.client.ApiClient;
 import io.tallystick.cluster.membership.NodeAddress;
 import io.tallystick.node.NodePeers;
-import io.tallystick.options.Console;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -29,10 +28,6 @@ import picocli.CommandLine.Parameters;
 public final class NodeAddCommand extends MembershipCommand {
   @Parameters(paramLabel = "N=HOST:PORT", description = "The node's number and remoting address.")
   String member;
-
-  public NodeAddCommand(Console console) {
-    super(console);
-  }
 
   @Override
   void carryOut(ApiClient api) {

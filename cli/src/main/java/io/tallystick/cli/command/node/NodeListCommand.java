@@ -3,7 +3,6 @@ package io.tallystick.cli.command.node;
 import io.tallystick.cli.cluster.Members;
 import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import picocli.CommandLine.Command;
 
@@ -13,14 +12,11 @@ import picocli.CommandLine.Command;
         "Show the cluster's nodes: role, addresses, position in the log, and whether they respond.",
     footer = {"", "Examples:", "  ./tallystick node list", "  ./tallystick node list --json"})
 public final class NodeListCommand extends ClientCommand {
-  public NodeListCommand(Console console) {
-    super(console);
-  }
 
   @Override
   protected int run(LedgerClient client) {
     Members members = new Members(client.api().get("/v1/cluster"));
-    output.print(console(), members.json(), () -> members.print(out()));
+    output.print(members.json(), () -> members.print(out()));
     return ExitCode.DONE;
   }
 }

@@ -1,17 +1,15 @@
 package io.tallystick.cli.command.node;
 
 import io.tallystick.cli.command.common.CassandraOption;
+import io.tallystick.cli.command.common.CommandOptions;
 import io.tallystick.cli.command.common.ConfigOption;
 import io.tallystick.cli.command.common.DataOption;
 import io.tallystick.node.NodeOptions;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Options of a node started by this process. */
-public final class NodeOption {
+public final class NodeOption extends CommandOptions {
   private static final int PORT_MAX = 65_535;
 
   @Mixin final DataOption data = new DataOption();
@@ -23,9 +21,6 @@ public final class NodeOption {
       defaultValue = "" + NodeOptions.DEFAULT_PORT,
       description = "HTTP port; 0 selects a free one (default: ${DEFAULT-VALUE}).")
   int port;
-
-  @Spec(Spec.Target.MIXEE)
-  CommandSpec spec;
 
   /** A single node with default settings. */
   public NodeOptions options(boolean clean) {
@@ -47,7 +42,7 @@ public final class NodeOption {
 
   private int port() {
     if (port < 0 || port > PORT_MAX) {
-      throw new ParameterException(spec.commandLine(), "--port takes 0 to " + PORT_MAX);
+      throw usage("--port takes 0 to " + PORT_MAX);
     }
     return port;
   }

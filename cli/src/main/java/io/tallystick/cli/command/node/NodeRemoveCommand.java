@@ -2,7 +2,6 @@ package io.tallystick.cli.command.node;
 
 import io.tallystick.cli.command.common.NodeNumber;
 import io.tallystick.client.ApiClient;
-import io.tallystick.options.Console;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -16,10 +15,6 @@ import picocli.CommandLine.Mixin;
     footer = {"", "Example:", "  ./tallystick node remove 4"})
 public final class NodeRemoveCommand extends MembershipCommand {
   @Mixin public final NodeNumber node = new NodeNumber();
-
-  public NodeRemoveCommand(Console console) {
-    super(console);
-  }
 
   @Override
   void carryOut(ApiClient api) {

@@ -30,7 +30,7 @@ final class NodeRun implements AutoCloseable {
    */
   static NodeRun start(
       NodeLauncher launcher, NodeOptions options, Console console, Consumer<Thread> atExit) {
-    RunningNode node = launcher.start(options, step -> tell(console, step));
+    RunningNode node = launcher.start(options, step -> console.tell("  " + step));
     Thread onExit = new Thread(() -> stop(node, console), "stop-node");
     try {
       atExit.accept(onExit);
@@ -49,14 +49,9 @@ final class NodeRun implements AutoCloseable {
   /** Stops a node after a signal. The log line distinguishes this from a killed node. */
   private static void stop(RunningNode node, Console console) {
     long start = System.nanoTime();
-    tell(console, "stopping");
+    console.tell("  stopping");
     node.close();
-    tell(console, "stopped in " + Quantities.duration(System.nanoTime() - start));
-  }
-
-  private static void tell(Console console, String step) {
-    console.err().println("  " + step);
-    console.err().flush();
+    console.tell("  stopped in " + Quantities.duration(System.nanoTime() - start));
   }
 
   RunningNode node() {

@@ -3,7 +3,6 @@ package io.tallystick.cli.command.node;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.cli.command.common.NodeNumber;
 import io.tallystick.client.ApiClient;
-import io.tallystick.options.Console;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -16,10 +15,6 @@ import picocli.CommandLine.Mixin;
     footer = {"", "Example:", "  ./tallystick node transfer-leadership 2"})
 public final class NodeTransferCommand extends MembershipCommand {
   @Mixin public final NodeNumber node = new NodeNumber();
-
-  public NodeTransferCommand(Console console) {
-    super(console);
-  }
 
   @Override
   void carryOut(ApiClient api) {

@@ -1,18 +1,17 @@
 package io.tallystick.cli.command.node;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.cli.command.common.CommandOptions;
 import io.tallystick.cluster.membership.NodeAddress;
 import io.tallystick.node.NodeOptions;
 import io.tallystick.node.NodePeers;
 import io.tallystick.node.NodeRole;
 import java.util.Locale;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The node's place in a cluster: {@code --node}, {@code --peers} and related options. */
-public final class PlaceOption {
+public final class PlaceOption extends CommandOptions {
   @Option(
       names = "--node",
       paramLabel = "N",
@@ -50,9 +49,6 @@ public final class PlaceOption {
               + NodeOptions.DEFAULT_HOST
               + " and a free port).")
   String remoting;
-
-  @Spec(Spec.Target.MIXEE)
-  CommandSpec spec;
 
   public NodeOptions.Place place() {
     try {

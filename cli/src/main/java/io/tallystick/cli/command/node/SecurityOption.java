@@ -1,5 +1,6 @@
 package io.tallystick.cli.command.node;
 
+import io.tallystick.cli.command.common.CommandOptions;
 import io.tallystick.cli.command.common.NewKeyOption;
 import io.tallystick.node.NodeOptions;
 import io.tallystick.options.Invocation;
@@ -7,12 +8,10 @@ import io.tallystick.protocol.key.PublicKeyText;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Options for access to a node started by this process. */
-public final class SecurityOption {
+public final class SecurityOption extends CommandOptions {
   @Option(
       names = "--security",
       paramLabel = "MODE",
@@ -28,9 +27,6 @@ public final class SecurityOption {
           "Public key of the first operator, or the file that key create wrote; required at the first"
               + " start with signed requests.")
   String operatorKey;
-
-  @Spec(Spec.Target.MIXEE)
-  CommandSpec spec;
 
   /** Named like the values of the setting. */
   enum Mode {

@@ -1,10 +1,8 @@
 package io.tallystick.cli.command.node;
 
-import io.tallystick.cli.command.common.ConsoleCommand;
-import io.tallystick.cli.command.common.OutputOption;
+import io.tallystick.cli.command.common.ResultCommand;
 import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.cli.view.SimulationView;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.simulation.SimulationPlan;
 import io.tallystick.simulation.SimulationResult;
@@ -12,7 +10,6 @@ import io.tallystick.simulation.SimulationRuns;
 import io.tallystick.simulation.SimulationTotals;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code simulate}. */
@@ -30,14 +27,12 @@ import picocli.CommandLine.Option;
       "  ./tallystick simulate --seeds 1000 --seed 5001",
       "  ./tallystick simulate --seed 5017"
     })
-public final class SimulateCommand extends ConsoleCommand {
+public final class SimulateCommand extends ResultCommand {
   private static final long SEEDS_MAX = 1_000_000_000L;
 
   interface Runs {
     SimulationTotals run(long first, long count, int threads, Consumer<SimulationResult> done);
   }
-
-  @Mixin final OutputOption output = new OutputOption();
 
   @Option(
       names = "--seeds",
@@ -61,9 +56,8 @@ public final class SimulateCommand extends ConsoleCommand {
 
   private final Runs runs;
 
-  public SimulateCommand(Console console) {
+  public SimulateCommand() {
     this(
-        console,
         (first, count, workers, done) ->
             SimulationRuns.run(first, count, workers, SimulationPlan.standard(), done));
   }
@@ -71,8 +65,7 @@ public final class SimulateCommand extends ConsoleCommand {
   /**
    * @param runs executes the seeds; tests replace it
    */
-  public SimulateCommand(Console console, Runs runs) {
-    super(console);
+  public SimulateCommand(Runs runs) {
     this.runs = runs;
   }
 
@@ -86,17 +79,13 @@ public final class SimulateCommand extends ConsoleCommand {
     long start = System.nanoTime();
     SimulationTotals totals = run(first, count, (int) Math.min(workers, count));
     SimulationView view = new SimulationView(totals, System.nanoTime() - start);
-    if (output.json) {
-      output.print(console(), view.json(first));
-    } else {
-      view.print(out(), first, count);
-    }
+    output.print(view.json(first), () -> view.print(out(), first, count));
     return totals.found() == 0 ? ExitCode.DONE : ExitCode.REFUSED;
   }
 
   private SimulationTotals run(long first, long count, int workers) {
     long start = System.nanoTime();
-    try (ProgressLine progress = new ProgressLine(console(), System::nanoTime)) {
+    try (ProgressLine progress = progress()) {
       SimulationView.Progress shown =
           new SimulationView.Progress(count, () -> System.nanoTime() - start);
       return runs.run(

@@ -1,16 +1,13 @@
 package io.tallystick.cli.command.node;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.cli.command.common.ConfigOption;
-import io.tallystick.cli.command.common.ConsoleCommand;
-import io.tallystick.cli.command.common.OutputOption;
+import io.tallystick.cli.command.common.ResultCommand;
 import io.tallystick.cli.console.Remedies;
 import io.tallystick.node.CassandraChoice;
 import io.tallystick.node.NodeExit;
 import io.tallystick.node.NodeLauncher;
 import io.tallystick.node.NodeOptions;
 import io.tallystick.node.NodeRole;
-import io.tallystick.options.Console;
 import io.tallystick.options.Failure;
 import io.tallystick.options.grammar.FailureReport;
 import io.tallystick.toolkit.format.Quantities;
@@ -46,13 +43,12 @@ import picocli.CommandLine.Option;
       "  ./tallystick start --role gateway --security signed --port 8090 \\",
       "      --ledger-url http://127.0.0.1:8080,http://127.0.0.1:8081"
     })
-public final class StartCommand extends ConsoleCommand implements FailureReport {
+public final class StartCommand extends ResultCommand implements FailureReport {
   @Mixin public final NodeOption node = new NodeOption();
   @Mixin final PlaceOption place = new PlaceOption();
   @Mixin final ConfigOption config = new ConfigOption();
   @Mixin final SecurityOption security = new SecurityOption();
   @Mixin final LedgerNodesOption ledgerNodes = new LedgerNodesOption();
-  @Mixin final OutputOption output = new OutputOption();
 
   @Option(
       names = "--archive",
@@ -64,8 +60,9 @@ public final class StartCommand extends ConsoleCommand implements FailureReport 
 
   private final Supplier<NodeLauncher> launcher;
 
-  public StartCommand(Console console, Supplier<NodeLauncher> launcher) {
-    super(console);
+  record Printed(String url, String data) {}
+
+  public StartCommand(Supplier<NodeLauncher> launcher) {
     this.launcher = launcher;
   }
 
@@ -88,12 +85,7 @@ public final class StartCommand extends ConsoleCommand implements FailureReport 
     long start = System.nanoTime();
     try (NodeRun run = NodeRun.start(launcher.get(), options, console())) {
       if (output.json) {
-        output.print(
-            console(),
-            JsonNodeFactory.instance
-                .objectNode()
-                .put("url", run.node().url().toString())
-                .put("data", options.data().toString()));
+        output.print(new Printed(run.node().url().toString(), options.data().toString()));
       } else {
         out()
             .printf(

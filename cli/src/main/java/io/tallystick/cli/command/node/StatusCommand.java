@@ -8,7 +8,6 @@ import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.RestoreState;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.tables.TextTable;
 import io.tallystick.toolkit.format.Quantities;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 import picocli.CommandLine.Command;
 
 /** {@code status}. */
@@ -30,15 +28,11 @@ import picocli.CommandLine.Command;
 public final class StatusCommand extends ClientCommand {
   private static final int LOST_POLICIES_SHOWN = 5;
 
-  public StatusCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(LedgerClient client) {
     ApiClient api = client.api();
     JsonNode status = api.get("/v1/status");
-    output.print(console(), status, () -> table(api, status).print(out()));
+    output.print(status, () -> table(api, status).print(out()));
     return ExitCode.DONE;
   }
 
@@ -80,7 +74,7 @@ public final class StatusCommand extends ClientCommand {
     table.fact("version", Json.text(status, "version"));
     table.fact("commit", Json.text(status, "commit"));
     table.fact("members", members(status.path("members")));
-    table.fact("upgrade", upgrade(status.path("upgrade_waits_for")));
+    table.fact("upgrade", upgrade(Json.texts(status, "upgrade_waits_for")));
     return table;
   }
 
@@ -112,9 +106,8 @@ public final class StatusCommand extends ClientCommand {
     if (count == 0) {
       return "";
     }
-    return StreamSupport.stream(status.path("policies_lost_accounts").spliterator(), false)
+    return Json.texts(status, "policies_lost_accounts").stream()
         .limit(LOST_POLICIES_SHOWN)
-        .map(JsonNode::asText)
         .collect(
             Collectors.joining(
                 ", ",
@@ -186,13 +179,10 @@ public final class StatusCommand extends ClientCommand {
   }
 
   /** Empty, and so not shown, once all nodes run this release. */
-  private static String upgrade(JsonNode waitsFor) {
+  private static String upgrade(List<String> waitsFor) {
     return waitsFor.isEmpty()
         ? ""
-        : StreamSupport.stream(waitsFor.spliterator(), false)
-            .map(JsonNode::asText)
-            .collect(
-                Collectors.joining(", ", "unfinished; on an earlier release or down: node ", ""));
+        : "unfinished; on an earlier release or down: node " + String.join(", ", waitsFor);
   }
 
   private static String journalled(JsonNode status) {

@@ -6,7 +6,6 @@ import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.cli.command.common.RowAnswer;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
-import io.tallystick.options.Console;
 import io.tallystick.protocol.member.KeyResult;
 import picocli.CommandLine.Parameters;
 
@@ -19,15 +18,11 @@ abstract class KeyChangeCommand extends ClientCommand {
   @Parameters(index = "0", paramLabel = "CODE", description = "The participant.")
   String code;
 
-  KeyChangeCommand(Console console) {
-    super(console);
-  }
-
   final int submit(ApiClient api, ObjectNode row, String done) {
     JsonNode answer =
         RowAnswer.only(api.post("/v1/participants/" + ApiClient.encode(code) + "/keys", row));
     if (output.json) {
-      output.print(console(), answer);
+      output.print(answer);
     } else if (RowAnswer.isDone(answer)) {
       String how = Json.text(answer, "result").equals("exists") ? " before" : "";
       out().println(done + how + ": key " + Json.text(answer, "id") + " of " + code);

@@ -2,17 +2,15 @@ package io.tallystick.cli.command.participant;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cli.command.common.CommandOptions;
 import io.tallystick.client.Participants;
 import io.tallystick.protocol.member.KeyLimit;
 import java.util.ArrayList;
 import java.util.List;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The limits of a key that is added or rotated. */
-final class KeyLimitOption {
+final class KeyLimitOption extends CommandOptions {
   @Option(
       names = "--allow",
       split = ",",
@@ -20,9 +18,6 @@ final class KeyLimitOption {
       description =
           "Limit the key to reading and to these transfers: up to 16 of KIND:CODE:DEBIT:CREDIT[:own], with the codes of the transfer and its accounts; :own admits only the participant's own accounts. Kinds: transfer, balancing, mark, hold, post, void. A rotation without it keeps the old key's limits.")
   List<String> limits = new ArrayList<>();
-
-  @Spec(Spec.Target.MIXEE)
-  CommandSpec spec;
 
   void put(ObjectNode row) {
     Participants.putLimits(row, limits.stream().map(this::parse).toList());
@@ -44,7 +39,7 @@ final class KeyLimitOption {
     try {
       return KeyLimit.parse(text);
     } catch (TallystickException e) {
-      throw new ParameterException(spec.commandLine(), "--allow " + text + ": " + e.getMessage());
+      throw usage("--allow " + text + ": " + e.getMessage());
     }
   }
 }

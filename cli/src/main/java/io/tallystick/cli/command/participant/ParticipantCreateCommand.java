@@ -3,8 +3,8 @@ package io.tallystick.cli.command.participant;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cli.command.common.ClientCommand;
+import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.options.Console;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -52,10 +52,6 @@ public final class ParticipantCreateCommand extends ClientCommand {
           "Number of officers who can jointly recover it, up to 12 (default: no recovery).")
   int quorum;
 
-  public ParticipantCreateCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(LedgerClient client) {
     ObjectNode row = JsonNodeFactory.instance.objectNode();
@@ -64,6 +60,6 @@ public final class ParticipantCreateCommand extends ClientCommand {
     return report(
         client.api().post("/v1/participants", row),
         "participant " + code,
-        result -> result + ": participant " + code);
+        done -> Json.text(done, "result") + ": participant " + code);
   }
 }

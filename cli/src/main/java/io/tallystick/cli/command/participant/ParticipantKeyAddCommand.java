@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cli.command.common.NewKeyOption;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.options.Console;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,10 +23,6 @@ import picocli.CommandLine.Mixin;
 public final class ParticipantKeyAddCommand extends KeyChangeCommand {
   @Mixin final NewKeyOption added = new NewKeyOption();
   @Mixin final KeyLimitOption limits = new KeyLimitOption();
-
-  public ParticipantKeyAddCommand(Console console) {
-    super(console);
-  }
 
   @Override
   protected int run(LedgerClient client) throws IOException {

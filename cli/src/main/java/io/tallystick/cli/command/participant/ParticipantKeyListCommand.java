@@ -5,7 +5,6 @@ import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.cli.view.MemberView;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -22,21 +21,12 @@ public final class ParticipantKeyListCommand extends ClientCommand {
       description = "The participant (default: that of --participant).")
   String code;
 
-  public ParticipantKeyListCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(LedgerClient client) {
     JsonNode answer =
         client.api().get("/v1/participants/" + ApiClient.encode(participantOr(code)) + "/keys");
-    if (output.json) {
-      output.print(console(), answer);
-    } else if (answer.path("keys").isEmpty()) {
-      out().println("The participant has no keys.");
-    } else {
-      MemberView.keys(answer.path("keys")).print(out());
-    }
+    output.printList(
+        answer, "keys", "The participant has no keys.", () -> MemberView.keys(answer.path("keys")));
     return ExitCode.DONE;
   }
 }

@@ -3,7 +3,6 @@ package io.tallystick.cli.command.participant;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.options.Console;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -26,10 +25,6 @@ public final class ParticipantKeyRevokeCommand extends KeyChangeCommand {
 
   @Option(names = "--at", paramLabel = "TIME", description = "End of validity (default: now).")
   String at;
-
-  public ParticipantKeyRevokeCommand(Console console) {
-    super(console);
-  }
 
   @Override
   protected int run(LedgerClient client) {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cli.command.common.NewKeyOption;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.options.Console;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,10 +38,6 @@ public final class ParticipantKeyRotateCommand extends KeyChangeCommand {
       paramLabel = "TIME",
       description = "End of the old key's validity (default: now).")
   String replacedUntil;
-
-  public ParticipantKeyRotateCommand(Console console) {
-    super(console);
-  }
 
   @Override
   protected int run(LedgerClient client) throws IOException {

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.cli.command.common.NewKeyOption;
 import io.tallystick.client.Json;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.SigningKey;
@@ -51,10 +50,6 @@ public final class ParticipantRecoverySignCommand extends ConsoleCommand {
       paramLabel = "FILE",
       description = "The officer's private key.")
   Path officerKey;
-
-  public ParticipantRecoverySignCommand(Console console) {
-    super(console);
-  }
 
   @Override
   public Integer call() throws IOException {

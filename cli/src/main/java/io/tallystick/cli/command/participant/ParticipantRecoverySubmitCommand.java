@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.api.format.Json;
 import io.tallystick.cli.command.common.NewKeyOption;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.options.Console;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,10 +43,6 @@ public final class ParticipantRecoverySubmitCommand extends KeyChangeCommand {
       paramLabel = "FILE",
       description = "Output of recovery sign, one file per officer.")
   List<Path> signatures = new ArrayList<>();
-
-  public ParticipantRecoverySubmitCommand(Console console) {
-    super(console);
-  }
 
   @Override
   protected int run(LedgerClient client) throws IOException {

@@ -6,7 +6,6 @@ import io.tallystick.cli.view.MemberView;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Position;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -26,15 +25,11 @@ public final class ParticipantShowCommand extends ClientCommand {
       description = "The participant (default: that of --participant).")
   String code;
 
-  public ParticipantShowCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(LedgerClient client) {
     JsonNode answer = client.api().get("/v1/participants/" + ApiClient.encode(participantOr(code)));
     if (output.json) {
-      output.print(console(), answer);
+      output.print(answer);
       return ExitCode.DONE;
     }
     MemberView.facts(answer).print(out());

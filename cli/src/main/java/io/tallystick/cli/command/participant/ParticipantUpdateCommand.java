@@ -7,7 +7,6 @@ import io.tallystick.client.LedgerClient;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.Ledgers;
 import io.tallystick.client.Participants;
-import io.tallystick.options.Console;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -63,10 +62,6 @@ public final class ParticipantUpdateCommand extends ClientCommand {
           "The most that it can have paid to others in a ledger, net and with its holds, such as EUR=1000000.00. LEDGER=default removes the cap. Can be repeated.")
   List<String> caps = new ArrayList<>();
 
-  public ParticipantUpdateCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(LedgerClient client) {
     ApiClient api = client.api();
@@ -94,7 +89,7 @@ public final class ParticipantUpdateCommand extends ClientCommand {
     return report(
         api.post("/v1/participants", row),
         "participant " + code,
-        result -> "changed: participant " + code);
+        done -> "changed: participant " + code);
   }
 
   private void putCaps(ObjectNode row, Ledgers ledgers) {

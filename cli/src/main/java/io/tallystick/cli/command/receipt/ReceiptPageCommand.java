@@ -1,7 +1,6 @@
 package io.tallystick.cli.command.receipt;
 
 import io.tallystick.cli.command.common.ConsoleCommand;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.transparency.receipt.ReceiptPage;
 import java.io.IOException;
@@ -26,10 +25,6 @@ public final class ReceiptPageCommand extends ConsoleCommand {
       defaultValue = "receipt.html",
       description = "Where to write it (default: ${DEFAULT-VALUE}).")
   Path file;
-
-  public ReceiptPageCommand(Console console) {
-    super(console);
-  }
 
   @Override
   public Integer call() throws IOException {

@@ -2,10 +2,8 @@ package io.tallystick.cli.command.receipt;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.cli.command.common.DocumentDigest;
-import io.tallystick.cli.command.common.OutputOption;
-import io.tallystick.options.Console;
+import io.tallystick.cli.command.common.ResultCommand;
 import io.tallystick.options.ExitCode;
 import io.tallystick.toolkit.receipt.CheckedReceipt;
 import io.tallystick.toolkit.receipt.CheckedReceipt.Outcome;
@@ -19,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -37,9 +34,7 @@ import picocli.CommandLine.Parameters;
       "  ./tallystick receipt verify payment.tlog-proof --policy policy.txt \\",
       "      --document invoice.pdf"
     })
-public final class ReceiptVerifyCommand extends ConsoleCommand {
-
-  @Mixin final OutputOption output = new OutputOption();
+public final class ReceiptVerifyCommand extends ResultCommand {
 
   @Parameters(index = "0", paramLabel = "FILE", description = "The receipt.")
   Path file;
@@ -56,10 +51,6 @@ public final class ReceiptVerifyCommand extends ConsoleCommand {
       paramLabel = "FILE",
       description = "The document that the payment must reference, byte for byte.")
   Path document;
-
-  public ReceiptVerifyCommand(Console console) {
-    super(console);
-  }
 
   @Override
   public Integer call() throws IOException {
@@ -85,11 +76,7 @@ public final class ReceiptVerifyCommand extends ConsoleCommand {
     }
     Signers signers = new Signers(trusted.check(receipt.checkpoint()));
     CheckedSupply supply = CheckedSupply.of(receipt);
-    if (output.json) {
-      output.print(console(), signers.addTo(supply.toJson()));
-    } else {
-      signers.addTo(supply.facts()).print(out());
-    }
+    output.print(signers.addTo(supply.toJson()), () -> signers.addTo(supply.facts()).print(out()));
     return ExitCode.DONE;
   }
 
@@ -97,7 +84,7 @@ public final class ReceiptVerifyCommand extends ConsoleCommand {
     boolean isAbout = document == null || receipt.isAbout(DocumentDigest.of(document));
     if (output.json) {
       var json = receipt.toJson();
-      output.print(console(), document == null ? json : json.put("document", isAbout));
+      output.print(document == null ? json : json.put("document", isAbout));
     } else {
       receipt.facts().print(out());
       if (document != null) {

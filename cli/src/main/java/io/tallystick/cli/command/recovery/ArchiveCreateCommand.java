@@ -1,16 +1,13 @@
 package io.tallystick.cli.command.recovery;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.tallystick.cli.command.common.ConsoleCommand;
-import io.tallystick.cli.command.common.OutputOption;
+import io.tallystick.cli.command.common.ResultCommand;
 import io.tallystick.node.NodeLauncher;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.options.Invocation;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code archive create}. */
@@ -21,16 +18,14 @@ import picocli.CommandLine.Parameters;
       "If the node's copy in S3 has the former archive, the node fills the folder from it."
     },
     footer = {"", "Example:", "  ./tallystick archive create /mnt/archive"})
-public final class ArchiveCreateCommand extends ConsoleCommand {
-  @Mixin final OutputOption output = new OutputOption();
+public final class ArchiveCreateCommand extends ResultCommand {
 
   @Parameters(paramLabel = "DIR", description = "The folder; created if it is missing.")
   String folder;
 
   private final Supplier<NodeLauncher> launcher;
 
-  public ArchiveCreateCommand(Console console, Supplier<NodeLauncher> launcher) {
-    super(console);
+  public ArchiveCreateCommand(Supplier<NodeLauncher> launcher) {
     this.launcher = launcher;
   }
 
@@ -41,11 +36,9 @@ public final class ArchiveCreateCommand extends ConsoleCommand {
     }
     Path path = Invocation.of(spec).path(folder).toAbsolutePath().normalize();
     launcher.get().allowNewArchive(path);
-    if (output.json) {
-      output.print(console(), JsonNodeFactory.instance.objectNode().put("folder", path.toString()));
-    } else {
-      out().println("A node with --archive " + path + " now begins a new archive there.");
-    }
+    output.print(
+        JsonNodeFactory.instance.objectNode().put("folder", path.toString()),
+        () -> out().println("A node with --archive " + path + " now begins a new archive there."));
     return ExitCode.DONE;
   }
 }

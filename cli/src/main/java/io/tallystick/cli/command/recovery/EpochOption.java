@@ -1,17 +1,15 @@
 package io.tallystick.cli.command.recovery;
 
+import io.tallystick.cli.command.common.CommandOptions;
 import io.tallystick.node.EpochConsent;
 import io.tallystick.node.NodeOptions;
 import io.tallystick.node.NodeRole;
 import java.util.HashSet;
 import java.util.Set;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The options with which an operator ends a cluster's epoch. */
-final class EpochOption {
+final class EpochOption extends CommandOptions {
   @Option(
       names = "--new-epoch",
       description =
@@ -26,9 +24,6 @@ final class EpochOption {
           "With --new-epoch: the nodes whose folders are lost for good. Acknowledged transfers that only they have are lost.")
   Set<Integer> givenUp = new HashSet<>();
 
-  @Spec(Spec.Target.MIXEE)
-  CommandSpec spec;
-
   EpochConsent consent(NodeOptions.Place place) {
     if (place.role() == NodeRole.GATEWAY) {
       throw usage("a gateway stores nothing; run this command on a ledger node");
@@ -40,9 +35,5 @@ final class EpochOption {
       throw usage("--give-up takes other nodes, but --node is " + place.node());
     }
     return new EpochConsent(place, isGiven, givenUp);
-  }
-
-  private ParameterException usage(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 }

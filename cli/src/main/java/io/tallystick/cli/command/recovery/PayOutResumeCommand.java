@@ -6,7 +6,6 @@ import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.cli.view.VoterShortage;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.RestoreState;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -21,9 +20,6 @@ import picocli.CommandLine.Command;
     },
     footer = {"", "Example:", "  ./tallystick pay-out resume"})
 public final class PayOutResumeCommand extends ClientCommand {
-  public PayOutResumeCommand(Console console) {
-    super(console);
-  }
 
   @Override
   protected int run(LedgerClient client) {
@@ -33,14 +29,10 @@ public final class PayOutResumeCommand extends ClientCommand {
       state.confirm(client);
     }
     shortage.ifPresent(warning -> err().println("WARNING: " + warning));
-    if (output.json) {
-      ObjectNode json = JsonNodeFactory.instance.objectNode();
-      json.put("restore_epoch", state.epoch()).put("was_held", state.holdsPayOuts());
-      shortage.ifPresent(json.putArray("warnings")::add);
-      output.print(console(), json);
-    } else {
-      out().println(sentence(state));
-    }
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("restore_epoch", state.epoch()).put("was_held", state.holdsPayOuts());
+    shortage.ifPresent(json.putArray("warnings")::add);
+    output.print(json, () -> out().println(sentence(state)));
     return ExitCode.DONE;
   }
 

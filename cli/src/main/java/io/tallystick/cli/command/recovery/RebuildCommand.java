@@ -5,11 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.TerminalText;
 import io.tallystick.cli.command.common.CassandraOption;
 import io.tallystick.cli.command.common.ConfigOption;
-import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.cli.command.common.DataOption;
 import io.tallystick.cli.command.common.OutputOption;
+import io.tallystick.cli.command.common.ResultCommand;
 import io.tallystick.cli.command.node.PlaceOption;
-import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.cli.view.VerifyView;
 import io.tallystick.node.CassandraChoice;
 import io.tallystick.node.NodeLauncher;
@@ -47,7 +46,7 @@ import picocli.CommandLine.Option;
       "      --node 3 --peers 1=10.0.0.1:25520,2=10.0.0.2:25520,3=10.0.0.3:25520 \\",
       "      --new-epoch --give-up 1,2"
     })
-public final class RebuildCommand extends ConsoleCommand {
+public final class RebuildCommand extends ResultCommand {
   private static final long NANOS_PER_MS = 1_000_000L;
 
   @Mixin final DataOption data = new DataOption();
@@ -55,7 +54,6 @@ public final class RebuildCommand extends ConsoleCommand {
   @Mixin final ConfigOption config = new ConfigOption();
   @Mixin final PlaceOption place = new PlaceOption();
   @Mixin final EpochOption epoch = new EpochOption();
-  @Mixin final OutputOption output = new OutputOption();
 
   @Option(
       names = "--from-cassandra",
@@ -70,8 +68,7 @@ public final class RebuildCommand extends ConsoleCommand {
 
   private final Supplier<NodeLauncher> launcher;
 
-  public RebuildCommand(Console console, Supplier<NodeLauncher> launcher) {
-    super(console);
+  public RebuildCommand(Supplier<NodeLauncher> launcher) {
     this.launcher = launcher;
   }
 
@@ -99,17 +96,10 @@ public final class RebuildCommand extends ConsoleCommand {
       OutputOption output,
       BiFunction<RebuildOptions, VerifyProgress, RebuildReport> rebuild,
       RebuildOptions options) {
-    RebuildReport report;
-    try (ProgressLine progress = new ProgressLine(console, System::nanoTime)) {
-      VerifyView view = new VerifyView(System::nanoTime);
-      report =
-          rebuild.apply(
-              options,
-              (stage, height, last, records) ->
-                  progress.update(() -> view.progress(stage, height, last, records)));
-    }
+    RebuildReport report =
+        VerifyView.withProgress(console, progress -> rebuild.apply(options, progress));
     if (output.json) {
-      output.print(console, json(report));
+      output.print(json(report));
     } else {
       console
           .out()

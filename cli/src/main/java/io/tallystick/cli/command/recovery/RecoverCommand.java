@@ -2,12 +2,10 @@ package io.tallystick.cli.command.recovery;
 
 import io.tallystick.base.TerminalText;
 import io.tallystick.cli.command.common.ConfigOption;
-import io.tallystick.cli.command.common.ConsoleCommand;
-import io.tallystick.cli.command.common.OutputOption;
+import io.tallystick.cli.command.common.ResultCommand;
 import io.tallystick.cli.command.node.NodeOption;
 import io.tallystick.cli.command.node.PlaceOption;
 import io.tallystick.cli.command.node.SecurityOption;
-import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.cli.view.RecoveryView;
 import io.tallystick.cli.view.VerifyView;
 import io.tallystick.config.NodeConfiguration;
@@ -17,7 +15,6 @@ import io.tallystick.node.NodeLauncher;
 import io.tallystick.node.NodeOptions;
 import io.tallystick.node.RecoverOptions;
 import io.tallystick.node.RecoveryReport;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,7 +49,7 @@ import picocli.CommandLine.Option;
       "  ./tallystick recover --config node.conf --drill --data scratch --apply",
       "  ./tallystick recover --config node.conf --until 2026-11-24T10:15:00Z"
     })
-public final class RecoverCommand extends ConsoleCommand {
+public final class RecoverCommand extends ResultCommand {
   private static final Set<String> CONFIGURED = Set.of("archive", "copy", "cassandra");
 
   @Mixin public final NodeOption node = new NodeOption();
@@ -61,7 +58,6 @@ public final class RecoverCommand extends ConsoleCommand {
   @Mixin final SecurityOption security = new SecurityOption();
   @Mixin final EpochOption epoch = new EpochOption();
   @Mixin final UntilOption until = new UntilOption();
-  @Mixin final OutputOption output = new OutputOption();
 
   @Option(
       names = "--archive",
@@ -103,30 +99,16 @@ public final class RecoverCommand extends ConsoleCommand {
 
   private final Supplier<NodeLauncher> launcher;
 
-  public RecoverCommand(Console console, Supplier<NodeLauncher> launcher) {
-    super(console);
+  public RecoverCommand(Supplier<NodeLauncher> launcher) {
     this.launcher = launcher;
   }
 
   @Override
   public Integer call() throws IOException {
     RecoverOptions options = options();
-    RecoveryReport report;
-    try (ProgressLine progress = new ProgressLine(console(), System::nanoTime)) {
-      VerifyView view = new VerifyView(System::nanoTime);
-      report =
-          launcher
-              .get()
-              .recover(
-                  options,
-                  (stage, height, last, records) ->
-                      progress.update(() -> view.progress(stage, height, last, records)));
-    }
-    if (output.json) {
-      output.print(console(), RecoveryView.toJson(report));
-    } else {
-      RecoveryView.print(report, out());
-    }
+    RecoveryReport report =
+        VerifyView.withProgress(console(), progress -> launcher.get().recover(options, progress));
+    output.print(RecoveryView.toJson(report), () -> RecoveryView.print(report, out()));
     return report.obstacles().isEmpty() ? ExitCode.DONE : ExitCode.REFUSED;
   }
 

@@ -1,17 +1,14 @@
 package io.tallystick.cli.command.recovery;
 
 import io.tallystick.cli.command.common.ConfigOption;
-import io.tallystick.cli.command.common.ConsoleCommand;
 import io.tallystick.cli.command.common.DataOption;
-import io.tallystick.cli.command.common.OutputOption;
+import io.tallystick.cli.command.common.ResultCommand;
 import io.tallystick.cli.command.node.PlaceOption;
-import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.cli.view.RestoreView;
 import io.tallystick.cli.view.VerifyView;
 import io.tallystick.node.NodeLauncher;
 import io.tallystick.node.RestoreOptions;
 import io.tallystick.node.RestoreReport;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
@@ -36,13 +33,12 @@ import picocli.CommandLine.Option;
       "  ./tallystick restore --archive s3://bucket/ledger --data new-data \\",
       "      --until 2026-11-24T10:15:00Z --discard-later"
     })
-public final class RestoreCommand extends ConsoleCommand {
+public final class RestoreCommand extends ResultCommand {
   @Mixin final DataOption data = new DataOption();
   @Mixin final ConfigOption config = new ConfigOption();
   @Mixin final UntilOption until = new UntilOption();
   @Mixin final PlaceOption place = new PlaceOption();
   @Mixin final EpochOption epoch = new EpochOption();
-  @Mixin final OutputOption output = new OutputOption();
 
   @Option(
       names = "--archive",
@@ -57,8 +53,7 @@ public final class RestoreCommand extends ConsoleCommand {
 
   private final Supplier<NodeLauncher> launcher;
 
-  public RestoreCommand(Console console, Supplier<NodeLauncher> launcher) {
-    super(console);
+  public RestoreCommand(Supplier<NodeLauncher> launcher) {
     this.launcher = launcher;
   }
 
@@ -78,22 +73,9 @@ public final class RestoreCommand extends ConsoleCommand {
             discardLater,
             config.file(),
             epoch.consent(place.place()));
-    RestoreReport report;
-    try (ProgressLine progress = new ProgressLine(console(), System::nanoTime)) {
-      VerifyView view = new VerifyView(System::nanoTime);
-      report =
-          launcher
-              .get()
-              .restore(
-                  options,
-                  (stage, height, last, records) ->
-                      progress.update(() -> view.progress(stage, height, last, records)));
-    }
-    if (output.json) {
-      output.print(console(), RestoreView.toJson(report));
-    } else {
-      RestoreView.print(report, options, out());
-    }
+    RestoreReport report =
+        VerifyView.withProgress(console(), progress -> launcher.get().restore(options, progress));
+    output.print(RestoreView.toJson(report), () -> RestoreView.print(report, options, out()));
     RebuildCommand.warn(console(), report.history());
     return report.isWritten() ? ExitCode.DONE : ExitCode.REFUSED;
   }

@@ -2,15 +2,14 @@ package io.tallystick.cli.command.recovery;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
+import io.tallystick.cli.command.common.CommandOptions;
 import io.tallystick.node.RestoreOptions;
 import io.tallystick.toolkit.format.Times;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code --until} of {@code recover} and {@code restore}. */
-final class UntilOption {
+final class UntilOption extends CommandOptions {
   /** A time in nanoseconds has 19 digits. */
   private static final String HEIGHT = "[0-9]{1,18}";
 
@@ -21,9 +20,6 @@ final class UntilOption {
           "Keep the history up to and including this height, or this time, such as"
               + " 2026-11-24T10:15:00Z (default: its end).")
   String until;
-
-  @Spec(Spec.Target.MIXEE)
-  CommandSpec spec;
 
   RestoreOptions.Until limit() {
     if (until == null) {

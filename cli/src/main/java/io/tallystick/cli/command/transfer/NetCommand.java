@@ -5,7 +5,6 @@ import io.tallystick.cli.command.common.SpreadsheetOption;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.Ledgers;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.tables.TableWriter;
 import io.tallystick.toolkit.format.Quantities;
@@ -70,10 +69,6 @@ public final class NetCommand extends ClientCommand {
     SETTLED
   }
 
-  public NetCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(LedgerClient client) throws IOException {
     int only = month == null ? InterbankNet.EVERY_MONTH : monthNumber();
@@ -92,7 +87,7 @@ public final class NetCommand extends ClientCommand {
           "accounts with code " + code + " are in several ledgers: choose one with --ledger");
     }
     if (output.json) {
-      output.print(console(), net.toJson());
+      output.print(net.toJson());
     } else if (csv) {
       TableWriter writer = TableWriter.of(out(), writing.spreadsheet);
       net.writeTo(writer);

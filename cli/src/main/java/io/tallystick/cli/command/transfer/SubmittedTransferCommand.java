@@ -7,7 +7,6 @@ import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Reversals;
 import io.tallystick.client.TransferState;
-import io.tallystick.options.Console;
 import io.tallystick.options.JsonText;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
@@ -28,10 +27,6 @@ abstract class SubmittedTransferCommand extends ClientCommand {
       paramLabel = "ID",
       description = "Instead of --id and the values: the current attempt to reverse this transfer.")
   String original;
-
-  SubmittedTransferCommand(Console console) {
-    super(console);
-  }
 
   abstract JsonNode ofRow(ApiClient api, JsonNode row);
 
@@ -55,7 +50,7 @@ abstract class SubmittedTransferCommand extends ClientCommand {
             : ofReversal(new Reversals(api, id("--reversal-of", original)));
     TransferState state = TransferState.of(response);
     if (output.json) {
-      output.print(console(), response);
+      output.print(response);
     } else {
       String what = original == null ? "transfer " + id : "reversal of transfer " + original;
       String reason =

@@ -5,7 +5,6 @@ import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.cli.command.common.RetryOption;
 import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.toolkit.Toolkit;
 import io.tallystick.toolkit.trace.TraceJob;
@@ -65,10 +64,6 @@ public final class TraceCommand extends ClientCommand {
       description = "Stop after reading this many transfers (default: ${DEFAULT-VALUE}).")
   long transfersMax;
 
-  public TraceCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(LedgerClient client) throws IOException {
     if (hops < 1 || transfersMax < 1) {
@@ -78,7 +73,7 @@ public final class TraceCommand extends ClientCommand {
     TraceView view =
         trace(client, new TraceQuery(id("transfer", id), hops, requestedNs, transfersMax));
     if (output.json) {
-      output.print(console(), view.toJson());
+      output.print(view.toJson());
     } else {
       view.print(out());
     }
@@ -89,7 +84,7 @@ public final class TraceCommand extends ClientCommand {
   }
 
   private TraceView trace(LedgerClient client, TraceQuery query) {
-    try (ProgressLine progress = new ProgressLine(console(), System::nanoTime)) {
+    try (ProgressLine progress = progress()) {
       return Toolkit.on(client).reportingTo(progress).retryFor(RetryOption.BRIEF).trace(query);
     } catch (TallystickException e) {
       if (e.code().equals(TraceJob.UNTIL_TOO_EARLY)) {

@@ -1,15 +1,12 @@
 package io.tallystick.cli.command.transfer;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.cli.view.TransferView;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Ledgers;
 import io.tallystick.client.Pages;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.toolkit.format.Quantities;
 import java.util.List;
@@ -39,10 +36,6 @@ public final class TransferListCommand extends ClientCommand {
       description = "Maximum number of transfers (default: ${DEFAULT-VALUE}).")
   int limit;
 
-  public TransferListCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(LedgerClient client) {
     ApiClient api = client.api();
@@ -53,15 +46,11 @@ public final class TransferListCommand extends ClientCommand {
         search.account == null
             ? Pages.first(api, search.query(this, api).on("/v1/transfers"), "transfers", limit)
             : search.ofAccount(this, api).limit(limit).toList();
-    if (output.json) {
-      ObjectNode answer = JsonNodeFactory.instance.objectNode();
-      answer.putArray("transfers").addAll(transfers);
-      output.print(console(), answer);
-    } else if (transfers.isEmpty()) {
-      out().println("No matching transfers.");
-    } else {
-      TransferView.list(transfers, Ledgers.read(api)).print(out());
-    }
+    output.printList(
+        "transfers",
+        transfers,
+        "No matching transfers.",
+        () -> TransferView.list(transfers, Ledgers.read(api)));
     long unnamed = transfers.stream().filter(row -> !row.has("key")).count();
     if (search.signedBy != null && unnamed > 0) {
       err()

@@ -7,7 +7,6 @@ import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Reversals;
-import io.tallystick.options.Console;
 import io.tallystick.options.WaitingOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,17 +25,12 @@ public final class TransferReverseCommand extends ClientCommand {
 
   @Mixin final WaitingOption waiting = new WaitingOption();
 
-  public TransferReverseCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(LedgerClient client) {
     ApiClient api = client.api();
     JsonNode answer = new Reversals(api, id("transfer", id)).reverse();
     String reversal = "reversal " + Json.text(answer, "id") + " of transfer " + id;
-    output.print(
-        console(), answer, () -> RowAnswer.print(console(), api, reversal, "settled", answer));
+    output.print(answer, () -> RowAnswer.print(console(), api, reversal, "settled", answer));
     RowAnswer.requireWritten(console(), reversal, "the command", answer);
     return RowAnswer.exitCode(answer, waiting);
   }

@@ -7,7 +7,6 @@ import io.tallystick.cli.view.TransferView;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Ledgers;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.options.grammar.Lookup;
 import io.tallystick.toolkit.Toolkit;
@@ -48,10 +47,6 @@ public final class TransferShowCommand extends ClientCommand implements Lookup {
 
   record Proved(JsonNode transfer, JsonNode receipt) {}
 
-  public TransferShowCommand(Console console) {
-    super(console);
-  }
-
   @Override
   public boolean exists() {
     return serverHas("/v1/transfers", id);
@@ -71,13 +66,13 @@ public final class TransferShowCommand extends ClientCommand implements Lookup {
       print(api, transfer, receipt);
       return receipt.holds() ? ExitCode.DONE : ExitCode.REFUSED;
     }
-    output.print(console(), transfer, () -> printFacts(api, transfer));
+    output.print(transfer, () -> printFacts(api, transfer));
     return ExitCode.DONE;
   }
 
   private void print(ApiClient api, JsonNode transfer, Receipt receipt) {
     if (output.json) {
-      output.print(console(), new Proved(transfer, receipt.toJson()));
+      output.print(new Proved(transfer, receipt.toJson()));
     } else {
       printFacts(api, transfer);
       out().println();

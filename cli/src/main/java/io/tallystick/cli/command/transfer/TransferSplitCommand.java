@@ -8,7 +8,6 @@ import io.tallystick.cli.view.SplitView;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.Ledgers;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.options.ReadingOption;
 import io.tallystick.options.WaitingOption;
@@ -117,10 +116,6 @@ public final class TransferSplitCommand extends ClientCommand {
 
   @Mixin final WaitingOption waiting = new WaitingOption();
 
-  public TransferSplitCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(LedgerClient client) throws IOException {
     if (dryRun && returns) {
@@ -131,7 +126,7 @@ public final class TransferSplitCommand extends ClientCommand {
       return carryOut(client, plan);
     }
     if (output.json) {
-      output.print(console(), new PlanView(plan).toJson());
+      output.print(new PlanView(plan).toJson());
     } else {
       new PlanView(plan).print(out());
     }
@@ -140,7 +135,7 @@ public final class TransferSplitCommand extends ClientCommand {
 
   private int carryOut(LedgerClient client, SplitPlan plan) {
     SplitOutcome outcome;
-    try (ProgressLine progress = new ProgressLine(console(), System::nanoTime)) {
+    try (ProgressLine progress = progress()) {
       Toolkit toolkit = Toolkit.on(client).reportingTo(progress).retryFor(RetryOption.BRIEF);
       if (returns) {
         outcome = toolkit.returnUnpaid(plan);
@@ -150,7 +145,7 @@ public final class TransferSplitCommand extends ClientCommand {
     }
     SplitView view = new SplitView(plan, outcome);
     if (output.json) {
-      output.print(console(), view.toJson());
+      output.print(view.toJson());
     } else {
       view.print(out());
     }

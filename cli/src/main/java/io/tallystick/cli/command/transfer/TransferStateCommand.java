@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.Reversals;
 import io.tallystick.client.TransferState;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import picocli.CommandLine.Command;
 
@@ -22,9 +21,6 @@ import picocli.CommandLine.Command;
       "  ./tallystick transfer state --reversal-of t-1"
     })
 public final class TransferStateCommand extends SubmittedTransferCommand {
-  public TransferStateCommand(Console console) {
-    super(console);
-  }
 
   @Override
   JsonNode ofRow(ApiClient api, JsonNode row) {

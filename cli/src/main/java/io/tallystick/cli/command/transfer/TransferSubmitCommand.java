@@ -3,7 +3,6 @@ package io.tallystick.cli.command.transfer;
 import io.tallystick.cli.command.common.SubmissionCommand;
 import io.tallystick.cli.view.TransferView;
 import io.tallystick.client.ApiClient;
-import io.tallystick.options.Console;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -24,18 +23,13 @@ import picocli.CommandLine.Mixin;
 public final class TransferSubmitCommand extends SubmissionCommand {
   @Mixin final TransferOptions transfer = new TransferOptions();
 
-  public TransferSubmitCommand(Console console) {
-    super(console);
+  public TransferSubmitCommand() {
+    super("transfer", "settled");
   }
 
   @Override
   protected Record fields(ApiClient api) {
     return transfer.fields(this, api);
-  }
-
-  @Override
-  protected String subject() {
-    return "transfer";
   }
 
   @Override

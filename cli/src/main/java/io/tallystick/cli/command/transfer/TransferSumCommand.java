@@ -12,7 +12,6 @@ import io.tallystick.client.Ledgers;
 import io.tallystick.client.Sum;
 import io.tallystick.client.SumPages;
 import io.tallystick.client.SumQuery;
-import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.tables.TextTable;
 import io.tallystick.toolkit.format.Quantities;
@@ -48,28 +47,19 @@ public final class TransferSumCommand extends ClientCommand {
       description = "Time zone of days and months, such as Europe/Prague (default: UTC).")
   ZoneId zone;
 
-  public TransferSumCommand(Console console) {
-    super(console);
-  }
-
   @Override
   protected int run(LedgerClient client) {
     ApiClient api = client.api();
     List<Sum> sums;
-    try (ProgressLine progress = new ProgressLine(console(), System::nanoTime)) {
+    try (ProgressLine progress = progress()) {
       sums =
           SumPages.addUp(
               api,
               query(api),
               counted -> progress.update(() -> Quantities.count(counted) + " transfers counted"));
     }
-    if (output.json) {
-      output.print(console(), json(sums));
-    } else if (sums.isEmpty()) {
-      out().println("No matching transfers.");
-    } else {
-      table(sums, Ledgers.read(api)).print(out());
-    }
+    output.printList(
+        json(sums), "sums", "No matching transfers.", () -> table(sums, Ledgers.read(api)));
     return ExitCode.DONE;
   }
 

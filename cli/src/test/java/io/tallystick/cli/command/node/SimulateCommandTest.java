@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.tallystick.cli.console.Remedies;
 import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
+import io.tallystick.options.Invocation;
+import io.tallystick.options.grammar.CommandRunner;
+import io.tallystick.options.grammar.Grammar;
+import io.tallystick.options.grammar.Verb;
 import io.tallystick.simulation.QuietNodes;
 import io.tallystick.simulation.SimulationPlan;
 import io.tallystick.simulation.SimulationRuns;
@@ -14,10 +19,10 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import picocli.CommandLine;
 
 @ExtendWith(QuietNodes.class)
 @Tag("ci")
@@ -29,14 +34,15 @@ final class SimulateCommandTest {
 
   private int simulate(Supplier<NodeBuild> build, String... arguments) {
     Console console = new Console(new PrintWriter(out), new PrintWriter(err), false);
-    SimulateCommand command =
-        new SimulateCommand(
-            console,
-            (first, count, threads, done) ->
-                SimulationRuns.run(first, count, threads, SHORT, build, done));
-    int exitCode = new CommandLine(command).execute(arguments);
-    console.out().flush();
-    return exitCode;
+    Supplier<Object> command =
+        () ->
+            new SimulateCommand(
+                (first, count, threads, done) ->
+                    SimulationRuns.run(first, count, threads, SHORT, build, done));
+    Grammar.Task task = Grammar.Task.task("Test", Verb.verb("simulate", command));
+    Grammar grammar = new Grammar("tallystick", "", List.of(task), List.of());
+    return new CommandRunner(grammar, Remedies::explain, Invocation.ofProcess(console))
+        .execute(Stream.concat(Stream.of("simulate"), Stream.of(arguments)).toArray(String[]::new));
   }
 
   /** Its nodes fail at the first message. */
