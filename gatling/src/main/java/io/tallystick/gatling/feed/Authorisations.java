@@ -5,10 +5,9 @@ import io.tallystick.gatling.transfer.IdSequence;
 import io.tallystick.gatling.transfer.Transfer;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.function.Supplier;
 
 /** Draws card authorisations: holds on a cardholder's account in favour of a merchant. */
-public final class Authorisations implements Supplier<List<Transfer>> {
+public final class Authorisations {
   /** Session attribute with a user's authorisation, as a list of one. */
   public static final String KEY = "authorisation";
 
@@ -18,29 +17,22 @@ public final class Authorisations implements Supplier<List<Transfer>> {
   private static final double AMOUNT_LOG_DEVIATION = 1.0;
   private static final long AMOUNT_MAX = 1_000_000;
 
-  private final IdSequence ids;
-  private final Accounts cardholders;
-  private final Accounts merchants;
-  private final int holdSeconds;
-  private final SplittableRandom random = new SplittableRandom();
-
-  private Authorisations(
-      IdSequence ids, Accounts cardholders, Accounts merchants, int holdSeconds) {
-    this.ids = ids;
-    this.cardholders = cardholders;
-    this.merchants = merchants;
-    this.holdSeconds = holdSeconds;
-  }
+  private Authorisations() {}
 
   /**
    * @param holdSeconds after which an unresolved hold expires
    */
   public static Feed of(IdSequence ids, Accounts cardholders, Accounts merchants, int holdSeconds) {
-    return new Feed(KEY, new Authorisations(ids, cardholders, merchants, holdSeconds));
+    SplittableRandom random = new SplittableRandom();
+    return new Feed(KEY, () -> next(ids, cardholders, merchants, holdSeconds, random));
   }
 
-  @Override
-  public List<Transfer> get() {
+  private static List<Transfer> next(
+      IdSequence ids,
+      Accounts cardholders,
+      Accounts merchants,
+      int holdSeconds,
+      SplittableRandom random) {
     double drawn = AMOUNT_MEDIAN * Math.exp(AMOUNT_LOG_DEVIATION * random.nextGaussian());
     long amount = Math.max(1, Math.min(AMOUNT_MAX, Math.round(drawn)));
     Transfer purchase =

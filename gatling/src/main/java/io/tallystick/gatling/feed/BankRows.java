@@ -8,38 +8,27 @@ import io.tallystick.protocol.Id;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.function.Supplier;
 
 /**
  * Draws the transfers of one bank's request. They debit the bank's own accounts and credit those of
  * any bank. All banks number their accounts alike.
  */
-public final class BankRows implements Supplier<List<Transfer>> {
+public final class BankRows {
   private static final long AMOUNT_MAX = 100_000;
 
-  private final IdSequence ids;
-  private final List<String> banks;
-  private final Accounts accounts;
-  private final int rows;
-  private final SplittableRandom random = new SplittableRandom();
-
-  private BankRows(IdSequence ids, List<String> banks, Accounts accounts, int rows) {
-    this.ids = ids;
-    this.banks = banks;
-    this.accounts = accounts;
-    this.rows = rows;
-  }
+  private BankRows() {}
 
   /**
    * @param banks codes of participants
    * @param accounts of each bank
    */
   public static Feed of(IdSequence ids, List<String> banks, Accounts accounts, int rows) {
-    return new Feed(TransferRows.KEY, new BankRows(ids, banks, accounts, rows));
+    SplittableRandom random = new SplittableRandom();
+    return new Feed(TransferRows.KEY, () -> next(ids, banks, accounts, rows, random));
   }
 
-  @Override
-  public List<Transfer> get() {
+  private static List<Transfer> next(
+      IdSequence ids, List<String> banks, Accounts accounts, int rows, SplittableRandom random) {
     String owner = banks.get(random.nextInt(banks.size()));
     List<Transfer> transfers = new ArrayList<>(rows);
     for (int i = 0; i < rows; i++) {

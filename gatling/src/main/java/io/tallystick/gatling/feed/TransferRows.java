@@ -6,31 +6,19 @@ import io.tallystick.gatling.transfer.Transfer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.function.Supplier;
 
 /**
  * Draws the transfers of one request: between two different accounts, all equally likely, or into
  * one hot account.
  */
-public final class TransferRows implements Supplier<List<Transfer>> {
+public final class TransferRows {
   /** Session attribute with a request's transfers. */
   public static final String KEY = "transfers";
 
   private static final long AMOUNT_MAX = 100_000;
   private static final int PERCENT = 100;
 
-  private final IdSequence ids;
-  private final Accounts accounts;
-  private final int rows;
-  private final int hotPercent;
-  private final SplittableRandom random = new SplittableRandom();
-
-  private TransferRows(IdSequence ids, Accounts accounts, int rows, int hotPercent) {
-    this.ids = ids;
-    this.accounts = accounts;
-    this.rows = rows;
-    this.hotPercent = hotPercent;
-  }
+  private TransferRows() {}
 
   /** All accounts are equally likely. */
   public static Feed uniform(IdSequence ids, Accounts accounts, int rows) {
@@ -41,16 +29,17 @@ public final class TransferRows implements Supplier<List<Transfer>> {
    * @param hotPercent how many of a hundred transfers credit the first account; 0 to 100
    */
   public static Feed hot(IdSequence ids, Accounts accounts, int rows, int hotPercent) {
-    return new Feed(KEY, new TransferRows(ids, accounts, rows, hotPercent));
+    SplittableRandom random = new SplittableRandom();
+    return new Feed(KEY, () -> next(ids, accounts, rows, hotPercent, random));
   }
 
   /** Single transfers between accounts that are all equally likely. */
   public static List<Transfer> draw(IdSequence ids, Accounts accounts, int rows) {
-    return new TransferRows(ids, accounts, rows, 0).get();
+    return next(ids, accounts, rows, 0, new SplittableRandom());
   }
 
-  @Override
-  public List<Transfer> get() {
+  private static List<Transfer> next(
+      IdSequence ids, Accounts accounts, int rows, int hotPercent, SplittableRandom random) {
     List<Transfer> transfers = new ArrayList<>(rows);
     for (int i = 0; i < rows; i++) {
       boolean hot = random.nextInt(PERCENT) < hotPercent;

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -54,11 +57,9 @@ public final class LedgerSetup {
   public void open(List<Accounts> accounts) {
     for (Accounts some : accounts) {
       declare(some.currency().name(), SCALE);
-      for (int from = 0; from < some.count(); from += ROWS_MAX) {
-        sendAccounts(
-            some.currency().name(),
-            accountsBody(some, from, Math.min(some.count(), from + ROWS_MAX)));
-      }
+      String terms = "\",\"ledger\":" + some.currency().number() + ",\"code\":" + some.code() + "}";
+      sendAccounts(
+          some.currency().name(), some.count(), place -> "{\"id\":\"" + some.number(place) + terms);
     }
   }
 
@@ -95,20 +96,9 @@ public final class LedgerSetup {
     if (Ledgers.isCurrency(currency)) {
       declare(currency, scale(currency));
     }
-    StringBuilder text = new StringBuilder();
-    int rows = 0;
-    for (String name : names) {
-      text.append(rows == 0 ? '[' : ',').append("{\"id\":").append(TextNode.valueOf(name));
-      text.append(",\"ledger\":\"").append(currency).append("\",\"code\":1}");
-      if (++rows == ROWS_MAX) {
-        sendAccounts(currency, text.append(']').toString().getBytes(StandardCharsets.UTF_8));
-        text.setLength(0);
-        rows = 0;
-      }
-    }
-    if (rows > 0) {
-      sendAccounts(currency, text.append(']').toString().getBytes(StandardCharsets.UTF_8));
-    }
+    List<String> all = List.copyOf(names);
+    String terms = ",\"ledger\":\"" + currency + "\",\"code\":1}";
+    sendAccounts(currency, all.size(), i -> "{\"id\":" + TextNode.valueOf(all.get(i)) + terms);
   }
 
   /** Settles transfers for the run to read. */
@@ -126,6 +116,16 @@ public final class LedgerSetup {
       send("/v1/ledgers", body.getBytes(StandardCharsets.US_ASCII));
     } catch (ForbiddenException e) {
       LoggerFactory.getLogger(LedgerSetup.class).debug("ledger {} not declared", currency, e);
+    }
+  }
+
+  private void sendAccounts(String currency, int count, IntFunction<String> row) {
+    for (int from = 0; from < count; from += ROWS_MAX) {
+      String body =
+          IntStream.range(from, Math.min(count, from + ROWS_MAX))
+              .mapToObj(row)
+              .collect(Collectors.joining(",", "[", "]"));
+      sendAccounts(currency, body.getBytes(StandardCharsets.UTF_8));
     }
   }
 
@@ -159,15 +159,5 @@ public final class LedgerSetup {
         .results()
         .map(row -> row.group(1))
         .toList();
-  }
-
-  private static byte[] accountsBody(Accounts accounts, int from, int to) {
-    StringBuilder text = new StringBuilder();
-    for (int place = from; place < to; place++) {
-      text.append(place == from ? '[' : ',').append("{\"id\":\"").append(accounts.number(place));
-      text.append("\",\"ledger\":").append(accounts.currency().number());
-      text.append(",\"code\":").append(accounts.code()).append('}');
-    }
-    return text.append(']').toString().getBytes(StandardCharsets.US_ASCII);
   }
 }

@@ -21,19 +21,13 @@ import java.util.function.ToIntFunction;
  * Requests whose response times and refusals are counted. Failures have the ledger's error code,
  * also in Gatling's report.
  */
-final class MeasuredRequests {
+record MeasuredRequests(Measurements measurements) {
   private static final String STATUS = "tallystick.status";
   private static final String ANSWER = "tallystick.answer";
   private static final String RESPONSE_MS = "tallystick.responseMs";
   private static final String SENT_MS = "tallystick.sentMs";
   private static final String NO_ANSWER = "no answer";
   private static final byte[] EMPTY = {};
-
-  private final Measurements measurements;
-
-  MeasuredRequests(Measurements measurements) {
-    this.measurements = measurements;
-  }
 
   /** A GET request for a path, which may contain Gatling expressions. */
   ChainBuilder get(String name, String path) {

@@ -51,29 +51,25 @@ public final class Settings {
   /** A whole number within inclusive bounds. */
   public int whole(String name, int fallback, int min, int max) {
     String rule = String.format(Locale.ROOT, "a whole number from %,d to %,d", min, max);
-    String text = text(name, Integer.toString(fallback), rule);
-    if (text.isEmpty()) {
-      return fallback;
-    }
-    try {
-      int value = Integer.parseInt(text);
-      require(value >= min && value <= max, name, text, rule);
-      return value;
-    } catch (NumberFormatException e) {
-      throw refused(name, text, rule, e);
-    }
+    return number(name, Integer.toString(fallback), rule, Integer::valueOf, min, max)
+        .orElse(fallback);
   }
 
   /** A decimal number within inclusive bounds. */
   public double decimal(String name, double fallback, double min, double max) {
     String rule = "a number from " + plain(min) + " to " + plain(max);
-    String text = text(name, plain(fallback), rule);
-    if (text.isEmpty()) {
-      return fallback;
-    }
+    return number(name, plain(fallback), rule, text -> new BigDecimal(text).doubleValue(), min, max)
+        .orElse(fallback);
+  }
+
+  private <T extends Number> Optional<T> number(
+      String name, String usual, String rule, Function<String, T> parse, double min, double max) {
+    String text = text(name, usual, rule);
     try {
-      double value = new BigDecimal(text).doubleValue();
-      require(value >= min && value <= max, name, text, rule);
+      Optional<T> value = text.isEmpty() ? Optional.empty() : Optional.of(parse.apply(text));
+      value
+          .map(Number::doubleValue)
+          .ifPresent(n -> require(n >= min && n <= max, name, text, rule));
       return value;
     } catch (NumberFormatException e) {
       throw refused(name, text, rule, e);
@@ -126,26 +122,18 @@ public final class Settings {
 
   /** An existing file; empty if the parameter is not set. */
   public Optional<Path> file(String name) {
-    String rule = "a file that exists";
-    String text = text(name, "", rule);
-    if (text.isEmpty()) {
-      return Optional.empty();
-    }
-    Path file = Path.of(text);
-    require(Files.isRegularFile(file), name, text, rule);
-    return Optional.of(file);
+    return parsed(
+        name,
+        "a file that exists",
+        text -> Optional.of(Path.of(text)).filter(Files::isRegularFile));
   }
 
   /** An existing folder; empty if the parameter is not set. */
   public Optional<Path> folder(String name) {
-    String rule = "a folder that exists";
-    String text = text(name, "", rule);
-    if (text.isEmpty()) {
-      return Optional.empty();
-    }
-    Path folder = Path.of(text);
-    require(Files.isDirectory(folder), name, text, rule);
-    return Optional.of(folder);
+    return parsed(
+        name,
+        "a folder that exists",
+        text -> Optional.of(Path.of(text)).filter(Files::isDirectory));
   }
 
   /**

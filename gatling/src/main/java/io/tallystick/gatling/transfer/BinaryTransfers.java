@@ -1,8 +1,6 @@
 package io.tallystick.gatling.transfer;
 
-import io.tallystick.protocol.Id;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
+import io.tallystick.protocol.TransferRequest;
 import java.util.List;
 
 /**
@@ -11,59 +9,35 @@ import java.util.List;
  * zero.
  */
 final class BinaryTransfers {
-  /** Bytes of a record. */
-  static final int RECORD_BYTES = 128;
-
-  private static final int ID = 0;
-  private static final int DEBIT_ACCOUNT = 16;
-  private static final int CREDIT_ACCOUNT = 32;
-  private static final int AMOUNT = 48;
-  private static final int PENDING_ID = 64;
-  private static final int USER_DATA_128 = 80;
-  private static final int USER_DATA_64 = 96;
-  private static final int USER_DATA_32 = 104;
-  private static final int TIMEOUT = 108;
-  private static final int LEDGER = 112;
-  private static final int CODE = 116;
-  private static final int FLAGS = 118;
-
   private BinaryTransfers() {}
 
   static byte[] encode(List<Transfer> transfers) {
-    ByteBuffer bytes =
-        ByteBuffer.allocate(transfers.size() * RECORD_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+    byte[] bytes = new byte[transfers.size() * TransferRequest.BYTES];
     int at = 0;
     for (Transfer transfer : transfers) {
-      putId(bytes, at + ID, transfer.id());
-      bytes.putLong(at + DEBIT_ACCOUNT, transfer.debitAccount());
-      bytes.putLong(at + CREDIT_ACCOUNT, transfer.creditAccount());
-      bytes.putLong(at + AMOUNT, transfer.amount());
-      putId(bytes, at + PENDING_ID, transfer.pendingId());
-      bytes.putInt(at + TIMEOUT, transfer.timeoutSeconds());
-      bytes.putInt(at + LEDGER, transfer.ledger());
-      bytes.putShort(at + CODE, (short) transfer.code());
-      bytes.putShort(at + FLAGS, (short) transfer.flags());
-      int record = at;
-      transfer.details().ifPresent(details -> putDetails(bytes, record, details));
-      at += RECORD_BYTES;
+      TransferRequest.id(bytes, at, transfer.id().high(), transfer.id().low());
+      TransferRequest.debitAccountId(bytes, at, 0, transfer.debitAccount());
+      TransferRequest.creditAccountId(bytes, at, 0, transfer.creditAccount());
+      TransferRequest.amount(bytes, at, transfer.amount());
+      TransferRequest.pendingId(bytes, at, transfer.pendingId().high(), transfer.pendingId().low());
+      TransferRequest.timeout(bytes, at, transfer.timeoutSeconds());
+      TransferRequest.ledger(bytes, at, transfer.ledger());
+      TransferRequest.code(bytes, at, transfer.code());
+      TransferRequest.flags(bytes, at, transfer.flags());
+      if (transfer.details().isPresent()) {
+        putDetails(bytes, at, transfer.details().get());
+      }
+      at += TransferRequest.BYTES;
     }
-    return bytes.array();
+    return bytes;
   }
 
-  private static void putDetails(ByteBuffer bytes, int at, Details details) {
-    putId(bytes, at + DEBIT_ACCOUNT, details.debit());
-    putId(bytes, at + CREDIT_ACCOUNT, details.credit());
-    putId(bytes, at + USER_DATA_128, details.userData128());
-    bytes.putLong(at + USER_DATA_64, details.userData64());
-    bytes.putInt(at + USER_DATA_32, details.userData32());
-  }
-
-  private static void putId(ByteBuffer bytes, int at, Id id) {
-    putId(bytes, at, new TransferId(id.high(), id.low()));
-  }
-
-  private static void putId(ByteBuffer bytes, int at, TransferId id) {
-    bytes.putLong(at, id.low());
-    bytes.putLong(at + Long.BYTES, id.high());
+  private static void putDetails(byte[] bytes, int at, Details details) {
+    TransferRequest.debitAccountId(bytes, at, details.debit().high(), details.debit().low());
+    TransferRequest.creditAccountId(bytes, at, details.credit().high(), details.credit().low());
+    TransferRequest.userData128(
+        bytes, at, details.userData128().high(), details.userData128().low());
+    TransferRequest.userData64(bytes, at, details.userData64());
+    TransferRequest.userData32(bytes, at, details.userData32());
   }
 }

@@ -6,9 +6,9 @@ import io.tallystick.base.process.Launcher;
 import io.tallystick.load.process.Required;
 import io.tallystick.load.process.RunFiles;
 import io.tallystick.load.process.RunFolder;
+import io.tallystick.load.process.Tool;
 import io.tallystick.load.report.ComparePage;
 import io.tallystick.load.report.MeasuredPart;
-import io.tallystick.options.WrongUsage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -17,12 +17,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /**
  * The command that compares databases. Exit codes: 0 measured, 1 a database does not contain what
@@ -39,64 +35,59 @@ import picocli.CommandLine.Spec;
       "Example: load-tests/compare --seconds 30 --repeat 3 --report load-tests/target/compare.md"
           + " --page peers.html"
     })
-public final class CompareCommand implements Callable<Integer> {
+public final class CompareCommand extends Tool {
   private static final int MEASURED = 0;
   private static final int CHECK_FAILED = 1;
-  private static final int WRONG_USAGE = 2;
+
   private static final int RUN_FAILED = 3;
 
   @Mixin CompareOptions options = new CompareOptions();
-  @Spec CommandSpec spec;
+
+  @Override
+  protected PrintWriter progress() {
+    return options.json ? err() : out();
+  }
 
   @Override
   public Integer call() {
-    PrintWriter out = spec.commandLine().getOut();
-    PrintWriter err = spec.commandLine().getErr();
-    long seed = options.runs.seed();
-    Path checkout = options.runs.checkout();
-    Path folder = options.runs.folder("compare", seed);
+    long seed = options.seed == null ? System.currentTimeMillis() : options.seed;
+    Path checkout = root.toAbsolutePath().normalize();
+    Path folder = RunFolder.of(options.data, checkout, "compare", seed);
     String problem = options.problem();
     if (problem == null) {
       problem = RunFolder.problem(folder);
     }
     try {
       if (problem != null) {
-        err.println(problem);
+        err().println(problem);
         return WRONG_USAGE;
       }
-      return measure(seed, checkout, folder, out, options.runs.json ? err : out);
+      return measure(seed, checkout, folder);
     } catch (TallystickException e) {
-      err.println(e.code() + ": " + e.getMessage());
+      report(e);
       return e.code().equals(PeerCheck.FAILED) ? CHECK_FAILED : RUN_FAILED;
     } catch (IOException e) {
-      err.println("a run failed: " + e.getMessage());
+      err().println("a run failed: " + e.getMessage());
       return RUN_FAILED;
-    } finally {
-      out.flush();
-      err.flush();
     }
   }
 
-  private int measure(long seed, Path checkout, Path folder, PrintWriter out, PrintWriter people)
-      throws IOException {
+  private int measure(long seed, Path checkout, Path folder) throws IOException {
     Map<Peer, PeerBench.Measurement> peers = peers(seed, checkout, folder);
     List<Workload> workloads = options.workloads();
-    people.printf(
-        "%d runs, seed %d, folder %s%n",
+    say(
+        "%d runs, seed %d, folder %s",
         peers.size() * workloads.size() * options.repeat, seed, folder);
-    people.flush();
     CompareTable table;
     try (RunFiles files = RunFiles.of(folder)) {
-      table =
-          new CompareTable(
-              PeerBench.run(peers, workloads, options.repeat, run -> tell(run, people)));
+      table = new CompareTable(PeerBench.run(peers, workloads, options.repeat, this::tell));
       files.remove();
     }
     String setting = setting(seed);
-    people.printf("%n%s%n", table.markdown());
+    say("%n%s", table.markdown());
     ObjectNode json = table.json();
-    if (options.runs.json) {
-      out.println(json.toPrettyString());
+    if (options.json) {
+      out().println(json.toPrettyString());
     }
     if (options.report != null) {
       new MeasuredPart("compare").write(options.report, setting + "\n\n" + table.markdown());
@@ -129,10 +120,9 @@ public final class CompareCommand implements Callable<Integer> {
     return peers;
   }
 
-  private void tell(PeerRun run, PrintWriter people) {
-    people.printf(
-        Locale.ROOT,
-        "%2d/%d  %-16s %-12s %,10.0f settled/s  p50 %.1f ms  p99 %.1f ms%n",
+  private void tell(PeerRun run) {
+    say(
+        "%2d/%d  %-16s %-12s %,10.0f settled/s  p50 %.1f ms  p99 %.1f ms",
         run.repetition(),
         options.repeat,
         run.workload().word(),
@@ -140,7 +130,6 @@ public final class CompareCommand implements Callable<Integer> {
         run.settledPerSecond(),
         run.p50Ms(),
         run.p99Ms());
-    people.flush();
   }
 
   private String setting(long seed) {
@@ -151,14 +140,5 @@ public final class CompareCommand implements Callable<Integer> {
         Runtime.getRuntime().availableProcessors(),
         Runtime.version(),
         PostgresPrograms.require().version());
-  }
-
-  /** Runs the command. {@code out} receives the results, {@code err} failures. */
-  public static int run(PrintWriter out, PrintWriter err, String... arguments) {
-    CommandLine line = new CommandLine(new CompareCommand());
-    line.setOut(out);
-    line.setErr(err);
-    WrongUsage.reportBriefly(line);
-    return line.execute(arguments);
   }
 }

@@ -1,20 +1,40 @@
 package io.tallystick.load.compare;
 
-import io.tallystick.load.process.RunsOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Command-line options of the comparison. */
 final class CompareOptions {
   private static final int REPEAT_MAX = 100;
 
-  @Mixin RunsOptions runs = new RunsOptions();
+  @Option(
+      names = "--seconds",
+      defaultValue = "30",
+      description = "Measured seconds of each run (default: ${DEFAULT-VALUE}).")
+  int seconds;
+
+  @Option(
+      names = "--warm-up",
+      defaultValue = "15",
+      description = "Seconds of load before measuring (default: ${DEFAULT-VALUE}).")
+  int warmUpSeconds;
+
+  @Option(names = "--seed", description = "Seed of ids, accounts and amounts (default: the clock).")
+  Long seed;
+
+  @Option(
+      names = "--data",
+      description =
+          "Folder for the runs' data; must not exist, and is removed in the end (default: one under"
+              + " load-tests/target).")
+  Path data;
+
+  @Option(names = "--json", description = "Write the figures to standard output as JSON.")
+  boolean json;
 
   @Option(
       names = "--only",
@@ -45,18 +65,12 @@ final class CompareOptions {
 
   /** Selected workloads, in the order of {@link Workload}. */
   List<Workload> workloads() {
-    List<Workload> workloads = new ArrayList<>();
-    for (Workload workload : Workload.values()) {
-      if (only.contains(workload.word())) {
-        workloads.add(workload);
-      }
-    }
-    return workloads;
+    return Arrays.stream(Workload.values()).filter(one -> only.contains(one.word())).toList();
   }
 
   /** Describes an option that is out of range, or returns null. */
   String problem() {
-    if (runs.seconds < 1 || runs.warmUpSeconds < 1 || repeat < 1 || repeat > REPEAT_MAX) {
+    if (seconds < 1 || warmUpSeconds < 1 || repeat < 1 || repeat > REPEAT_MAX) {
       return "--seconds and --warm-up must be 1 or more, --repeat 1 … " + REPEAT_MAX;
     }
     for (String word : only) {
@@ -78,13 +92,7 @@ final class CompareOptions {
 
   /** The command line that repeats these runs. */
   String commandLine(long usedSeed) {
-    return String.join(
-        " ",
-        "load-tests/compare",
-        "--seconds " + runs.seconds,
-        "--warm-up " + runs.warmUpSeconds,
-        "--repeat " + repeat,
-        "--only " + String.join(",", only),
-        "--seed " + usedSeed);
+    return "load-tests/compare --seconds %s --warm-up %s --repeat %s --only %s --seed %s"
+        .formatted(seconds, warmUpSeconds, repeat, String.join(",", only), usedSeed);
   }
 }

@@ -1,7 +1,6 @@
 package io.tallystick.load.compare;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.load.process.Required;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -34,8 +33,7 @@ record PgBenchOutput(long transactions, long failed, double perSecond) {
   private static String found(Pattern pattern, String text) {
     Matcher matcher = pattern.matcher(text);
     if (!matcher.find()) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, "pgbench_not_understood", "pgbench printed: " + text);
+      throw Required.failed("pgbench_not_understood", "pgbench printed: " + text);
     }
     return matcher.group(1);
   }

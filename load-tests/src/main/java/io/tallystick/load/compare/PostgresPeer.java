@@ -11,8 +11,11 @@ import java.util.List;
 /**
  * A new PostgreSQL with pgbench, its own load generator: prepared statements, one round trip per
  * transaction.
+ *
+ * @param folder contains the server's data while it runs
  */
-final class PostgresPeer implements PeerBench.Measurement {
+record PostgresPeer(CompareOptions options, long seed, PostgresPrograms programs, Path folder)
+    implements PeerBench.Measurement {
   /**
    * One connection writes transfers while the other writes accounts. Of one to three connections,
    * this was the fastest with many accounts on two cores.
@@ -22,28 +25,10 @@ final class PostgresPeer implements PeerBench.Measurement {
   private static final int CONNECTIONS_SINGLE = 64;
   private static final String LOG = "latency";
 
-  private final CompareOptions options;
-  private final long seed;
-  private final PostgresPrograms programs;
-  private final Path folder;
-
-  /**
-   * @param folder contains the server's data while it runs
-   */
-  PostgresPeer(CompareOptions options, long seed, PostgresPrograms programs, Path folder) {
-    this.options = options;
-    this.seed = seed;
-    this.programs = programs;
-    this.folder = folder;
-  }
-
   @Override
   public PeerRun measure(Workload workload, int repetition) throws IOException {
     return measure(
-        workload,
-        repetition,
-        "--time=" + options.runs.warmUpSeconds,
-        "--time=" + options.runs.seconds);
+        workload, repetition, "--time=" + options.warmUpSeconds, "--time=" + options.seconds);
   }
 
   /** The lengths of the warm-up and of the run are options of pgbench. */

@@ -1,7 +1,6 @@
 package io.tallystick.load.compare;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.load.process.Required;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,8 +42,7 @@ record PostgresPrograms(Path bin, String user) {
     return find(DEBIAN)
         .orElseThrow(
             () ->
-                TallystickException.of(
-                    ErrorKind.UNAVAILABLE,
+                Required.failed(
                     "postgresql_missing",
                     "no PostgreSQL under " + DEBIAN + ": apt-get install postgresql"));
   }

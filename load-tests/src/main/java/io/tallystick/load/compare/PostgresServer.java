@@ -1,7 +1,5 @@
 package io.tallystick.load.compare;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Waiting;
 import io.tallystick.load.process.Programs;
 import io.tallystick.load.process.Required;
@@ -80,8 +78,7 @@ final class PostgresServer implements AutoCloseable {
         Waiting.until(() -> !process.isAlive() || answers(), READY_MS_MAX) && process.isAlive();
     if (!ready) {
       kill();
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, "postgresql_not_ready", "PostgreSQL did not start; see " + log);
+      throw Required.failed("postgresql_not_ready", "PostgreSQL did not start; see " + log);
     }
   }
 

@@ -16,25 +16,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A node with the settings of {@code ./tallystick start}, measured by the load driver. */
-final class TallystickPeer implements PeerBench.Measurement {
+/**
+ * A node with the settings of {@code ./tallystick start}, measured by the load driver.
+ *
+ * @param folder contains the node's data while it runs, and its output
+ */
+record TallystickPeer(CompareOptions options, long seed, Launcher command, Path folder)
+    implements PeerBench.Measurement {
 
   private static final long SEALED_MS_MAX = 10_000;
-
-  private final CompareOptions options;
-  private final long seed;
-  private final Launcher command;
-  private final Path folder;
-
-  /**
-   * @param folder contains the node's data while it runs, and its output
-   */
-  TallystickPeer(CompareOptions options, long seed, Launcher command, Path folder) {
-    this.options = options;
-    this.seed = seed;
-    this.command = command;
-    this.folder = folder;
-  }
 
   @Override
   public PeerRun measure(Workload workload, int repetition) throws IOException {
@@ -65,8 +55,8 @@ final class TallystickPeer implements PeerBench.Measurement {
     words.addAll(List.of("--server-pid", Long.toString(node.pid())));
     words.addAll(List.of("--scenario", workload.scenario()));
     words.addAll(List.of("--accounts", Integer.toString(workload.accounts())));
-    words.addAll(List.of("--seconds", Integer.toString(options.runs.seconds)));
-    words.addAll(List.of("--warm-up", Integer.toString(options.runs.warmUpSeconds)));
+    words.addAll(List.of("--seconds", Integer.toString(options.seconds)));
+    words.addAll(List.of("--warm-up", Integer.toString(options.warmUpSeconds)));
     words.addAll(List.of("--seed", Long.toString(seed + repetition)));
     return DriverFigures.of(words, "");
   }

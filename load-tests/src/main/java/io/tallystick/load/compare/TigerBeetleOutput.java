@@ -1,7 +1,6 @@
 package io.tallystick.load.compare;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.load.process.Required;
 import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,8 +18,7 @@ record TigerBeetleOutput(double perSecond, double p50Ms, double p99Ms) {
   static TigerBeetleOutput of(String text) {
     Matcher accepted = ACCEPTED.matcher(text);
     if (!accepted.find()) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, "tigerbeetle_not_understood", "tigerbeetle printed: " + text);
+      throw Required.failed("tigerbeetle_not_understood", "tigerbeetle printed: " + text);
     }
     return new TigerBeetleOutput(
         Double.parseDouble(accepted.group(1)),

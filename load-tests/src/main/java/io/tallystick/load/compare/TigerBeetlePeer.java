@@ -12,8 +12,11 @@ import java.util.List;
  * TigerBeetle with its own {@code benchmark}, which formats a file and starts one replica for each
  * run. It runs for a number of transfers rather than a time, so a first run determines how many fit
  * into the measured seconds.
+ *
+ * @param folder contains its data file while it runs
  */
-final class TigerBeetlePeer implements PeerBench.Measurement {
+record TigerBeetlePeer(CompareOptions options, long seed, Path program, Path folder)
+    implements PeerBench.Measurement {
   /** Environment variable with the path of the program. */
   static final String VARIABLE = "TIGERBEETLE";
 
@@ -25,27 +28,12 @@ final class TigerBeetlePeer implements PeerBench.Measurement {
 
   private static final long FIRST_SINGLE = 5_000;
 
-  private final CompareOptions options;
-  private final long seed;
-  private final Path program;
-  private final Path folder;
-
-  /**
-   * @param folder contains its data file while it runs
-   */
-  TigerBeetlePeer(CompareOptions options, long seed, Path program, Path folder) {
-    this.options = options;
-    this.seed = seed;
-    this.program = program;
-    this.folder = folder;
-  }
-
   @Override
   public PeerRun measure(Workload workload, int repetition) throws IOException {
     Files.createDirectories(folder);
     long first = workload.batched() ? FIRST_BATCHED : FIRST_SINGLE;
     double rate = benchmark(workload, first, 1).perSecond();
-    long transfers = Math.max(first, Math.round(rate * options.runs.seconds));
+    long transfers = Math.max(first, Math.round(rate * options.seconds));
     TigerBeetleOutput measured = benchmark(workload, transfers, 2 + repetition);
     FileTree.remove(folder);
     return new PeerRun(

@@ -3,33 +3,29 @@ package io.tallystick.load.driver;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.TallystickException;
+import io.tallystick.base.process.Waiting;
 import io.tallystick.baseline.Kind;
 import io.tallystick.baseline.Metric;
 import io.tallystick.load.http.JsonClient;
+import io.tallystick.load.process.Tool;
 import io.tallystick.load.report.CapacityPage;
 import io.tallystick.load.report.RunPage;
 import io.tallystick.node.crypto.NativeCrypto;
-import io.tallystick.options.WrongUsage;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.signature.RequestSigner;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLException;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * The command {@code load}. Exit codes: 0 transfers settled and every request was answered; 1 none
@@ -54,16 +50,15 @@ import picocli.CommandLine.Spec;
       "  ./tallystick load-test --scenario json-single --connections 64 --seconds 60 \\",
       "      --report load.html"
     })
-public final class DriverCommand implements Callable<Integer> {
+public final class DriverCommand extends Tool {
   private static final int DONE = 0;
   private static final int NOT_CLEAN = 1;
-  private static final int WRONG_USAGE = 2;
+
   private static final int UNREACHABLE = 3;
   private static final int SETUP_CONNECTIONS = 2;
   private static final double LATENCY_RESOLUTION_MS = 0.1;
 
   @Mixin DriverOptions options = new DriverOptions();
-  @Spec CommandSpec spec;
 
   @Option(
       names = {"-h", "--help"},
@@ -71,13 +66,14 @@ public final class DriverCommand implements Callable<Integer> {
       description = "Print this help.")
   boolean help;
 
-  @Option(names = "--root", hidden = true, defaultValue = ".", description = "The checkout.")
-  Path root;
+  @Override
+  protected PrintWriter progress() {
+    return options.json ? err() : out();
+  }
 
   @Override
   public Integer call() {
-    PrintWriter out = spec.commandLine().getOut();
-    PrintWriter err = spec.commandLine().getErr();
+    PrintWriter err = err();
     long seed = options.seed == null ? System.currentTimeMillis() : options.seed;
     try {
       String problem = options.problem();
@@ -86,7 +82,7 @@ public final class DriverCommand implements Callable<Integer> {
         return WRONG_USAGE;
       }
       options.comparison.check(options.kind());
-      return options.url == null ? runOwn(seed, out, err) : run(seed, out, err);
+      return options.url == null ? runOwn(seed) : run(seed);
     } catch (SSLException e) {
       err.println(
           "no TLS connection to "
@@ -104,34 +100,30 @@ public final class DriverCommand implements Callable<Integer> {
               + e.getMessage());
       return UNREACHABLE;
     } catch (TallystickException e) {
-      err.println(e.code() + ": " + e.getMessage());
+      report(e);
       return options.url == null ? UNREACHABLE : NOT_CLEAN;
-    } finally {
-      out.flush();
-      err.flush();
     }
   }
 
-  private int runOwn(long seed, PrintWriter out, PrintWriter err) throws IOException {
-    PrintWriter people = options.json ? err : out;
+  private int runOwn(long seed) throws IOException {
+
     int nodes = options.nodes();
-    people.println(
-        nodes == 1 ? "starting a node for this run" : "starting " + nodes + " nodes for this run");
-    people.flush();
+    say(nodes == 1 ? "starting a node for this run" : "starting " + nodes + " nodes for this run");
     try (OwnServer server = new OwnServer(root, seed)) {
       server.start(options);
-      return options.serve ? serve(out) : run(seed, out, err);
+      return options.serve ? serve() : run(seed);
     }
   }
 
   /** Ends with this process, whose shutdown removes the nodes. */
-  private int serve(PrintWriter out) {
-    out.println(
-        "Ctrl-C stops and removes the nodes. Options for gatling: --url "
-            + options.url
-            + (options.key == null ? "" : " --key " + options.key)
-            + (options.tls == null ? "" : " --tls " + options.tls));
-    out.flush();
+  private int serve() {
+    out()
+        .println(
+            "Ctrl-C stops and removes the nodes. Options for gatling: --url "
+                + options.url
+                + (options.key == null ? "" : " --key " + options.key)
+                + (options.tls == null ? "" : " --tls " + options.tls));
+    out().flush();
     try {
       new CountDownLatch(1).await();
     } catch (InterruptedException stop) {
@@ -140,17 +132,17 @@ public final class DriverCommand implements Callable<Integer> {
     return DONE;
   }
 
-  private int run(long seed, PrintWriter out, PrintWriter err) throws IOException {
+  private int run(long seed) throws IOException {
     RequestSigner signer = options.key == null ? null : signer(KeyFile.read(options.key));
-    PrintWriter people = options.json ? err : out;
+
     ServerMeter meter = ServerMeter.of(options.serverPid, options.url.getHost(), options.port());
-    int ledger = prepare(signer, people);
+    int ledger = prepare(signer);
     Kind kind = options.kind();
     AtomicLong nextSeed = new AtomicLong(seed);
     try (ServerView view = new ServerView(options.url, options.certificates(), signer)) {
-      Run run = new Run(options, signer, ledger, meter, view, people);
+      Run run = new Run(options, signer, ledger, meter, view, progress());
       return options.comparison.run(
-          kind, people, figures -> runOnce(run, nextSeed.getAndIncrement(), figures, out, err));
+          kind, progress(), figures -> runOnce(run, nextSeed.getAndIncrement(), figures));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return NOT_CLEAN;
@@ -162,19 +154,16 @@ public final class DriverCommand implements Callable<Integer> {
     return options.scenario.usesClient() ? new RequestSigner(key) : NativeCrypto.get().signer(key);
   }
 
-  private int runOnce(
-      Run run, long seed, Map<Metric, Double> compared, PrintWriter out, PrintWriter err) {
+  private int runOnce(Run run, long seed, Map<Metric, Double> compared) {
     if (options.findCapacity) {
       return findCapacity(
           seed,
           step -> CapacitySearch.Measured.of(new RunReport(options, seed, run.run(step))),
-          compared,
-          out,
-          err);
+          compared);
     }
     RunReport report = new RunReport(options, seed, run.run(seed));
     ObjectNode figures = report.json();
-    new Summary(figures, options.json ? err : out).print();
+    new Summary(figures, progress()).print();
     compared.put(
         Metric.rate("transfers_per_s", !options.open()),
         figures.path("transfers_per_s").asDouble());
@@ -183,46 +172,40 @@ public final class DriverCommand implements Callable<Integer> {
       compared.put(Metric.time("p99_ms", LATENCY_RESOLUTION_MS), figures.path("p99_ms").asDouble());
     }
     List<String> problems = report.problems();
-    problems.forEach(problem -> err.println("no success: " + problem));
-    return finish(figures, new RunPage(figures).html(), problems.isEmpty(), out, err);
+    problems.forEach(problem -> err().println("no success: " + problem));
+    return finish(figures, new RunPage(figures).html(), problems.isEmpty());
   }
 
   /** Runs a capacity search with the given load. Returns the exit code. */
-  int findCapacity(
-      long seed,
-      CapacitySearch.Load load,
-      Map<Metric, Double> compared,
-      PrintWriter out,
-      PrintWriter err) {
-    ObjectNode found = new CapacitySearch(options, load, options.json ? err : out).run(seed);
+  int findCapacity(long seed, CapacitySearch.Load load, Map<Metric, Double> compared) {
+    ObjectNode found = new CapacitySearch(options, load, progress()).run(seed);
     if (found.has("capacity_per_s")) {
       compared.put(Metric.rate("capacity_per_s", true), found.path("capacity_per_s").asDouble());
     }
-    return finish(found, new CapacityPage(found).html(), found.has("capacity_per_s"), out, err);
+    return finish(found, new CapacityPage(found).html(), found.has("capacity_per_s"));
   }
 
   /** Prints and writes the requested results. */
-  private int finish(
-      JsonNode figures, String page, boolean clean, PrintWriter out, PrintWriter err) {
+  private int finish(JsonNode figures, String page, boolean clean) {
     if (options.json) {
-      out.println(figures.toPrettyString());
+      out().println(figures.toPrettyString());
     }
-    boolean written = options.report == null || writePage(page, options.json ? err : out, err);
+    boolean written = options.report == null || writePage(page);
     return written && clean ? DONE : NOT_CLEAN;
   }
 
-  private boolean writePage(String page, PrintWriter people, PrintWriter err) {
+  private boolean writePage(String page) {
     try {
       Files.writeString(options.report, page);
-      people.println("page with charts: " + options.report.toAbsolutePath());
+      say("page with charts: " + options.report.toAbsolutePath());
       return true;
     } catch (IOException e) {
-      err.println("the page cannot be written to " + options.report + ": " + e);
+      err().println("the page cannot be written to " + options.report + ": " + e);
       return false;
     }
   }
 
-  private int prepare(RequestSigner signer, PrintWriter people) throws IOException {
+  private int prepare(RequestSigner signer) throws IOException {
     int ledger;
     try (JsonClient client = setupClient(signer)) {
       ledger = new Setup(client).ledger(options.ledger);
@@ -235,10 +218,7 @@ public final class DriverCommand implements Callable<Integer> {
           options.ledger,
           options.accounts(),
           SETUP_CONNECTIONS);
-      people.printf(
-          "%,d accounts ready after %,d ms%n",
-          options.accounts(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
-      people.flush();
+      say("%,d accounts ready after %,d ms", options.accounts(), Waiting.msSince(start));
     }
     return ledger;
   }
@@ -249,14 +229,5 @@ public final class DriverCommand implements Callable<Integer> {
         options.certificates(),
         signer,
         TimeUnit.SECONDS.toMillis(options.graceSeconds));
-  }
-
-  /** Runs the command. {@code out} receives the figures, {@code err} progress and failures. */
-  public static int run(PrintWriter out, PrintWriter err, String... arguments) {
-    CommandLine line = new CommandLine(new DriverCommand());
-    line.setOut(out);
-    line.setErr(err);
-    WrongUsage.reportBriefly(line);
-    return line.execute(arguments);
   }
 }

@@ -30,8 +30,8 @@ public final class DriverFigures {
     StringWriter figures = new StringWriter();
     StringWriter told = new StringWriter();
     int exit =
-        DriverCommand.run(
-            new PrintWriter(figures), new PrintWriter(told), words.toArray(new String[0]));
+        new DriverCommand()
+            .execute(new PrintWriter(figures), new PrintWriter(told), words.toArray(new String[0]));
     Required.that(
         exit == 0, "load_failed", "the load driver ended with " + exit + ": " + told + more);
     return MAPPER.readTree(figures.toString());

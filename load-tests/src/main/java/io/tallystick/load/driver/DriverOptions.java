@@ -4,6 +4,8 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.baseline.ComparisonOptions;
 import io.tallystick.baseline.Kind;
 import io.tallystick.config.tls.ClientTls;
+import io.tallystick.load.http.ServerAddress;
+import io.tallystick.settlement.Body;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,8 +25,7 @@ public final class DriverOptions {
   public static final long FIRST_ACCOUNT = 1_000_000_000L;
 
   private static final int PORT_MAX = 65_535;
-  private static final int HTTP_PORT = 80;
-  private static final int HTTPS_PORT = 443;
+
   private static final double RATE_MAX = 1e9;
   private static final int SECONDS = 60;
   private static final int SECONDS_OF_STEP = 10;
@@ -305,7 +306,7 @@ public final class DriverOptions {
   }
 
   int port() {
-    return url.getPort() < 0 ? (isSecure() ? HTTPS_PORT : HTTP_PORT) : url.getPort();
+    return ServerAddress.port(url);
   }
 
   private boolean isSecure() {
@@ -401,8 +402,8 @@ public final class DriverOptions {
     if (graceSeconds < 1) {
       return "--grace must be 1 or more";
     }
-    if (rows() < 1 || rows() > io.tallystick.settlement.Body.ROWS_MAX) {
-      return "--rows must be 1 … " + io.tallystick.settlement.Body.ROWS_MAX;
+    if (rows() < 1 || rows() > Body.ROWS_MAX) {
+      return "--rows must be 1 … " + Body.ROWS_MAX;
     }
     if (scenario.shape() == Scenario.Shape.LINKED && rows() < scenario.chainRows()) {
       return "--rows must be "

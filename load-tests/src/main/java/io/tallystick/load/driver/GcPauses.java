@@ -10,14 +10,10 @@ final class GcPauses {
 
   /** Total pauses since the server's start, in seconds; empty if not reported. */
   static OptionalDouble total(String metrics) {
-    boolean found = false;
-    double seconds = 0;
-    for (String line : metrics.split("\n")) {
-      if (line.startsWith(NAME)) {
-        seconds += Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1).strip());
-        found = true;
-      }
-    }
-    return found ? OptionalDouble.of(seconds) : OptionalDouble.empty();
+    return metrics
+        .lines()
+        .filter(line -> line.startsWith(NAME))
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1).strip()))
+        .reduce(Double::sum);
   }
 }

@@ -1,7 +1,8 @@
 package io.tallystick.load.driver;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Optional;
+import io.tallystick.load.http.JsonClient;
+import java.io.IOException;
 
 /** Heights and lag from {@code /v1/status}; 0 if not reported. */
 public record NodeStatus(
@@ -12,24 +13,24 @@ public record NodeStatus(
     long journalLagBatches,
     long records) {
 
-  /** Reads a status document. */
+  /** Asks a node, which must respond. */
+  public static NodeStatus read(JsonClient client) throws IOException {
+    return of(client.require("/v1/status"));
+  }
+
+  /** Reads a status document. Its numbers may be strings, so that no client loses digits. */
   public static NodeStatus of(JsonNode status) {
     return new NodeStatus(
-        number(status, "settled_height"),
-        number(status, "journalled_height"),
+        status.path("settled_height").asLong(0),
+        status.path("journalled_height").asLong(0),
         status.path("journal").asText(""),
-        number(status, "journal_lag_bytes"),
-        number(status, "journal_lag_batches"),
-        number(status, "records"));
+        status.path("journal_lag_bytes").asLong(0),
+        status.path("journal_lag_batches").asLong(0),
+        status.path("records").asLong(0));
   }
 
   /** Whether the node runs without a journal. */
   boolean journalOff() {
     return journal.equals("off");
-  }
-
-  private static long number(JsonNode status, String field) {
-    // Numbers may be strings, so that no client loses digits.
-    return Optional.of(status.path(field)).map(node -> node.asLong(0)).orElse(0L);
   }
 }

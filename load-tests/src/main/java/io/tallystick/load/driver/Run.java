@@ -211,9 +211,9 @@ final class Run {
 
   private Pacing pacing(Window window, AtomicLong nextIndex) {
     if (!options.open()) {
-      return new ClosedPacing(window, System::nanoTime);
+      return Pacing.closed(window, System::nanoTime);
     }
-    return new OpenPacing(schedule(window), nextIndex);
+    return Pacing.open(schedule(window), nextIndex);
   }
 
   private OpenSchedule schedule(Window window) {

@@ -7,8 +7,6 @@ import io.tallystick.protocol.TransferResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -34,45 +32,17 @@ final class RunReport {
   private final DriverOptions options;
   private final Run.Measured measured;
   private final long seed;
-  private final Histogram latency;
-  private final Histogram read;
-  private final Histogram lateStart;
-  private final ResultCounts steady = new ResultCounts();
+  private final WorkerStats total;
   private final ResultCounts whole = new ResultCounts();
-  private final Map<Integer, Long> statuses = new TreeMap<>();
-  private final Map<String, Long> problemCodes = new TreeMap<>();
-  private long requests;
-  private long reads;
-  private long connectionErrors;
-  private long unanswered;
-  private long neverSent;
-  private long behindAtEnd;
-  private long lowerBounds;
 
   RunReport(DriverOptions options, long seed, Run.Measured measured) {
     this.options = options;
     this.seed = seed;
     this.measured = measured;
-    latency = new Histogram(WorkerStats.LATENCY_MAX_MICROS, 3);
-    read = new Histogram(WorkerStats.LATENCY_MAX_MICROS, 3);
-    lateStart = new Histogram(WorkerStats.LATENCY_MAX_MICROS, 3);
-    for (WorkerStats worker : measured.workers()) {
-      latency.add(worker.latencyMicros());
-      read.add(worker.readMicros());
-      lateStart.add(worker.lateStartMicros());
-      steady.add(worker.steadyResults());
-      whole.add(worker.steadyResults());
-      whole.add(worker.otherResults());
-      worker.statuses().forEach((status, count) -> statuses.merge(status, count, Long::sum));
-      worker.problems().forEach((code, count) -> problemCodes.merge(code, count, Long::sum));
-      requests += worker.steadyRequests();
-      reads += worker.steadyReads();
-      connectionErrors += worker.connectionErrors();
-      unanswered += worker.unansweredRequests();
-      neverSent += worker.neverSentRequests();
-      behindAtEnd += worker.behindAtEnd();
-      lowerBounds += worker.lowerBounds();
-    }
+    total = new WorkerStats(measured.window(), options.open(), new SecondLatency.Gathering());
+    measured.workers().forEach(total::add);
+    whole.add(total.steadyResults());
+    whole.add(total.otherResults());
   }
 
   /**
@@ -85,10 +55,11 @@ final class RunReport {
       problems.add(
           "no transfer settled" + (whole.refusedRows() == 0 ? "" : ", " + refusedInWords()));
     }
-    if (unanswered > 0) {
-      problems.add(String.format(Locale.ROOT, "%,d requests had no answer", unanswered));
+    if (total.unansweredRequests() > 0) {
+      problems.add(
+          String.format(Locale.ROOT, "%,d requests had no answer", total.unansweredRequests()));
     }
-    statuses.keySet().stream()
+    total.statuses().keySet().stream()
         .filter(status -> status != 200 && status != 429 && status != 503 && status != 504)
         .forEach(status -> problems.add("some requests were answered with HTTP " + status));
     if (!rateHeld()) {
@@ -98,8 +69,8 @@ final class RunReport {
               "the rate of %,.0f transfers/s was not held: %,d due requests had not been sent when"
                   + " the measured time ended, %,d never were",
               options.rate,
-              behindAtEnd,
-              neverSent));
+              total.behindAtEnd(),
+              total.neverSentRequests()));
     }
     return problems;
   }
@@ -118,7 +89,8 @@ final class RunReport {
       return true;
     }
     double seconds = Math.max(BEHIND_SECONDS, BEHIND_SHARE_MAX * options.seconds());
-    return neverSent == 0 && behindAtEnd <= Math.max(1, seconds * options.requestsPerSecond());
+    return total.neverSentRequests() == 0
+        && total.behindAtEnd() <= Math.max(1, seconds * options.requestsPerSecond());
   }
 
   /** Whether transfers were refused and none settled. */
@@ -135,13 +107,16 @@ final class RunReport {
     ObjectNode root = MAPPER.createObjectNode();
     addInput(root);
     double seconds = measured.window().steadySeconds();
-    root.put("transfers_per_s", Rounding.thousandths(steady.created() / seconds));
+    root.put("transfers_per_s", Rounding.thousandths(total.steadyResults().created() / seconds));
     root.put(
-        "rows_per_s", Rounding.thousandths((steady.created() + steady.refusedRows()) / seconds));
-    root.put("requests_per_s", Rounding.thousandths(requests / seconds));
+        "rows_per_s",
+        Rounding.thousandths(
+            (total.steadyResults().created() + total.steadyResults().refusedRows()) / seconds));
+    root.put("requests_per_s", Rounding.thousandths(total.steadyRequests() / seconds));
     addLatency(root);
     if (options.scenario.reads()) {
-      root.put("reads_per_s", Rounding.thousandths(reads / seconds));
+      root.put("reads_per_s", Rounding.thousandths(total.steadyReads() / seconds));
+      Histogram read = total.readMicros();
       putMs(root, "read_p50_ms", read, read.getValueAtPercentile(50));
       putMs(root, "read_p99_ms", read, read.getValueAtPercentile(99));
       putMs(root, "read_max_ms", read, read.getMaxValue());
@@ -179,6 +154,7 @@ final class RunReport {
   }
 
   private void addLatency(ObjectNode root) {
+    Histogram latency = total.latencyMicros();
     putMs(root, "mean_ms", latency, latency.getMean());
     putMs(root, "p50_ms", latency, latency.getValueAtPercentile(50));
     putMs(root, "p90_ms", latency, latency.getValueAtPercentile(90));
@@ -186,13 +162,14 @@ final class RunReport {
     putMs(root, "p999_ms", latency, latency.getValueAtPercentile(99.9));
     putMs(root, "max_ms", latency, latency.getMaxValue());
     root.put("latency_samples", latency.getTotalCount());
-    root.put("latency_lower_bounds", lowerBounds);
+    root.put("latency_lower_bounds", total.lowerBounds());
     ArrayNode percentiles = root.putArray("latency_percentiles");
     for (double percentile : PERCENTILES) {
       ObjectNode step = percentiles.addObject().put("percentile", percentile);
       putMs(step, "ms", latency, latency.getValueAtPercentile(percentile));
     }
     if (options.open()) {
+      Histogram lateStart = total.lateStartMicros();
       putMs(root, "late_start_p99_ms", lateStart, lateStart.getValueAtPercentile(99));
     }
   }
@@ -211,14 +188,14 @@ final class RunReport {
     ObjectNode refused = root.putObject("refused");
     whole.refused().forEach(refused::put);
     ObjectNode http = root.putObject("http_statuses");
-    statuses.forEach((status, count) -> http.put(Integer.toString(status), count));
+    total.statuses().forEach((status, count) -> http.put(Integer.toString(status), count));
     ObjectNode codes = root.putObject("http_problems");
-    problemCodes.forEach(codes::put);
-    root.put("connection_errors", connectionErrors);
-    root.put("unanswered_requests", unanswered);
+    total.problems().forEach(codes::put);
+    root.put("connection_errors", total.connectionErrors());
+    root.put("unanswered_requests", total.unansweredRequests());
     if (options.open()) {
-      root.put("never_sent_requests", neverSent);
-      root.put("behind_at_end_requests", behindAtEnd);
+      root.put("never_sent_requests", total.neverSentRequests());
+      root.put("behind_at_end_requests", total.behindAtEnd());
       root.put("rate_held", rateHeld());
     }
   }
@@ -270,7 +247,9 @@ final class RunReport {
 
   /** CPU time per request answered within the window, in microseconds. */
   private double perRequest(double cpuSeconds) {
-    return requests == 0 ? 0 : Rounding.thousandths(cpuSeconds * MICROS_PER_SECOND / requests);
+    return total.steadyRequests() == 0
+        ? 0
+        : Rounding.thousandths(cpuSeconds * MICROS_PER_SECOND / total.steadyRequests());
   }
 
   private void addProcess(

@@ -60,20 +60,8 @@ public final class ScenarioFile {
           "production-combining");
 
   private static final String SUFFIX = ".conf";
-  private static final Set<String> KEYS =
-      Set.of(
-          "about",
-          "encoding",
-          "accounts",
-          "rows",
-          "shape",
-          "chain-rows",
-          "guarded",
-          "zipf-exponent",
-          "read-percent",
-          "signed",
-          "tls",
-          "nodes");
+
+  /** Has every key. */
   private static final Config DEFAULTS =
       ConfigFactory.parseString(
           "about = \"\", encoding = binary, accounts = 10000, rows = 8190, shape = single-phase,"
@@ -135,7 +123,7 @@ public final class ScenarioFile {
 
   private Scenario scenario() {
     Set<String> unknown = new TreeSet<>(config.root().keySet());
-    unknown.removeAll(KEYS);
+    unknown.removeAll(DEFAULTS.root().keySet());
     if (!unknown.isEmpty()) {
       throw wrong(name, "no key is called " + unknown.iterator().next() + "; there are " + keys());
     }
@@ -187,7 +175,7 @@ public final class ScenarioFile {
   }
 
   private static String keys() {
-    return String.join(", ", new TreeSet<>(KEYS));
+    return String.join(", ", new TreeSet<>(DEFAULTS.root().keySet()));
   }
 
   /** HOCON would silently truncate 1.5 to 1. */

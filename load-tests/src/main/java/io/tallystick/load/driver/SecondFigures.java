@@ -4,14 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /** The known figures of each second of a run. */
-final class SecondFigures {
+record SecondFigures(Run.Measured measured) {
   private static final double MS = 1e3;
-
-  private final Run.Measured measured;
-
-  SecondFigures(Run.Measured measured) {
-    this.measured = measured;
-  }
 
   /** Adds an object for each second, numbered from 1. */
   void addTo(ArrayNode seconds) {

@@ -4,14 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.load.http.JsonClient;
+import io.tallystick.load.process.Required;
 import io.tallystick.load.process.Sleep;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 import java.util.function.Supplier;
 
 /** Declares the ledger and creates the accounts of a run, unless they exist. */
-public final class Setup {
+public record Setup(JsonClient client) {
   private static final int ROWS = io.tallystick.settlement.Body.ROWS_MAX;
   private static final int ACCOUNT_CODE = 100;
   private static final int ATTEMPTS_MAX = 200;
@@ -25,12 +25,6 @@ public final class Setup {
       "{\"version\":0,\"transfer_max\":1000000,\"windows\":["
           + "{\"seconds\":60,\"count_max\":1000000000},"
           + "{\"seconds\":86400,\"amount_max\":1000000000000000}]}";
-
-  private final JsonClient client;
-
-  public Setup(JsonClient client) {
-    this.client = client;
-  }
 
   /** Declares a currency ledger of scale 2 and returns its number. */
   public int ledger(String code) throws IOException {
@@ -50,8 +44,7 @@ public final class Setup {
         }
       }
     }
-    throw TallystickException.of(
-        ErrorKind.UNAVAILABLE, "ledger_missing", "/v1/ledgers does not show " + code);
+    throw Required.failed("ledger_missing", "/v1/ledgers does not show " + code);
   }
 
   /** The rows of a response, which may be a list or a page. */
@@ -120,11 +113,9 @@ public final class Setup {
 
   private static void accept(JsonClient.Answer answer, String what) {
     if (!answer.ok()) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
+      throw Required.failed(
           "setup_refused",
-          String.format(
-              Locale.ROOT, "creating %s answered %d %s", what, answer.status(), answer.body()));
+          "creating " + what + " answered " + answer.status() + " " + answer.body());
     }
     for (JsonNode row : rows(answer.body())) {
       String result = row.path("result").asText("");

@@ -137,6 +137,24 @@ final class WorkerStats {
     }
   }
 
+  /** Adds the totals of a thread that has ended. Its figures by second stay with it. */
+  void add(WorkerStats other) {
+    latencyMicros.add(other.latencyMicros);
+    readMicros.add(other.readMicros);
+    lateStartMicros.add(other.lateStartMicros);
+    steadyResults.add(other.steadyResults);
+    otherResults.add(other.otherResults);
+    other.statuses.forEach((status, count) -> statuses.merge(status, count, Long::sum));
+    other.problems.forEach((code, count) -> problems.merge(code, count, Long::sum));
+    steadyRequests += other.steadyRequests;
+    steadyReads += other.steadyReads;
+    connectionErrors += other.connectionErrors;
+    unanswered += other.unanswered;
+    neverSent += other.neverSent;
+    sentAfterEnd += other.sentAfterEnd;
+    lowerBounds += other.lowerBounds;
+  }
+
   /** Converts a duration for histograms: from 0 to {@link #LATENCY_MAX_MICROS}. */
   static long micros(long nanos) {
     return Math.min(LATENCY_MAX_MICROS, Math.max(0, nanos / 1_000));

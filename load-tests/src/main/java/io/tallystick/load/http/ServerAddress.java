@@ -5,7 +5,7 @@ import java.net.URI;
 import java.net.UnknownHostException;
 
 /** Address of a server, from its URL. */
-final class ServerAddress {
+public final class ServerAddress {
   private static final int HTTP_PORT = 80;
   private static final int HTTPS_PORT = 443;
 
@@ -15,7 +15,7 @@ final class ServerAddress {
     return new InetSocketAddress(server.getHost(), port(server));
   }
 
-  static int port(URI server) {
+  public static int port(URI server) {
     int usual = "https".equals(server.getScheme()) ? HTTPS_PORT : HTTP_PORT;
     return server.getPort() < 0 ? usual : server.getPort();
   }

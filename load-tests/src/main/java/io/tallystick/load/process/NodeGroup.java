@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.ConfigUtil;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Launcher;
 import io.tallystick.base.process.LogEnd;
@@ -212,17 +211,9 @@ public final class NodeGroup implements AutoCloseable {
   /** Waits for a leader and returns its number. */
   public int awaitLeader() {
     int[] found = {0};
-    Waiting.until(
-        () -> {
-          found[0] = leader();
-          return found[0] != 0;
-        },
-        LEADER_MS_MAX);
-    if (found[0] == 0) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "no_leader",
-          "no node led within " + LEADER_MS_MAX + " ms: " + describe());
+    if (!Waiting.until(() -> (found[0] = leader()) != 0, LEADER_MS_MAX)) {
+      throw Required.failed(
+          "no_leader", "no node led within " + LEADER_MS_MAX + " ms: " + describe());
     }
     return found[0];
   }

@@ -83,7 +83,7 @@ public final class ProcFs {
     }
   }
 
-  /** Lines of a system-wide file such as {@code stat}; empty if it does not exist. */
+  /** Lines of a file below {@code /proc}, such as {@code stat}; empty if it does not exist. */
   public static List<String> lines(String table) {
     try {
       return Files.readAllLines(Path.of("/proc", table));
@@ -103,32 +103,18 @@ public final class ProcFs {
   }
 
   private static OptionalLong statusField(long pid, String name) {
-    try {
-      for (String line : Files.readAllLines(Path.of("/proc", Long.toString(pid), "status"))) {
-        if (line.startsWith(name)) {
-          String[] parts = line.trim().split("\\s+");
-          return OptionalLong.of(Long.parseLong(parts[1]) * KIB);
-        }
-      }
-      return OptionalLong.empty();
-    } catch (IOException | RuntimeException e) {
-      return OptionalLong.empty();
-    }
+    return lines(pid + "/status").stream()
+        .filter(line -> line.startsWith(name))
+        .mapToLong(line -> Long.parseLong(line.trim().split("\\s+")[1]) * KIB)
+        .findFirst();
   }
 
   /** The process that listens on a TCP port of this machine. */
   public static OptionalLong listener(int port) {
     Set<String> sockets = new HashSet<>();
-    for (String table : List.of("/proc/net/tcp", "/proc/net/tcp6")) {
-      addListeners(Path.of(table), port, sockets);
-    }
-    return sockets.isEmpty() ? OptionalLong.empty() : owner(sockets);
-  }
-
-  private static void addListeners(Path table, int port, Set<String> sockets) {
     String suffix = String.format(Locale.ROOT, ":%04X", port);
-    try {
-      for (String line : Files.readAllLines(table)) {
+    for (String table : List.of("net/tcp", "net/tcp6")) {
+      for (String line : lines(table)) {
         String[] fields = line.trim().split("\\s+");
         if (fields.length > TCP_INODE
             && fields[TCP_LOCAL].endsWith(suffix)
@@ -136,10 +122,8 @@ public final class ProcFs {
           sockets.add("socket:[" + fields[TCP_INODE] + "]");
         }
       }
-    } catch (IOException e) {
-      // Not Linux, or the protocol is not available.
-      return;
     }
+    return sockets.isEmpty() ? OptionalLong.empty() : owner(sockets);
   }
 
   private static OptionalLong owner(Set<String> sockets) {

@@ -10,7 +10,11 @@ public final class Required {
   /** Ends the measurement with UNAVAILABLE and {@code code} unless the condition holds. */
   public static void that(boolean holds, String code, String message) {
     if (!holds) {
-      throw TallystickException.of(ErrorKind.UNAVAILABLE, code, message);
+      throw failed(code, message);
     }
+  }
+
+  public static TallystickException failed(String code, String message) {
+    return TallystickException.of(ErrorKind.UNAVAILABLE, code, message);
   }
 }

@@ -13,8 +13,8 @@ final class CompareCommandTest {
   private final StringWriter err = new StringWriter();
 
   private int run(String... arguments) {
-    return CompareCommand.run(
-        new PrintWriter(new StringWriter()), new PrintWriter(err, true), arguments);
+    return new CompareCommand()
+        .execute(new PrintWriter(new StringWriter()), new PrintWriter(err, true), arguments);
   }
 
   @Test

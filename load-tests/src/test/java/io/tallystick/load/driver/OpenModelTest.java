@@ -44,8 +44,8 @@ final class OpenModelTest {
   void connectionsShareOneScheduleWhateverTheTimeIs() {
     AtomicLong nextIndex = new AtomicLong();
     OpenSchedule schedule = new OpenSchedule(0, SECOND, 4);
-    OpenPacing one = new OpenPacing(schedule, nextIndex);
-    OpenPacing other = new OpenPacing(schedule, nextIndex);
+    Pacing one = Pacing.open(schedule, nextIndex);
+    Pacing other = Pacing.open(schedule, nextIndex);
     assertThat(one.next()).isEqualTo(0);
     assertThat(other.next()).isEqualTo(SECOND / 4);
     assertThat(one.next()).isEqualTo(SECOND / 2);
@@ -56,7 +56,7 @@ final class OpenModelTest {
   @Test
   void theClosedModelStopsAtTheEndOfTheWindow() {
     AtomicLong clock = new AtomicLong(5);
-    ClosedPacing pacing = new ClosedPacing(new Window(0, 1, 10), clock::get);
+    Pacing pacing = Pacing.closed(new Window(0, 1, 10), clock::get);
     assertThat(pacing.next()).isEqualTo(5);
     clock.set(10);
     assertThat(pacing.next()).isEqualTo(Pacing.OVER);

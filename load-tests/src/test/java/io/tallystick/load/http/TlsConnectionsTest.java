@@ -132,8 +132,9 @@ final class TlsConnectionsTest {
   void loadNamesTheOptionForAnAuthorityThatTheJdkDoesNotTrust() {
     StringWriter err = new StringWriter();
     int code =
-        DriverCommand.run(
-            new PrintWriter(new StringWriter()), new PrintWriter(err), "--url", url.toString());
+        new DriverCommand()
+            .execute(
+                new PrintWriter(new StringWriter()), new PrintWriter(err), "--url", url.toString());
     assertThat(code).isEqualTo(3);
     assertThat(err.toString().lines())
         .singleElement()

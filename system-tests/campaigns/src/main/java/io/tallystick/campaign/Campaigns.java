@@ -7,8 +7,6 @@ import io.tallystick.campaign.group.GroupCampaignCommand;
 import io.tallystick.campaign.group.UpgradeCommand;
 import io.tallystick.campaign.nodes.NodesCommand;
 import io.tallystick.campaign.operator.OperatorCommand;
-import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
@@ -27,9 +25,7 @@ public final class Campaigns {
           case "upgrade" -> new UpgradeCommand();
           default -> throw new IllegalArgumentException("no campaign is named " + arguments[0]);
         };
-    PrintWriter out = new PrintWriter(System.out, false, StandardCharsets.UTF_8);
-    PrintWriter err = new PrintWriter(System.err, false, StandardCharsets.UTF_8);
-    System.exit(command.execute(out, err, options));
+    command.executeAndExit(options);
   }
 
   private static RunCommand campaign(String[] options) {

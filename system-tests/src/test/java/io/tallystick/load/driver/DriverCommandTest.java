@@ -120,6 +120,8 @@ final class DriverCommandTest {
     Path page = folder.resolve("capacity.html");
     DriverCommand command = new DriverCommand();
     new CommandLine(command)
+        .setOut(new PrintWriter(out, true))
+        .setErr(new PrintWriter(err, true))
         .parseArgs(
             "--scenario=json-single",
             "--find-capacity",
@@ -129,13 +131,7 @@ final class DriverCommandTest {
             "--json",
             "--report=" + page);
     Map<Metric, Double> compared = new HashMap<>();
-    int exit =
-        command.findCapacity(
-            1,
-            step -> serving200(command.options.rate),
-            compared,
-            new PrintWriter(out, true),
-            new PrintWriter(err, true));
+    int exit = command.findCapacity(1, step -> serving200(command.options.rate), compared);
     assertThat(exit).as(err.toString()).isZero();
     JsonNode found = new ObjectMapper().readTree(out.toString());
     assertThat(compared)
@@ -257,7 +253,7 @@ final class DriverCommandTest {
     assertThat(run("--scenario", "guarded-single", "--rows", "2")).isEqualTo(2);
     StringWriter told = new StringWriter();
     PrintWriter unflushed = new PrintWriter(new BufferedWriter(told));
-    assertThat(DriverCommand.run(unflushed, unflushed, "--rows", "0")).isEqualTo(2);
+    assertThat(new DriverCommand().execute(unflushed, unflushed, "--rows", "0")).isEqualTo(2);
     assertThat(told.toString()).as("said before the process ends").contains("--rows must be 1");
   }
 
@@ -270,6 +266,7 @@ final class DriverCommandTest {
   }
 
   private int run(String... arguments) {
-    return DriverCommand.run(new PrintWriter(out, true), new PrintWriter(err, true), arguments);
+    return new DriverCommand()
+        .execute(new PrintWriter(out, true), new PrintWriter(err, true), arguments);
   }
 }

@@ -39,7 +39,8 @@ final class FailingServerTest {
   }
 
   private int run(String... arguments) {
-    return DriverCommand.run(new PrintWriter(out, true), new PrintWriter(err, true), arguments);
+    return new DriverCommand()
+        .execute(new PrintWriter(out, true), new PrintWriter(err, true), arguments);
   }
 
   private JsonNode figures() throws Exception {

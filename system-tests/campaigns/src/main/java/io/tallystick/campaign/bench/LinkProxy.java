@@ -10,10 +10,9 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketAddress;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.random.RandomGenerator;
 
 /**
@@ -47,9 +46,8 @@ public final class LinkProxy implements AutoCloseable {
 
   private final SocketAddress at;
   private final SocketAddress target;
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
-  private final java.util.Set<Socket> open = new java.util.HashSet<>();
+
+  private final Set<Socket> open = new HashSet<>();
   private final RandomGenerator random;
   private Mode mode = Mode.OPEN;
   private boolean closed;
@@ -98,8 +96,7 @@ public final class LinkProxy implements AutoCloseable {
   }
 
   /** Changes the behaviour, also for open connections. */
-  public void mode(Mode next) {
-    lock.lock();
+  public synchronized void mode(Mode next) {
     try {
       if (next == Mode.REFUSED) {
         stopListening();
@@ -110,11 +107,9 @@ public final class LinkProxy implements AutoCloseable {
       if (isCut()) {
         endAll();
       }
-      changed.signalAll();
+      notifyAll();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -156,27 +151,19 @@ public final class LinkProxy implements AutoCloseable {
     }
   }
 
-  private boolean enter(Socket from, Socket to) {
-    lock.lock();
-    try {
-      if (isCut()) {
-        return false;
-      }
-      open.add(from);
-      open.add(to);
-      return true;
-    } finally {
-      lock.unlock();
+  private synchronized boolean enter(Socket from, Socket to) {
+    if (isCut()) {
+      return false;
     }
+    open.add(from);
+    open.add(to);
+    return true;
   }
 
   private void leave(Socket one, Socket other) {
-    lock.lock();
-    try {
+    synchronized (this) {
       open.remove(one);
       open.remove(other);
-    } finally {
-      lock.unlock();
     }
     end(one);
     end(other);
@@ -200,22 +187,19 @@ public final class LinkProxy implements AutoCloseable {
   }
 
   /** Waits for the link's delay. Returns false if the piece and its connection are lost. */
-  private boolean passes() {
-    lock.lock();
+  private synchronized boolean passes() {
     try {
       while (mode == Mode.HELD && !closed) {
-        changed.awaitUninterruptibly();
+        wait();
       }
       if (mode == Mode.SLOW) {
-        changed.awaitNanos(TimeUnit.MILLISECONDS.toNanos(SLOW_MS));
+        wait(SLOW_MS);
       }
       boolean lost = mode == Mode.LOSSY && random.nextInt(LOST_ONE_IN) == 0;
       return !lost && !isCut();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -229,15 +213,10 @@ public final class LinkProxy implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
-    lock.lock();
-    try {
-      closed = true;
-      endAll();
-      changed.signalAll();
-      listener.close();
-    } finally {
-      lock.unlock();
-    }
+  public synchronized void close() throws IOException {
+    closed = true;
+    endAll();
+    notifyAll();
+    listener.close();
   }
 }

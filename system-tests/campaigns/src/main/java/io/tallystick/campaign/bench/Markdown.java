@@ -2,6 +2,7 @@ package io.tallystick.campaign.bench;
 
 import io.tallystick.campaign.history.Findings;
 import java.util.Locale;
+import org.HdrHistogram.Histogram;
 
 /** Builds the report of a campaign. */
 public final class Markdown {
@@ -10,6 +11,15 @@ public final class Markdown {
   /** Adds a line; numbers are formatted the same in every locale. */
   public void line(String format, Object... values) {
     text.append(String.format(Locale.ROOT, format + "%n", values));
+  }
+
+  /** Adds a row with percentiles of a histogram. */
+  public void row(String what, Histogram histogram, double... percentiles) {
+    text.append("| ").append(what).append(" |");
+    for (double percentile : percentiles) {
+      text.append(String.format(Locale.ROOT, " %,d |", histogram.getValueAtPercentile(percentile)));
+    }
+    line("");
   }
 
   /** Adds a row to a table of counts. */

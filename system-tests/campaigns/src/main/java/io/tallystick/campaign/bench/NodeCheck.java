@@ -15,27 +15,17 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /** Checks of a whole node. Each failure is a finding. */
-public final class NodeCheck {
+public record NodeCheck(Findings findings) {
   private static final long CATCH_UP_MS_MAX = 300_000;
   private static final long VERIFY_MS_MAX = 600_000;
   private static final long POLL_MS = 50;
   private static final int MESSAGE_CHARS_MAX = 300;
 
-  private final Findings findings;
-
-  public NodeCheck(Findings findings) {
-    this.findings = findings;
-  }
-
   /** The node must stop on SIGTERM. */
   public void stop(NodeProcess node) {
     if (node.stop().isEmpty()) {
       findings.add(
-          "process "
-              + node.pid()
-              + " did not stop within "
-              + NodeProcess.STOP_MS_MAX
-              + " ms of SIGTERM");
+          "process %s did not stop within %s ms of SIGTERM", node.pid(), NodeProcess.STOP_MS_MAX);
     }
   }
 

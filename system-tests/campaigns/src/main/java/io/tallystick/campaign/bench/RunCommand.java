@@ -3,25 +3,18 @@ package io.tallystick.campaign.bench;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Launcher;
 import io.tallystick.load.process.RunFolder;
-import io.tallystick.options.WrongUsage;
+import io.tallystick.load.process.Tool;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * The command of a campaign. Exit codes: 0 no findings, 1 findings, 2 wrong usage, 3 the nodes
  * could not be run.
  */
-public abstract class RunCommand implements Callable<Integer> {
+public abstract class RunCommand extends Tool {
   protected static final int CLEAN = 0;
   protected static final int FINDINGS = 1;
   protected static final int NOT_RUN = 3;
-  private static final int WRONG_USAGE = 2;
 
   /**
    * What the options request.
@@ -33,11 +26,6 @@ public abstract class RunCommand implements Callable<Integer> {
    */
   public record Request(String name, Long seed, Path folder, String problem) {}
 
-  @Spec CommandSpec spec;
-
-  @Option(names = "--root", hidden = true, defaultValue = ".", description = "The checkout.")
-  Path root;
-
   protected abstract Request request();
 
   /** Runs the campaign and returns the exit code. */
@@ -46,11 +34,6 @@ public abstract class RunCommand implements Callable<Integer> {
   /** A campaign that deletes its folder at the end must not take an existing one. */
   protected boolean deletesFolder() {
     return true;
-  }
-
-  /** Where progress and tables go. */
-  protected PrintWriter progress() {
-    return out();
   }
 
   @Override
@@ -72,40 +55,11 @@ public abstract class RunCommand implements Callable<Integer> {
     } catch (TallystickException failure) {
       report(failure);
       return NOT_RUN;
-    } finally {
-      out().flush();
-      err().flush();
     }
   }
 
   /** The script of the checkout. */
   protected final Launcher launcher() {
     return Launcher.in(root);
-  }
-
-  protected final PrintWriter out() {
-    return spec.commandLine().getOut();
-  }
-
-  protected final PrintWriter err() {
-    return spec.commandLine().getErr();
-  }
-
-  protected final void say(String line) {
-    progress().println(line);
-    progress().flush();
-  }
-
-  protected final void report(TallystickException failure) {
-    err().println(failure.code() + ": " + failure.getMessage());
-  }
-
-  /** Parses a command line and runs it. Returns the exit code. */
-  public final int execute(PrintWriter out, PrintWriter err, String... arguments) {
-    CommandLine line = new CommandLine(this);
-    line.setOut(out);
-    line.setErr(err);
-    WrongUsage.reportBriefly(line);
-    return line.execute(arguments);
   }
 }

@@ -228,8 +228,8 @@ final class Campaign implements AutoCloseable {
   }
 
   /** The results; complete after {@link #run}. */
-  CampaignResult result(long seed) {
-    return new CampaignResult(
+  CampaignReport result(long seed) {
+    return new CampaignReport(
         seed,
         options,
         List.copyOf(rounds),

@@ -31,7 +31,7 @@ public final class CampaignCommand extends RunCommand {
 
   @Override
   protected int run(long seed, Path folder) throws IOException {
-    CampaignResult result;
+    CampaignReport result;
     try (Campaign campaign = new Campaign(options, seed, launcher(), folder, out())) {
       try {
         campaign.run(seed);
@@ -49,8 +49,8 @@ public final class CampaignCommand extends RunCommand {
     return result.clean() ? CLEAN : FINDINGS;
   }
 
-  private void print(CampaignResult result) throws IOException {
-    String text = new CampaignReport(result).text();
+  private void print(CampaignReport result) throws IOException {
+    String text = result.text();
     say(text);
     if (options.report != null && result.rounds().size() == options.rounds) {
       new MeasuredPart("campaign").write(options.report, text);

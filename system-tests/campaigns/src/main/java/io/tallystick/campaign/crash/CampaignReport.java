@@ -1,18 +1,35 @@
 package io.tallystick.campaign.crash;
 
 import io.tallystick.campaign.bench.Markdown;
-import java.util.Arrays;
+import io.tallystick.campaign.history.Counts;
+import io.tallystick.campaign.history.Findings;
+import io.tallystick.campaign.history.HistoryCheck;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 
-/** Writes a campaign's results as Markdown. */
-final class CampaignReport {
-  private final CampaignResult result;
-
-  CampaignReport(CampaignResult result) {
-    this.result = result;
+/**
+ * The results of a campaign, and their report in Markdown.
+ *
+ * @param firstStartMs the first start, on an empty folder
+ * @param cleanRestartMs the last start, after a clean stop
+ * @param verifyOutput output of {@code verify}
+ */
+record CampaignReport(
+    long seed,
+    CampaignOptions options,
+    List<Round> rounds,
+    Counts counts,
+    Findings findings,
+    HistoryCheck history,
+    long firstStartMs,
+    long cleanRestartMs,
+    String verifyOutput) {
+  /** Whether there are no findings. */
+  boolean clean() {
+    return findings.count() == 0 && rounds.size() == options.rounds;
   }
 
   String text() {
@@ -20,36 +37,36 @@ final class CampaignReport {
     addTotals(text);
     addKills(text);
     addAnswers(text);
-    text.verdict(result.findings(), "the folder", result.verifyOutput());
+    text.verdict(findings, "the folder", verifyOutput);
     return text.toString();
   }
 
   private void addTotals(Markdown text) {
-    CampaignOptions options = result.options();
+
     text.line(
         "`load-tests/campaign --rounds %d --seconds %d --seed %d --kill %s --clients %d%s`%n",
         options.rounds,
         options.seconds,
-        result.seed(),
+        seed,
         options.kill,
         options.clients,
         options.withoutCassandra ? " --without-cassandra" : "");
     text.line("| what | count |%n|---|---:|");
-    text.row("rounds", result.rounds().size());
-    text.row("bodies sent", result.counts().get("bodies"));
-    text.row("rows sent", result.counts().get("rows"));
-    text.row("attempts with an unknown outcome", result.counts().get("unknown_outcomes"));
-    text.row("attempts repeated", result.counts().get("repeated_attempts"));
-    text.row("acknowledged rows checked", result.history().rowsChecked());
-    text.row("stored records replayed", result.history().records());
-    text.row("transfers settled", result.history().createdTransfers());
-    text.row("ids burnt", result.history().burntIds());
-    text.row("pending transfers expired", result.history().expiredPendings());
-    text.row("**lost, duplicated or changed**", result.findings().count());
+    text.row("rounds", rounds.size());
+    text.row("bodies sent", counts.get("bodies"));
+    text.row("rows sent", counts.get("rows"));
+    text.row("attempts with an unknown outcome", counts.get("unknown_outcomes"));
+    text.row("attempts repeated", counts.get("repeated_attempts"));
+    text.row("acknowledged rows checked", history.rowsChecked());
+    text.row("stored records replayed", history.records());
+    text.row("transfers settled", history.createdTransfers());
+    text.row("ids burnt", history.burntIds());
+    text.row("pending transfers expired", history.expiredPendings());
+    text.row("**lost, duplicated or changed**", findings.count());
     text.line("");
     text.line(
         "First start, on an empty folder: %,d ms. Start after a clean stop: %,d ms.%n",
-        result.firstStartMs(), result.cleanRestartMs());
+        firstStartMs, cleanRestartMs);
   }
 
   private void addKills(Markdown text) {
@@ -57,7 +74,7 @@ final class CampaignReport {
         "| killed with SIGKILL | rounds | restart ms (median, max) | journal catch-up ms (median,"
             + " max) | orphan's exit ms (max) |%n|---|---:|---:|---:|---:|");
     Map<KillKind, Long> kinds = new EnumMap<>(KillKind.class);
-    result.rounds().forEach(round -> kinds.merge(round.kill(), 1L, Long::sum));
+    rounds.forEach(round -> kinds.merge(round.kill(), 1L, Long::sum));
     kinds.forEach(
         (kind, count) ->
             text.line(
@@ -72,11 +89,8 @@ final class CampaignReport {
 
   private void addAnswers(Markdown text) {
     text.line("| response | count |%n|---|---:|");
-    result
-        .counts()
-        .startingWith("http.")
-        .forEach((status, count) -> text.row("HTTP " + status, count));
-    result.counts().startingWith("result.").forEach((name, count) -> text.row(name, count));
+    counts.startingWith("http.").forEach((status, count) -> text.row("HTTP " + status, count));
+    counts.startingWith("result.").forEach((name, count) -> text.row(name, count));
     text.line("");
   }
 
@@ -86,13 +100,11 @@ final class CampaignReport {
   }
 
   private long[] times(KillKind kind, ToLongFunction<Round> time) {
-    long[] times =
-        result.rounds().stream()
-            .filter(round -> round.kill() == kind)
-            .mapToLong(time)
-            .filter(ms -> ms != Round.DOES_NOT_APPLY)
-            .toArray();
-    Arrays.sort(times);
-    return times;
+    return rounds.stream()
+        .filter(round -> round.kill() == kind)
+        .mapToLong(time)
+        .filter(ms -> ms != Round.DOES_NOT_APPLY)
+        .sorted()
+        .toArray();
   }
 }

@@ -22,13 +22,8 @@ import java.util.OptionalLong;
 final class CassandraPaused implements FaultCase {
 
   @Override
-  public String name() {
-    return "cassandra-paused";
-  }
+  public List<FaultResult> run(FaultBench bench, Path folder) throws IOException {
 
-  @Override
-  public List<FaultResult> run(FaultBench bench) throws IOException {
-    Path folder = bench.newFolder(name());
     Path data = folder.resolve("data");
     Path record = folder.resolve("requests.rec");
     List<FaultResult> results = new ArrayList<>();
@@ -42,7 +37,7 @@ final class CassandraPaused implements FaultCase {
         return results;
       }
       results.add(pause(bench, client, session, cassandra.getAsLong()));
-      session.quiesce(name());
+      session.quiesce(folder.getFileName().toString());
       results.add(catchUp(bench, node, client));
       new HistoryCheck(record, bench.findings(), false).check(data, node.url());
       bench.nodeCheck().stop(node);
@@ -54,12 +49,12 @@ final class CassandraPaused implements FaultCase {
   private static FaultResult pause(
       FaultBench bench, JsonClient client, LoadSession session, long cassandra) throws IOException {
     String what = "Cassandra suspended for " + bench.options().pausedSeconds + " s";
-    NodeStatus before = status(client);
+    NodeStatus before = NodeStatus.read(client);
     Programs.freeze(cassandra);
     NodeStatus during;
     try {
       Sleep.forMs(bench.options().pausedSeconds * 1_000L);
-      during = status(client);
+      during = NodeStatus.read(client);
     } finally {
       Programs.thaw(cassandra);
     }
@@ -94,11 +89,7 @@ final class CassandraPaused implements FaultCase {
         String.format(
             Locale.ROOT,
             "journalled through %,d after %,d ms",
-            status(client).journalledHeight(),
+            NodeStatus.read(client).journalledHeight(),
             passedMs));
-  }
-
-  private static NodeStatus status(JsonClient client) throws IOException {
-    return NodeStatus.of(client.require("/v1/status"));
   }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -20,19 +21,20 @@ import picocli.CommandLine.Mixin;
       "Example: load-tests/faults --case torn-files --seed 7"
     })
 public final class FaultCommand extends RunCommand {
-  private static final List<FaultCase> CASES =
+  /** By their names on the command line, in the order in which they run. */
+  private static final List<Map.Entry<String, FaultCase>> CASES =
       List.of(
-          new TornFiles(),
-          new LogDamaged(),
-          new FullDisk(),
-          new ReadOnlyFolder(),
-          new CassandraPaused());
+          Map.entry("torn-files", new TornFiles()),
+          Map.entry("log-damaged", new LogDamaged()),
+          Map.entry("full-disk", new FullDisk()),
+          Map.entry("read-only", new ReadOnlyFolder()),
+          Map.entry("cassandra-paused", new CassandraPaused()));
 
   @Mixin FaultOptions options = new FaultOptions();
 
   @Override
   protected Request request() {
-    List<String> names = CASES.stream().map(FaultCase::name).toList();
+    List<String> names = CASES.stream().map(Map.Entry::getKey).toList();
     String problem =
         Arrays.stream(options.cases)
             .filter(name -> !names.contains(name))
@@ -56,13 +58,14 @@ public final class FaultCommand extends RunCommand {
         "`load-tests/faults --case %s --seed %d --seconds %d`%n",
         String.join(",", options.cases), seed, options.seconds);
     text.line("| case | fault | outcome | what the node did |%n|---|---|---|---|");
-    for (FaultCase one : CASES) {
-      if (List.of(options.cases).contains(one.name())) {
-        say(one.name());
-        for (FaultResult row : one.run(bench)) {
+    for (Map.Entry<String, FaultCase> one : CASES) {
+      String name = one.getKey();
+      if (List.of(options.cases).contains(name)) {
+        say(name);
+        for (FaultResult row : one.getValue().run(bench, bench.newFolder(name))) {
           text.line(
               "| %s | %s | %s | %s |",
-              one.name(), row.what(), row.outcome(), row.detail().replace("|", "\\|"));
+              name, row.what(), row.outcome(), row.detail().replace("|", "\\|"));
         }
       }
     }

@@ -21,14 +21,9 @@ final class FullDisk implements FaultCase {
   private static final int[] ROOM_MB = {64, 16};
 
   @Override
-  public String name() {
-    return "full-disk";
-  }
-
-  @Override
-  public List<FaultResult> run(FaultBench bench) throws IOException {
+  public List<FaultResult> run(FaultBench bench, Path folder) throws IOException {
     List<FaultResult> results = new ArrayList<>();
-    Path folder = bench.newFolder(name());
+
     for (int roomMb : ROOM_MB) {
       Path disk = folder.resolve("disk-" + roomMb);
       Mounts mount;

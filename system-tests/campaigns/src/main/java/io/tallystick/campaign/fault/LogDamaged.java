@@ -29,13 +29,8 @@ final class LogDamaged implements FaultCase {
   private static final long KILL_MS_MAX = 6_000;
 
   @Override
-  public String name() {
-    return "log-damaged";
-  }
+  public List<FaultResult> run(FaultBench bench, Path folder) throws IOException {
 
-  @Override
-  public List<FaultResult> run(FaultBench bench) throws IOException {
-    Path folder = bench.newFolder(name());
     Path original = folder.resolve("original");
     Path record = folder.resolve("requests.rec");
     bench.killUnderLoad(original, record);

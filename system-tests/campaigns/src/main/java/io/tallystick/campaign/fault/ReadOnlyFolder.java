@@ -14,13 +14,8 @@ final class ReadOnlyFolder implements FaultCase {
   private static final long EXIT_MS_MAX = 60_000;
 
   @Override
-  public String name() {
-    return "read-only";
-  }
+  public List<FaultResult> run(FaultBench bench, Path folder) throws IOException {
 
-  @Override
-  public List<FaultResult> run(FaultBench bench) throws IOException {
-    Path folder = bench.newFolder(name());
     Path disk = folder.resolve("disk");
     List<FaultResult> results = new ArrayList<>();
     Mounts mount;

@@ -14,14 +14,10 @@ import java.util.Locale;
  * one folder of the store is damaged in one way.
  */
 final class TornFiles implements FaultCase {
-  @Override
-  public String name() {
-    return "torn-files";
-  }
 
   @Override
-  public List<FaultResult> run(FaultBench bench) throws IOException {
-    Path folder = bench.newFolder(name());
+  public List<FaultResult> run(FaultBench bench, Path folder) throws IOException {
+
     Path original = folder.resolve("original");
     Path record = folder.resolve("requests.rec");
     bench.killUnderLoad(original, record);

@@ -101,10 +101,16 @@ final class GroupBench {
 
   /** A random node that is not the leader. */
   int follower() {
+    return leaderLast().get(random.nextInt(group.plan().nodes() - 1));
+  }
+
+  /** All nodes in the order in which operators restart them: the leader comes last. */
+  List<Integer> leaderLast() {
     int leader = leader();
-    List<Integer> others = new ArrayList<>(group.plan().numbers());
-    others.remove(Integer.valueOf(leader));
-    return others.get(random.nextInt(others.size()));
+    List<Integer> order = new ArrayList<>(group.plan().numbers());
+    order.remove(Integer.valueOf(leader));
+    order.add(leader);
+    return order;
   }
 
   int anyNode() {

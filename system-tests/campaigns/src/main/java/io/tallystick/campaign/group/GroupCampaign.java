@@ -182,8 +182,8 @@ final class GroupCampaign implements AutoCloseable {
   }
 
   /** The results so far. */
-  GroupResult result(long seed) {
-    return new GroupResult(
+  GroupReport result(long seed) {
+    return new GroupReport(
         seed,
         options,
         List.copyOf(rounds),

@@ -42,7 +42,7 @@ public final class GroupCampaignCommand extends RunCommand {
   @Override
   protected int run(long seed, Path folder) throws IOException {
     GroupPlan plan = GroupPlan.of(options.nodes, options.port, folder).with(options.javaOptions);
-    GroupResult result;
+    GroupReport result;
     try (GroupCampaign campaign = new GroupCampaign(options, plan, seed, launcher(), out())) {
       try {
         campaign.run(seed);
@@ -54,16 +54,16 @@ public final class GroupCampaignCommand extends RunCommand {
     return finish(result, folder);
   }
 
-  private int finish(GroupResult result, Path folder) throws IOException {
-    GroupReport report = new GroupReport(result);
-    String text = report.text();
+  private int finish(GroupReport result, Path folder) throws IOException {
+
+    String text = result.text();
     say(text);
     boolean whole = result.rounds().size() == options.rounds;
     if (options.report != null && whole) {
       new MeasuredPart("campaign").write(options.report, text);
     }
     if (options.table != null && whole) {
-      new MeasuredPart("nodes").write(options.table, report.summary());
+      new MeasuredPart("nodes").write(options.table, result.summary());
     }
     if (result.clean() && !options.keep) {
       FileTree.remove(folder);

@@ -108,18 +108,8 @@ final class GroupOptions {
 
   /** The command line for a similar campaign. */
   String commandLine(long usedSeed) {
-    return "load-tests/campaign --nodes "
-        + nodes
-        + " --rounds "
-        + rounds
-        + " --seconds "
-        + seconds
-        + " --seed "
-        + usedSeed
-        + " --clients "
-        + clients
-        + " --rows-per-second "
-        + rowsPerSecond
+    return "load-tests/campaign --nodes %s --rounds %s --seconds %s --seed %s --clients %s --rows-per-second %s"
+            .formatted(nodes, rounds, seconds, usedSeed, clients, rowsPerSecond)
         + (faults.isEmpty() ? "" : " --fault " + String.join(",", faults))
         + (withoutCassandra ? " --without-cassandra" : "");
   }

@@ -1,7 +1,6 @@
 package io.tallystick.campaign.group;
 
 import io.tallystick.base.process.Waiting;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Planned actions of operators. */
@@ -36,10 +35,7 @@ final class OrderlyFaults {
 
   /** Restarts the followers first. The leader comes last and hands over before it stops. */
   static String rollingRestart(GroupBench bench) {
-    int leader = bench.leader();
-    List<Integer> order = new ArrayList<>(bench.group().plan().numbers());
-    order.remove(Integer.valueOf(leader));
-    order.add(leader);
+    List<Integer> order = bench.leaderLast();
     for (int node : order) {
       if (bench.leader() == node) {
         handOver(bench, bench.follower());

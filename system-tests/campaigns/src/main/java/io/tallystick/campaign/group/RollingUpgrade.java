@@ -13,7 +13,6 @@ import io.tallystick.load.process.NodeGroup;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -79,11 +78,7 @@ final class RollingUpgrade implements AutoCloseable {
     clients.resume();
     bench.pause(loadMs, loadMs);
     int earlier = formats.newestFormat(1);
-    // The first leader is upgraded last, as operators do it.
-    int leader = group.awaitLeader();
-    List<Integer> order = new ArrayList<>(plan.numbers());
-    order.remove(Integer.valueOf(leader));
-    order.add(leader);
+    List<Integer> order = bench.leaderLast();
     TreeSet<Integer> waiting = new TreeSet<>(order);
     for (int node : order) {
       upgrade(node);

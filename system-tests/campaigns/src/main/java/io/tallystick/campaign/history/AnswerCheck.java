@@ -1,6 +1,5 @@
 package io.tallystick.campaign.history;
 
-import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.TransferResult;
@@ -58,7 +57,7 @@ final class AnswerCheck {
   private void checkAccounts(SentBody sent) {
     for (int i = 0; i < sent.body.rows(); i++) {
       rowsChecked++;
-      SentRow row = memory.account(id(sent.body, i));
+      SentRow row = memory.account(sent.body.id(i));
       if (!row.settled()) {
         findings.add(where(sent, i) + " is an acknowledged account that does not exist");
       }
@@ -70,7 +69,7 @@ final class AnswerCheck {
     long number = -1;
     for (int i = 0; i < sent.body.rows(); i++) {
       rowsChecked++;
-      SentRow row = memory.transfer(id(sent.body, i));
+      SentRow row = memory.transfer(sent.body.id(i));
       TransferResult result = TransferResult.of(sent.answer.results()[i]);
       String wrong = wrong(sent, i, row, result);
       if (wrong != null) {
@@ -178,7 +177,7 @@ final class AnswerCheck {
       return;
     }
     for (int i = 0; i < sent.body.rows(); i++) {
-      SentRow row = memory.transfer(id(sent.body, i));
+      SentRow row = memory.transfer(sent.body.id(i));
       boolean own = row.body == sent.body.number();
       if (own && lookUpsAllowed && sent.answered() && wasFound(sent.answer.results()[i])) {
         continue;
@@ -195,13 +194,7 @@ final class AnswerCheck {
     return result == TransferResult.EXISTS || result == TransferResult.ID_ALREADY_FAILED;
   }
 
-  private static Id id(ClientBody body, int index) {
-    int at = index * ClientBody.ROW_BYTES;
-    return new Id(
-        TransferRequest.idHigh(body.records(), at), TransferRequest.idLow(body.records(), at));
-  }
-
   private static String where(SentBody sent, int index) {
-    return "row " + index + " of body " + sent.body.number() + " (" + id(sent.body, index) + ")";
+    return "row " + index + " of body " + sent.body.number() + " (" + sent.body.id(index) + ")";
   }
 }

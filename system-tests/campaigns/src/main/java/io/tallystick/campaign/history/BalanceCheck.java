@@ -9,18 +9,10 @@ import java.io.IOException;
 import java.util.Map;
 
 /** Compares the balances that the server reports with those of the replay, and their totals. */
-final class BalanceCheck {
+record BalanceCheck(JsonClient client, Findings findings) {
   private static final String[] FIELDS = {
     "debits_pending", "debits_posted", "credits_pending", "credits_posted"
   };
-
-  private final JsonClient client;
-  private final Findings findings;
-
-  BalanceCheck(JsonClient client, Findings findings) {
-    this.client = client;
-    this.findings = findings;
-  }
 
   /** Checks every account and the ledger's totals. No request may be in flight. */
   void check(NaiveReplay model, String ledger) throws IOException {
@@ -56,13 +48,7 @@ final class BalanceCheck {
       long found = stated.path(FIELDS[i]).asLong(-1);
       if (found != expected[i]) {
         findings.add(
-            what
-                + " reports "
-                + FIELDS[i]
-                + " "
-                + found
-                + ", expected from the replay: "
-                + expected[i]);
+            "%s reports %s %s, expected from the replay: %s", what, FIELDS[i], found, expected[i]);
       }
     }
   }

@@ -174,13 +174,7 @@ final class Client implements Runnable {
       default -> {
         recorder
             .findings()
-            .add(
-                "body "
-                    + body.number()
-                    + " answered "
-                    + response.status()
-                    + " "
-                    + response.bodyText());
+            .add("body %s answered %s %s", body.number(), response.status(), response.bodyText());
         return true;
       }
     }

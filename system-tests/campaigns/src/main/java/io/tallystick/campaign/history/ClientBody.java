@@ -1,5 +1,7 @@
 package io.tallystick.campaign.history;
 
+import io.tallystick.protocol.Id;
+import io.tallystick.protocol.TransferRequest;
 import io.tallystick.settlement.BodyKind;
 
 /**
@@ -14,4 +16,13 @@ import io.tallystick.settlement.BodyKind;
 record ClientBody(
     long number, int client, BodyKind kind, boolean binary, int rows, byte[] records) {
   static final int ROW_BYTES = 128;
+
+  /** The id of the account or transfer at an index from 0. */
+  Id id(int row) {
+    return idAt(records, row * ROW_BYTES);
+  }
+
+  static Id idAt(byte[] records, int at) {
+    return new Id(TransferRequest.idHigh(records, at), TransferRequest.idLow(records, at));
+  }
 }

@@ -1,7 +1,6 @@
 package io.tallystick.campaign.history;
 
 import io.tallystick.protocol.Id;
-import io.tallystick.protocol.TransferRequest;
 import io.tallystick.settlement.BodyKind;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -82,10 +81,7 @@ final class ClientMemory implements RecordVisitor {
     Map<Id, SentRow> rows = body.kind() == BodyKind.ACCOUNTS ? accounts : transfers;
     for (int i = 0; i < body.rows(); i++) {
       int at = i * ClientBody.ROW_BYTES;
-      Id id =
-          new Id(
-              TransferRequest.idHigh(body.records(), at),
-              TransferRequest.idLow(body.records(), at));
+      Id id = body.id(i);
       SentRow row = new SentRow(body.number(), body.records(), at);
       SentRow first = rows.putIfAbsent(id, row);
       if (first != null && !first.sentAs(body.records(), at)) {

@@ -18,6 +18,11 @@ public final class Findings {
     }
   }
 
+  /** Each value replaces a {@code %s}. */
+  public void add(String template, Object... values) {
+    add(template.formatted(values));
+  }
+
   public synchronized long count() {
     return count;
   }

@@ -2,44 +2,29 @@ package io.tallystick.campaign.history;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import io.tallystick.base.process.Waiting;
+import java.util.function.BooleanSupplier;
 
 /** Admits clients between two bodies, holds them during checks, and ends them. */
 final class Gate {
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
   private boolean open = true;
   private boolean ended;
   private int inside;
 
   /** Waits until the gate is open; false if the client must end. */
-  boolean enter() {
-    lock.lock();
-    try {
-      while (!open && !ended) {
-        changed.awaitUninterruptibly();
-      }
-      if (ended) {
-        return false;
-      }
-      inside++;
-      return true;
-    } finally {
-      lock.unlock();
+  synchronized boolean enter() {
+    await(() -> open || ended, Long.MAX_VALUE);
+    if (ended) {
+      return false;
     }
+    inside++;
+    return true;
   }
 
   /** Reports that the client has finished its body. */
-  void leave() {
-    lock.lock();
-    try {
-      inside--;
-      changed.signalAll();
-    } finally {
-      lock.unlock();
-    }
+  synchronized void leave() {
+    inside--;
+    notifyAll();
   }
 
   /**
@@ -47,49 +32,37 @@ final class Gate {
    *
    * @return whether that happened within the timeout
    */
-  boolean closeAndAwait(long timeoutMs) {
-    long nanos = TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-    lock.lock();
+  synchronized boolean closeAndAwait(long timeoutMs) {
+    open = false;
+    await(() -> inside == 0, timeoutMs);
+    return inside == 0;
+  }
+
+  synchronized void open() {
+    open = true;
+    notifyAll();
+  }
+
+  synchronized void end() {
+    ended = true;
+    notifyAll();
+  }
+
+  synchronized boolean ended() {
+    return ended;
+  }
+
+  private void await(BooleanSupplier holds, long timeoutMs) {
+    long start = System.nanoTime();
+    long leftMs = timeoutMs;
     try {
-      open = false;
-      while (inside > 0 && nanos > 0) {
-        nanos = changed.awaitNanos(nanos);
+      while (!holds.getAsBoolean() && leftMs > 0) {
+        wait(leftMs);
+        leftMs = timeoutMs - Waiting.msSince(start);
       }
-      return inside == 0;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw TallystickException.of(ErrorKind.UNAVAILABLE, "interrupted", "interrupted", e);
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  void open() {
-    lock.lock();
-    try {
-      open = true;
-      changed.signalAll();
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  void end() {
-    lock.lock();
-    try {
-      ended = true;
-      changed.signalAll();
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  boolean ended() {
-    lock.lock();
-    try {
-      return ended;
-    } finally {
-      lock.unlock();
     }
   }
 }

@@ -69,7 +69,7 @@ public final class HistoryCheck {
   /** Holds expire even while balances are read, so this starts again if there is a new batch. */
   private NodeStatus walkAndCompareBalances(Path data, JsonClient client) throws IOException {
     for (int attempt = 1; ; attempt++) {
-      NodeStatus before = status(client);
+      NodeStatus before = NodeStatus.read(client);
       walkedHeight = new SegmentOrder(data).read(walkedHeight, replay);
       Findings differences = new Findings();
       if (walkedHeight < before.settledHeight()) {
@@ -77,7 +77,7 @@ public final class HistoryCheck {
             "settled height is " + before.settledHeight() + ", height on disk is " + walkedHeight);
       }
       new BalanceCheck(client, differences).check(replay.model(), LoadSession.LEDGER);
-      NodeStatus after = status(client);
+      NodeStatus after = NodeStatus.read(client);
       boolean still =
           before.settledHeight() == walkedHeight && after.settledHeight() == walkedHeight;
       if (still || attempt == ATTEMPTS_MAX) {
@@ -86,10 +86,6 @@ public final class HistoryCheck {
       }
       Sleep.forMs(ATTEMPT_PAUSE_MS);
     }
-  }
-
-  private static NodeStatus status(JsonClient client) throws IOException {
-    return NodeStatus.of(client.require("/v1/status"));
   }
 
   /**

@@ -1,11 +1,9 @@
 package io.tallystick.campaign.history;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.client.Json;
 import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.AccountRequest;
 import io.tallystick.protocol.Id;
@@ -16,7 +14,6 @@ import java.util.List;
 
 /** Writes request records as the equivalent JSON. */
 final class JsonBodies {
-  private static final ObjectMapper MAPPER = new ObjectMapper();
 
   private JsonBodies() {}
 
@@ -26,7 +23,7 @@ final class JsonBodies {
   }
 
   static byte[] write(ClientBody body) {
-    ArrayNode rows = MAPPER.createArrayNode();
+    ArrayNode rows = JsonNodeFactory.instance.arrayNode();
     for (int i = 0; i < body.rows(); i++) {
       int at = i * ClientBody.ROW_BYTES;
       if (body.kind() == BodyKind.ACCOUNTS) {
@@ -35,12 +32,7 @@ final class JsonBodies {
         transfer(rows.addObject(), body.records(), at);
       }
     }
-    try {
-      return MAPPER.writeValueAsBytes(rows);
-    } catch (JsonProcessingException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, "json_failed", "a body cannot be written as JSON", e);
-    }
+    return Json.bytes(rows);
   }
 
   private static void account(ObjectNode row, byte[] b, int at) {

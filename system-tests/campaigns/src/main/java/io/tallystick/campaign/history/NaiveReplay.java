@@ -128,7 +128,7 @@ final class NaiveReplay {
     while (!undo.isEmpty()) {
       undo.pop().run();
     }
-    burnt.add(id(b, lastAt));
+    burnt.add(ClientBody.idAt(b, lastAt));
     return result;
   }
 
@@ -162,7 +162,7 @@ final class NaiveReplay {
   }
 
   private TransferResult event(byte[] b, int at, long timestamp) {
-    Id id = id(b, at);
+    Id id = ClientBody.idAt(b, at);
     actualAmount = 0;
     if (transfers.containsKey(id)) {
       return TransferResult.EXISTS;
@@ -272,10 +272,6 @@ final class NaiveReplay {
   private void add(Id id, Transfer transfer) {
     transfers.put(id, transfer);
     undo.push(() -> transfers.remove(id));
-  }
-
-  private static Id id(byte[] b, int at) {
-    return new Id(TransferRequest.idHigh(b, at), TransferRequest.idLow(b, at));
   }
 
   private static Id debit(byte[] b, int at) {

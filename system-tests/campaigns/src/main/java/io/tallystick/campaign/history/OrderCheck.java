@@ -1,7 +1,5 @@
 package io.tallystick.campaign.history;
 
-import io.tallystick.protocol.Id;
-import io.tallystick.protocol.TransferRequest;
 import io.tallystick.settlement.BodyKind;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,16 +9,8 @@ import java.util.List;
  * Checks real-time order: a body that was sent after the response to another body must be settled
  * after that body.
  */
-final class OrderCheck {
+record OrderCheck(ClientMemory memory, Findings findings) {
   private record Span(long body, long sentNanos, long answeredNanos, long first, long last) {}
-
-  private final ClientMemory memory;
-  private final Findings findings;
-
-  OrderCheck(ClientMemory memory, Findings findings) {
-    this.memory = memory;
-    this.findings = findings;
-  }
 
   /** Checks the bodies that were read last. Their responses must have been checked before. */
   void check() {
@@ -47,11 +37,8 @@ final class OrderCheck {
       }
       if (span.first() <= floor) {
         findings.add(
-            "body "
-                + span.body()
-                + " was sent after the response to body "
-                + floorBody
-                + " but was settled before it");
+            "body %s was sent after the response to body %s but was settled before it",
+            span.body(), floorBody);
       }
     }
   }
@@ -64,10 +51,7 @@ final class OrderCheck {
     long first = Long.MAX_VALUE;
     long last = -1;
     for (int i = 0; i < sent.body.rows(); i++) {
-      int at = i * ClientBody.ROW_BYTES;
-      byte[] b = sent.body.records();
-      SentRow row =
-          memory.transfer(new Id(TransferRequest.idHigh(b, at), TransferRequest.idLow(b, at)));
+      SentRow row = memory.transfer(sent.body.id(i));
       if (row.claimedBy == sent.body.number()) {
         first = Math.min(first, row.settledNumber);
         last = Math.max(last, row.settledNumber);

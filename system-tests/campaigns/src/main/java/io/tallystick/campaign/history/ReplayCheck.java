@@ -102,12 +102,7 @@ final class ReplayCheck {
     } else {
       if (!sent.sentAs(b, at)) {
         findings.add(
-            "record "
-                + number
-                + " is account "
-                + id
-                + ", which was requested with"
-                + " different content");
+            "record %s is account %s, which was requested with different content", number, id);
       }
       settle(sent, b, at, number, height);
     }
@@ -117,7 +112,7 @@ final class ReplayCheck {
   }
 
   private void transfer(byte[] b, int at, long number, long height) {
-    Id id = new Id(TransferRequest.idHigh(b, at), TransferRequest.idLow(b, at));
+    Id id = ClientBody.idAt(b, at);
     SentRow first = memory.transfer(id);
     SentRow sent = first == null ? null : memory.sentAs(id, b, at);
     if (sent == null) {
@@ -125,12 +120,7 @@ final class ReplayCheck {
           "record " + number + " is transfer " + id + ", which no client sent with this content");
     } else if (first.settled()) {
       findings.add(
-          "transfer "
-              + id
-              + " is settled twice, as records "
-              + first.settledNumber
-              + " and "
-              + number);
+          "transfer %s is settled twice, as records %s and %s", id, first.settledNumber, number);
     } else {
       settle(first, b, at, number, height);
     }
@@ -145,20 +135,12 @@ final class ReplayCheck {
             : model.transfer(b, at);
     if (result != stored) {
       findings.add(
-          "record "
-              + number
-              + " is "
-              + stored.wireName()
-              + ", expected by the rules: "
-              + result.wireName());
+          "record %s is %s, expected by the rules: %s",
+          number, stored.wireName(), result.wireName());
     } else if (!refused && model.actualAmount() != StoredRecord.actualAmount(b, at)) {
       findings.add(
-          "record "
-              + number
-              + " moved "
-              + StoredRecord.actualAmount(b, at)
-              + ", expected by the rules: "
-              + model.actualAmount());
+          "record %s moved %s, expected by the rules: %s",
+          number, StoredRecord.actualAmount(b, at), model.actualAmount());
     }
     if (!refused && model.debitsGuardedAccount(b, at) && StoredRecord.incarnation(b, at) == 0) {
       findings.add("record " + number + " debits a guarded account without a grant");
@@ -189,12 +171,8 @@ final class ReplayCheck {
     long released = model.expire(b, at);
     if (released != StoredRecord.actualAmount(b, at)) {
       findings.add(
-          "record "
-              + number
-              + " releases "
-              + StoredRecord.actualAmount(b, at)
-              + ", expected by the rules: "
-              + released);
+          "record %s releases %s, expected by the rules: %s",
+          number, StoredRecord.actualAmount(b, at), released);
     }
     expired++;
   }

@@ -9,12 +9,7 @@ import io.tallystick.pipeline.commit.BatchLinks;
 import java.nio.file.Path;
 
 /** Reads the settled order from the segments of a data folder, even while the node runs. */
-final class SegmentOrder {
-  private final Path data;
-
-  SegmentOrder(Path data) {
-    this.data = data;
-  }
+record SegmentOrder(Path data) {
 
   /** Passes on all records above a height. Returns the height of the last stored batch. */
   long read(long afterHeight, ReplayCheck records) {

@@ -29,7 +29,7 @@ final class Workload {
   private static final Id NOBODY_BASE = new Id(0, 9_000_000_000_000_000_000L);
 
   /** A pending transfer that was acknowledged to this client. */
-  private record Pending(long high, long low, long amount) {}
+  private record Pending(Id id, long amount) {}
 
   private final SplittableRandom random;
   private final int client;
@@ -133,13 +133,8 @@ final class Workload {
       int at = i * ClientBody.ROW_BYTES;
       boolean isPending = TransferRequest.flags(body.records(), at) == TransferFlags.PENDING;
       if (isPending && answer.results()[i] == 0) {
-        keep(
-            pendings,
-            new Pending(
-                TransferRequest.idHigh(body.records(), at),
-                TransferRequest.idLow(body.records(), at),
-                TransferRequest.amount(body.records(), at)),
-            PENDINGS_KEPT_MAX);
+        long amount = TransferRequest.amount(body.records(), at);
+        keep(pendings, new Pending(body.id(i), amount), PENDINGS_KEPT_MAX);
       }
     }
     keep(answered, body, BODIES_KEPT_MAX);
@@ -224,7 +219,7 @@ final class Workload {
         };
     int flags = voids ? TransferFlags.VOID_PENDING_TRANSFER : TransferFlags.POST_PENDING_TRANSFER;
     int at = rows.transfer(random, Id.ZERO, Id.ZERO, amount, flags);
-    TransferRequest.pendingId(rows.array(), at, pending.high(), pending.low());
+    TransferRequest.pendingId(rows.array(), at, pending.id().high(), pending.id().low());
     TransferRequest.ledger(rows.array(), at, 0);
     TransferRequest.code(rows.array(), at, 0);
   }

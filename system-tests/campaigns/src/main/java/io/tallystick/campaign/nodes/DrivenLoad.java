@@ -25,20 +25,13 @@ record DrivenLoad(String scenario, int seconds, int drainSeconds, long seed) {
   JsonNode on(URI url, long pid) throws IOException {
     return DriverFigures.ofAllCreated(
         List.of(
-            "--url",
-            url.toString(),
-            "--server-pid",
-            Long.toString(pid),
-            "--scenario",
-            scenario,
-            "--seconds",
-            Integer.toString(seconds),
-            "--warm-up",
-            "0",
-            "--drain",
-            Integer.toString(drainSeconds),
-            "--seed",
-            Long.toString(seed)),
+            "--url=" + url,
+            "--server-pid=" + pid,
+            "--scenario=" + scenario,
+            "--seconds=" + seconds,
+            "--warm-up=0",
+            "--drain=" + drainSeconds,
+            "--seed=" + seed),
         "");
   }
 }

@@ -3,9 +3,9 @@ package io.tallystick.campaign.nodes;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.campaign.bench.Markdown;
 import io.tallystick.campaign.history.Findings;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.ToLongFunction;
 import org.HdrHistogram.Histogram;
 
@@ -34,35 +34,17 @@ record FailoverResult(
   }
 
   String markdown() {
-    StringBuilder text =
-        new StringBuilder("| after kill -9 of the leader, ms | p50 | p90 | p99 | max |\n")
-            .append("|---|---:|---:|---:|---:|\n");
-    row(text, "a new bulk body is settled (open-loop client)", newSettledMs());
-    row(text, "the killed node is restarted and has caught up", backMs());
-    text.append(
-        String.format(
-            Locale.ROOT,
-            "%n%d kills, %,d bodies sent, %,d attempts without a response, %,d transfers settled,"
-                + " %d findings.%n",
-            runs.size(),
-            bodies,
-            unknown,
-            created,
-            findings.count()));
-    findings.kept().forEach(finding -> text.append("- ").append(finding).append('\n'));
+    Markdown text = new Markdown();
+    text.line(
+        "| after kill -9 of the leader, ms | p50 | p90 | p99 | max |%n|---|---:|---:|---:|---:|");
+    text.row("a new bulk body is settled (open-loop client)", newSettledMs(), 50, 90, 99, 100);
+    text.row("the killed node is restarted and has caught up", backMs(), 50, 90, 99, 100);
+    text.line(
+        "%n%d kills, %,d bodies sent, %,d attempts without a response, %,d transfers settled,"
+            + " %d findings.",
+        runs.size(), bodies, unknown, created, findings.count());
+    text.list(findings);
     return text.toString();
-  }
-
-  private static void row(StringBuilder text, String what, Histogram ms) {
-    text.append(
-        String.format(
-            Locale.ROOT,
-            "| %s | %,d | %,d | %,d | %,d |%n",
-            what,
-            ms.getValueAtPercentile(50),
-            ms.getValueAtPercentile(90),
-            ms.getValueAtPercentile(99),
-            ms.getMaxValue()));
   }
 
   ObjectNode json() {

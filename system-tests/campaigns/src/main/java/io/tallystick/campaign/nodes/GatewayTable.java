@@ -2,27 +2,23 @@ package io.tallystick.campaign.nodes;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.tallystick.campaign.bench.Markdown;
 import io.tallystick.campaign.nodes.GatewayRun.Way;
 import io.tallystick.load.process.Repetitions;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** The medians of each scenario for each route into a group. */
-final class GatewayTable {
+/**
+ * The medians of each scenario for each route into a group.
+ *
+ * @param runs for each scenario at least one run on the leader in each repetition
+ */
+record GatewayTable(List<GatewayRun> runs) {
   private static final String HEAD =
       "| scenario | sent to | settled/s | relative to leader | p50 ms | p99 ms | its CPU µs per"
           + " request |\n"
-          + "|---|---|---:|---:|---:|---:|---:|\n";
-
-  private final List<GatewayRun> runs;
-
-  /**
-   * @param runs for each scenario at least one run on the leader in each repetition
-   */
-  GatewayTable(List<GatewayRun> runs) {
-    this.runs = List.copyOf(runs);
-  }
+          + "|---|---|---:|---:|---:|---:|---:|";
 
   /** Median of the ratios to the leader's rate in the same repetition. */
   double ratio(String scenario, Way way) {
@@ -47,20 +43,19 @@ final class GatewayTable {
   }
 
   String markdown() {
-    StringBuilder text = new StringBuilder(HEAD);
+    Markdown text = new Markdown();
+    text.line(HEAD);
     for (String scenario : runs.stream().map(GatewayRun::scenario).distinct().toList()) {
       for (Way way : Way.values()) {
-        text.append(
-            String.format(
-                Locale.ROOT,
-                "| %s | %s | %,.0f | %.2f | %.1f | %.1f | %.1f |%n",
-                scenario,
-                way.words(),
-                median(scenario, way, GatewayRun::settledPerSecond),
-                ratio(scenario, way),
-                median(scenario, way, GatewayRun::p50Ms),
-                median(scenario, way, GatewayRun::p99Ms),
-                median(scenario, way, GatewayRun::microsPerRequest)));
+        text.line(
+            "| %s | %s | %,.0f | %.2f | %.1f | %.1f | %.1f |",
+            scenario,
+            way.words(),
+            median(scenario, way, GatewayRun::settledPerSecond),
+            ratio(scenario, way),
+            median(scenario, way, GatewayRun::p50Ms),
+            median(scenario, way, GatewayRun::p99Ms),
+            median(scenario, way, GatewayRun::microsPerRequest));
       }
     }
     return text.toString();

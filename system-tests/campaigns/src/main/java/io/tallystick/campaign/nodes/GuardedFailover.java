@@ -30,7 +30,8 @@ import java.util.stream.IntStream;
 /**
  * Kills nodes that host guarded accounts under load, alternating between the leader and a follower.
  */
-final class GuardedFailover {
+record GuardedFailover(
+    NodesOptions options, GroupPlan group, long seed, Launcher command, Consumer<GuardedRun> told) {
   private static final long SETTLED_MS_MAX = 60_000;
   private static final long BACK_MS_MAX = 180_000;
 
@@ -60,28 +61,8 @@ final class GuardedFailover {
   /** Debits that the policy of a measured account allows. */
   private static final long MEASURED_MAX = 100_000_000;
 
-  private final NodesOptions options;
-  private final GroupPlan group;
-  private final long seed;
-  private final Launcher command;
-  private final Consumer<GuardedRun> told;
-  private final Findings findings = new Findings();
-
-  GuardedFailover(
-      NodesOptions options,
-      GroupPlan group,
-      long seed,
-      Launcher command,
-      Consumer<GuardedRun> told) {
-    this.options = options;
-    this.group = group;
-
-    this.seed = seed;
-    this.command = command;
-    this.told = told;
-  }
-
   GuardedResult measure() throws IOException {
+    Findings findings = new Findings();
     Path record = group.file("requests.rec");
     try (NodeGroup nodes = NodeGroup.start(group, command, Network.LOOPBACK, true);
         LoadSession session =
@@ -99,7 +80,7 @@ final class GuardedFailover {
         }
       }
       session.checkNoRowRefused();
-      long created = check(nodes, record, load.accounts());
+      long created = check(nodes, record, load.accounts(), findings);
       long unknown = session.count("unknown_outcomes") + session.count("http.504");
       return new GuardedResult(runs, findings, load.sent(), unknown, created);
     }
@@ -163,7 +144,7 @@ final class GuardedFailover {
         back,
         "accounts_not_back",
         back ? "" : "within " + SETTLED_MS_MAX + " ms: " + silent(load, homes, survivors));
-    Sleep.forMs(WATCH_MS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - killNanos));
+    Sleep.forMs(WATCH_MS - Waiting.msSince(killNanos));
     long endNanos = System.nanoTime();
     List<GuardedRun.Outage> lost = new ArrayList<>();
     List<GuardedRun.Outage> others = new ArrayList<>();
@@ -203,12 +184,7 @@ final class GuardedFailover {
                         account,
                         homes[account],
                         survivors.stream()
-                            .map(
-                                node -> {
-                                  try (JsonClient client = new JsonClient(node)) {
-                                    return home(client, load.accounts().get(account));
-                                  }
-                                })
+                            .map(node -> home(node, load.accounts().get(account)))
                             .toList()))
         .collect(Collectors.joining("; "));
   }
@@ -233,14 +209,18 @@ final class GuardedFailover {
                   }
                   there += home == victim ? 1 : 0;
                 }
-                long unmovedMs =
-                    TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - movedNanos.get());
-                return there > 0 && unmovedMs > UNMOVED_MS;
+                return there > 0 && Waiting.msSince(movedNanos.get()) > UNMOVED_MS;
               },
               BACK_MS_MAX);
       Required.that(shared, "no_share", "node " + victim + " hosts none of the guarded accounts");
     }
     return homes;
+  }
+
+  private static int home(URI node, Id account) {
+    try (JsonClient client = new JsonClient(node)) {
+      return home(client, account);
+    }
   }
 
   private static int home(JsonClient client, Id account) {
@@ -252,7 +232,8 @@ final class GuardedFailover {
   }
 
   /** Returns the number of settled debits. Each has the amount 1. */
-  private long check(NodeGroup nodes, Path record, List<Id> accounts) throws IOException {
+  private long check(NodeGroup nodes, Path record, List<Id> accounts, Findings findings)
+      throws IOException {
     GroupCheck check = new GroupCheck(nodes, findings);
     check.awaitLevel("after the kills");
     HistoryCheck history = HistoryCheck.ofGroup(record, findings, true);

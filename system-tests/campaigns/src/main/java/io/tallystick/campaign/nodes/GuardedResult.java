@@ -2,9 +2,9 @@ package io.tallystick.campaign.nodes;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.campaign.bench.Markdown;
 import io.tallystick.campaign.history.Findings;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.HdrHistogram.Histogram;
@@ -41,42 +41,34 @@ record GuardedResult(
   }
 
   String markdown() {
-    StringBuilder text =
-        new StringBuilder(
-            "| guarded accounts, ms | accounts × kills | a new debit is settled: p50 | p90 | p99"
-                + " | max"
-                + " | longest time without a settled debit: p50 | p99 | max |\n"
-                + "|---|---:|---:|---:|---:|---:|---:|---:|---:|\n");
+    Markdown text = new Markdown();
+    text.line(
+        "| guarded accounts, ms | accounts × kills | a new debit is settled: p50 | p90 | p99"
+            + " | max"
+            + " | longest time without a settled debit: p50 | p99 | max |%n"
+            + "|---|---:|---:|---:|---:|---:|---:|---:|---:|");
     for (Row row : ROWS) {
       Histogram first = histogram(row, GuardedRun.Outage::newSettledMs);
       Histogram longest = histogram(row, GuardedRun.Outage::longestMs);
       if (first.getTotalCount() > 0) {
-        text.append(
-            String.format(
-                Locale.ROOT,
-                "| %s | %,d | %,d | %,d | %,d | %,d | %,d | %,d | %,d |%n",
-                row.what,
-                first.getTotalCount(),
-                first.getValueAtPercentile(50),
-                first.getValueAtPercentile(90),
-                first.getValueAtPercentile(99),
-                first.getMaxValue(),
-                longest.getValueAtPercentile(50),
-                longest.getValueAtPercentile(99),
-                longest.getMaxValue()));
+        text.line(
+            "| %s | %,d | %,d | %,d | %,d | %,d | %,d | %,d | %,d |",
+            row.what,
+            first.getTotalCount(),
+            first.getValueAtPercentile(50),
+            first.getValueAtPercentile(90),
+            first.getValueAtPercentile(99),
+            first.getMaxValue(),
+            longest.getValueAtPercentile(50),
+            longest.getValueAtPercentile(99),
+            longest.getMaxValue());
       }
     }
-    text.append(
-        String.format(
-            Locale.ROOT,
-            "%n%d kills, %,d singles sent, %,d of them with an unknown outcome, %,d settled, %d"
-                + " findings.%n",
-            runs.size(),
-            sent,
-            unknown,
-            created,
-            findings.count()));
-    findings.kept().forEach(finding -> text.append("- ").append(finding).append('\n'));
+    text.line(
+        "%n%d kills, %,d singles sent, %,d of them with an unknown outcome, %,d settled, %d"
+            + " findings.",
+        runs.size(), sent, unknown, created, findings.count());
+    text.list(findings);
     return text.toString();
   }
 

@@ -96,13 +96,8 @@ public final class NodesCommand extends RunCommand {
         RateRun run = measurement.measure(nodes, repetition);
         runs.add(run);
         say(
-            String.format(
-                Locale.ROOT,
-                "%d/%d  %d nodes %,10.0f settled/s",
-                repetition,
-                options.repeat,
-                nodes,
-                run.settledPerSecond()));
+            "%d/%d  %d nodes %,10.0f settled/s",
+            repetition, options.repeat, nodes, run.settledPerSecond());
       }
     }
     return new RateTable(runs);
@@ -110,37 +105,26 @@ public final class NodesCommand extends RunCommand {
 
   private void tellKill(FailoverRun run) {
     say(
-        String.format(
-            Locale.ROOT,
-            "kill %2d  node %d  new settled after %,6d ms  caught up after %,6d ms",
-            run.number(),
-            run.node(),
-            run.newSettledMs(),
-            run.backMs()));
+        "kill %2d  node %d  new settled after %,6d ms  caught up after %,6d ms",
+        run.number(), run.node(), run.newSettledMs(), run.backMs());
   }
 
   private void tellKill(GuardedRun run) {
     say(
-        String.format(
-            Locale.ROOT,
-            "kill %2d  node %d%s  its %2d accounts available after at most %,6d ms, others without"
-                + " a settled debit for at most %,6d ms",
-            run.number(),
-            run.node(),
-            run.led() ? ", the leader," : "",
-            run.lost().size(),
-            run.lost().stream().mapToLong(GuardedRun.Outage::newSettledMs).max().orElse(0),
-            run.others().stream().mapToLong(GuardedRun.Outage::longestMs).max().orElse(0)));
+        "kill %2d  node %d%s  its %2d accounts available after at most %,6d ms, others without"
+            + " a settled debit for at most %,6d ms",
+        run.number(),
+        run.node(),
+        run.led() ? ", the leader," : "",
+        run.lost().size(),
+        run.lost().stream().mapToLong(GuardedRun.Outage::newSettledMs).max().orElse(0),
+        run.others().stream().mapToLong(GuardedRun.Outage::longestMs).max().orElse(0));
   }
 
   private void tellRun(GatewayRun run) {
     say(
-        String.format(
-            Locale.ROOT,
-            "%-12s  %-26s %,10.0f settled/s",
-            run.scenario(),
-            run.way().words(),
-            run.settledPerSecond()));
+        "%-12s  %-26s %,10.0f settled/s",
+        run.scenario(), run.way().words(), run.settledPerSecond());
   }
 
   private void tell(String part, String command, String table) throws IOException {

@@ -3,6 +3,7 @@ package io.tallystick.campaign.nodes;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.campaign.bench.Markdown;
 import io.tallystick.load.process.Repetitions;
 import java.util.List;
 import java.util.Locale;
@@ -13,7 +14,7 @@ final class RateTable {
   private static final String HEAD =
       "| nodes | settled/s | of one node | CPU s per million: leader | a follower | Cassandra"
           + " | driver | p50 ms | p99 ms | journal lag at the end, MiB |\n"
-          + "|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|\n";
+          + "|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|";
 
   private final List<RateRun> runs;
   private final List<Integer> sizes;
@@ -45,23 +46,22 @@ final class RateTable {
   }
 
   String markdown() {
-    StringBuilder text = new StringBuilder(HEAD);
+    Markdown text = new Markdown();
+    text.line(HEAD);
     for (int nodes : sizes) {
       double follower = median(nodes, RateRun::followerCpuSecondsPerMillion);
-      text.append(
-          String.format(
-              Locale.ROOT,
-              "| %d | %,.0f | %.2f | %.2f | %s | %.2f | %.2f | %.0f | %.0f | %,.0f |%n",
-              nodes,
-              median(nodes, RateRun::settledPerSecond),
-              ratio(nodes),
-              median(nodes, RateRun::leaderCpuSecondsPerMillion),
-              Double.isNaN(follower) ? "–" : String.format(Locale.ROOT, "%.2f", follower),
-              median(nodes, RateRun::cassandraCpuSecondsPerMillion),
-              median(nodes, RateRun::driverCpuSecondsPerMillion),
-              median(nodes, RateRun::p50Ms),
-              median(nodes, RateRun::p99Ms),
-              median(nodes, RateRun::journalLagMib)));
+      text.line(
+          "| %d | %,.0f | %.2f | %.2f | %s | %.2f | %.2f | %.0f | %.0f | %,.0f |",
+          nodes,
+          median(nodes, RateRun::settledPerSecond),
+          ratio(nodes),
+          median(nodes, RateRun::leaderCpuSecondsPerMillion),
+          Double.isNaN(follower) ? "–" : String.format(Locale.ROOT, "%.2f", follower),
+          median(nodes, RateRun::cassandraCpuSecondsPerMillion),
+          median(nodes, RateRun::driverCpuSecondsPerMillion),
+          median(nodes, RateRun::p50Ms),
+          median(nodes, RateRun::p99Ms),
+          median(nodes, RateRun::journalLagMib));
     }
     return text.toString();
   }

@@ -31,22 +31,19 @@ final class GroupReportTest {
     options.nodes = 3;
     options.rounds = 3;
     return new GroupReport(
-        new GroupResult(
-            7,
-            options,
-            List.of(
-                round(1, "kill-leader", 900),
-                round(2, "bit-flip", 40),
-                round(3, "kill-leader", 1_100)),
-            findings,
-            5,
-            50,
-            1,
-            Map.of("200", 5L),
-            50,
-            50,
-            50,
-            "Intact"));
+        7,
+        options,
+        List.of(
+            round(1, "kill-leader", 900), round(2, "bit-flip", 40), round(3, "kill-leader", 1_100)),
+        findings,
+        5,
+        50,
+        1,
+        Map.of("200", 5L),
+        50,
+        50,
+        50,
+        "Intact");
   }
 
   @Test
