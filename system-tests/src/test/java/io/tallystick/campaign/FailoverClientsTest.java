@@ -15,6 +15,7 @@ import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -84,7 +85,7 @@ final class FailoverClientsTest {
 
   /** Waits longer for responses than a measurement does, since the machine may be busy. */
   private static LoadPlan plan(TestNode node, int rows) {
-    return new LoadPlan(List.of(node.url()), true, WAIT_MS, 25, rows);
+    return new LoadPlan(List.of(node.url()), true, WAIT_MS, 25, rows, Optional.empty());
   }
 
   private void await(BooleanSupplier holds) {

@@ -33,14 +33,12 @@ final class CatchUp {
       goal = OptionalLong.of(view.settled());
     }
     words =
-        "node "
-            + node
-            + ": "
-            + own.role()
-            + ", height "
-            + Quantities.count(own.applied())
-            + " of "
-            + Quantities.count(goal.getAsLong());
+        "node %s: %s, height %s of %s"
+            .formatted(
+                node,
+                own.role(),
+                Quantities.count(own.applied()),
+                Quantities.count(goal.getAsLong()));
     return own.ready() && own.applied() >= goal.getAsLong();
   }
 

@@ -68,16 +68,8 @@ public record ClusterView(List<NodeView> nodes) {
                 && !other.head().isEmpty();
         if (comparable && !one.head().equals(other.head())) {
           return Optional.of(
-              "nodes "
-                  + one.node()
-                  + " and "
-                  + other.node()
-                  + " differ at height "
-                  + one.sealed()
-                  + ": "
-                  + one.head()
-                  + " and "
-                  + other.head());
+              "nodes %s and %s differ at height %s: %s and %s"
+                  .formatted(one.node(), other.node(), one.sealed(), one.head(), other.head()));
         }
       }
     }

@@ -107,16 +107,13 @@ public record DemoRun(LedgerClient client, DemoPlan plan, Console console, LongS
   private String progressText(long settled, long start) {
     long elapsed = nanoTime.getAsLong() - start;
     JsonNode status = status();
-    return "transfers "
-        + Progress.bar(settled, plan.transfers())
-        + "  "
-        + Quantities.count(settled)
-        + " settled, "
-        + Quantities.rate(settled, elapsed)
-        + ", height "
-        + Quantities.count(Json.number(status, "settled_height"))
-        + ", journalled "
-        + Quantities.count(Json.number(status, "journalled_height"));
+    return "transfers %s  %s settled, %s, height %s, journalled %s"
+        .formatted(
+            Progress.bar(settled, plan.transfers()),
+            Quantities.count(settled),
+            Quantities.rate(settled, elapsed),
+            Quantities.count(Json.number(status, "settled_height")),
+            Quantities.count(Json.number(status, "journalled_height")));
   }
 
   private static String journalText(long journalled, long settled) {

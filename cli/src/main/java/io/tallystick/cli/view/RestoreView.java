@@ -1,5 +1,6 @@
 package io.tallystick.cli.view;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -7,7 +8,6 @@ import io.tallystick.base.TerminalText;
 import io.tallystick.node.RebuildReport;
 import io.tallystick.node.RestoreOptions;
 import io.tallystick.node.RestoreReport;
-import io.tallystick.tables.TextTable;
 import io.tallystick.toolkit.format.Quantities;
 import io.tallystick.toolkit.format.Times;
 import java.io.PrintWriter;
@@ -50,41 +50,31 @@ public final class RestoreView {
         discarded.isComplete() ? "" : "at least ",
         Quantities.count(discarded.transfers()),
         Quantities.count(discarded.batches()));
-    if (!discarded.revocations().isEmpty()) {
-      out.printf("%nDiscarded revocations. Repeat them before members can reach the ledger:%n");
-      TextTable table = TextTable.titled("time", "participant", "what");
-      discarded
-          .revocations()
-          .forEach(
-              one -> table.row(Times.formatNanos(one.timeNs()), one.participant(), one.what()));
-      table.print(out);
-    }
-    if (!discarded.changes().isEmpty()) {
-      out.printf("%nDiscarded policies, freezes, blocks and restrictions. Repeat them, too:%n");
-      TextTable table = TextTable.titled("time", "account", "what");
-      for (RestoreReport.AccountChange one : discarded.changes()) {
-        table.row(
-            Times.formatNanos(one.timeNs()),
-            TerminalText.of(one.account()),
-            TerminalText.of(one.what()));
-      }
-      table.print(out);
-    }
-    if (!discarded.payOuts().isEmpty()) {
-      out.printf("%nDiscarded pay-outs and payment orders. The bank may have executed them:%n");
-      TextTable table = TextTable.titled("time", "code", "account", "amount", "note");
-      for (RestoreReport.PayOut one : discarded.payOuts()) {
-        table.row(
-            Times.formatNanos(one.timeNs()),
-            one.code(),
-            TerminalText.of(one.account()),
-            one.amount(),
-            TerminalText.of(one.note()));
-      }
-      table.print(out);
-    }
+    JsonNode json = toJson(discarded);
+    section(
+        out,
+        "Discarded revocations. Repeat them before members can reach the ledger:",
+        json.path("revocations"));
+    section(
+        out,
+        "Discarded policies, freezes, blocks and restrictions. Repeat them, too:",
+        json.path("account_changes"));
+    section(
+        out,
+        "Discarded pay-outs and payment orders. The bank may have executed them:",
+        json.path("pay_outs"));
     if (discarded.unlisted() > 0) {
       out.println("and " + Quantities.count(discarded.unlisted()) + " more, which are not listed");
+    }
+  }
+
+  /** Prints a table with a column for each field of the rows; nothing if there are none. */
+  private static void section(PrintWriter out, String heading, JsonNode rows) {
+    if (!rows.isEmpty()) {
+      out.printf("%n%s%n", heading);
+      Columns columns = new Columns();
+      rows.get(0).fieldNames().forEachRemaining(field -> columns.text(field, field));
+      columns.of(rows).print(out);
     }
   }
 

@@ -51,15 +51,9 @@ public record SimulationView(SimulationTotals totals, long elapsedNanos) {
 
   /** A finding, with the command that replays it. */
   public static String finding(SimulationResult result) {
-    return "seed "
-        + result.seed()
-        + ": broken: "
-        + result.promise()
-        + ": "
-        + result.what()
-        + System.lineSeparator()
-        + "  replay: "
-        + replay(result);
+    return "seed %s: broken: %s: %s%s  replay: %s"
+        .formatted(
+            result.seed(), result.promise(), result.what(), System.lineSeparator(), replay(result));
   }
 
   private static String replay(SimulationResult result) {

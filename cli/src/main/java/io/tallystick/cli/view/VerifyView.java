@@ -33,11 +33,15 @@ public final class VerifyView {
   /** Runs work that verifies batches, and shows its progress. */
   public static <T> T withProgress(Console console, Function<VerifyProgress, T> work) {
     try (ProgressLine line = new ProgressLine(console, System::nanoTime)) {
-      VerifyView view = new VerifyView(System::nanoTime);
-      return work.apply(
-          (stage, height, last, records) ->
-              line.update(() -> view.progress(stage, height, last, records)));
+      return work.apply(on(line, ""));
     }
+  }
+
+  /** Shows the progress of one verification on a line, after a prefix. */
+  public static VerifyProgress on(ProgressLine line, String prefix) {
+    VerifyView view = new VerifyView(System::nanoTime);
+    return (stage, height, last, records) ->
+        line.update(() -> prefix + view.progress(stage, height, last, records));
   }
 
   public String progress(String currentStage, long height, long lastHeight, long records) {
@@ -143,16 +147,8 @@ public final class VerifyView {
   private static String text(VerifyReport.Damage damage) {
     String bytes =
         damage.firstByte() < 0 ? "" : ", bytes " + damage.firstByte() + " to " + damage.lastByte();
-    return "bad: height "
-        + damage.height()
-        + ", "
-        + damage.place()
-        + bytes
-        + ": "
-        + damage.message()
-        + " ("
-        + damage.code()
-        + ")";
+    return "bad: height %s, %s%s: %s (%s)"
+        .formatted(damage.height(), damage.place(), bytes, damage.message(), damage.code());
   }
 
   private static String rates(VerifyReport report) {

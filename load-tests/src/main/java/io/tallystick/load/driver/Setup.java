@@ -132,8 +132,7 @@ public record Setup(JsonClient client) {
     long first = scenario.firstAccount();
     long share = (count + connections - 1) / connections;
     Thread[] threads = new Thread[connections];
-    IOException[] failures = new IOException[connections];
-    RuntimeException[] refusals = new RuntimeException[connections];
+    Exception[] failures = new Exception[connections];
     for (int i = 0; i < connections; i++) {
       int index = i;
       long from = Math.min(count, i * share);
@@ -148,26 +147,21 @@ public record Setup(JsonClient client) {
                   } else {
                     setup.accounts(ledger, first + from, rows);
                   }
-                } catch (IOException e) {
+                } catch (IOException | RuntimeException e) {
                   failures[index] = e;
-                } catch (RuntimeException e) {
-                  refusals[index] = e;
                 }
               },
               "setup-" + i);
       threads[i].start();
     }
     Threads.join(threads);
-    for (int i = 0; i < connections; i++) {
-      if (refusals[i] != null) {
-        throw refusals[i];
+    for (Exception failure : failures) {
+      if (failure instanceof RuntimeException refusal) {
+        throw refusal;
       }
-      if (failures[i] != null) {
-        throw TallystickException.of(
-            ErrorKind.UNAVAILABLE,
-            "setup_failed",
-            "creating accounts failed: " + failures[i].getMessage(),
-            failures[i]);
+      if (failure != null) {
+        String message = "creating accounts failed: " + failure.getMessage();
+        throw TallystickException.of(ErrorKind.UNAVAILABLE, "setup_failed", message, failure);
       }
     }
   }

@@ -24,6 +24,7 @@ import io.tallystick.node.CassandraChoice;
 import io.tallystick.node.KnownBatch;
 import io.tallystick.node.NodeLauncher;
 import io.tallystick.node.VerifyOptions;
+import io.tallystick.node.VerifyProgress;
 import io.tallystick.node.VerifyReport;
 import io.tallystick.options.ExitCode;
 import io.tallystick.tables.TextTable;
@@ -132,26 +133,15 @@ public final class ClusterDemoCommand extends ClusterWork {
     Map<Integer, VerifyReport> reports = new LinkedHashMap<>();
     try (ProgressLine progress = progress()) {
       for (NodeView node : end.nodes()) {
-        VerifyView view = new VerifyView(System::nanoTime);
+
         KnownBatch head = node.sealed() == 0 ? null : new KnownBatch(node.sealed(), node.head());
         VerifyOptions options =
             new VerifyOptions(
                 control.folder().node(node.node()),
                 head,
                 reports.isEmpty() ? journal : CassandraChoice.none());
-        reports.put(
-            node.node(),
-            launcher
-                .get()
-                .verify(
-                    options,
-                    (stage, height, last, records) ->
-                        progress.update(
-                            () ->
-                                "node "
-                                    + node.node()
-                                    + "  "
-                                    + view.progress(stage, height, last, records))));
+        VerifyProgress shown = VerifyView.on(progress, "node " + node.node() + "  ");
+        reports.put(node.node(), launcher.get().verify(options, shown));
       }
     }
     return reports;

@@ -21,17 +21,13 @@ abstract class KeyChangeCommand extends ClientCommand {
   final int submit(ApiClient api, ObjectNode row, String done) {
     JsonNode answer =
         RowAnswer.only(api.post("/v1/participants/" + ApiClient.encode(code) + "/keys", row));
-    if (output.json) {
-      output.print(answer);
-    } else if (RowAnswer.isDone(answer)) {
-      String how = Json.text(answer, "result").equals("exists") ? " before" : "";
-      out().println(done + how + ": key " + Json.text(answer, "id") + " of " + code);
-    } else {
-      RowAnswer.printRefusal(console(), "changing a key of " + code, answer);
-      if (Json.text(answer, "result").equals(KeyResult.LAST_OPERATOR_KEY.wireName())) {
-        err().println(WITHOUT_OPERATOR);
-      }
+    String result = Json.text(answer, "result");
+    String line =
+        done + (result.equals("exists") ? " before" : "") + ": key " + Json.text(answer, "id");
+    int exitCode = report(answer, "changing a key of " + code, changed -> line + " of " + code);
+    if (!output.json && result.equals(KeyResult.LAST_OPERATOR_KEY.wireName())) {
+      err().println(WITHOUT_OPERATOR);
     }
-    return RowAnswer.exitCode(answer);
+    return exitCode;
   }
 }

@@ -5,6 +5,8 @@ import io.tallystick.client.LedgerClient;
 import io.tallystick.client.NewAccount;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Explains why an account that already exists is not the one in the file: both values. */
@@ -38,27 +40,17 @@ final class AccountDifference {
 
   static String text(NewAccount there, NewAccount here) {
     List<String> differences = new ArrayList<>();
-    compare("currency", there.ledger(), here.ledger(), differences);
-    compare("code", Integer.toString(there.code()), Integer.toString(here.code()), differences);
+    BiConsumer<String, Function<NewAccount, String>> field =
+        (column, value) -> compare(column, value.apply(there), value.apply(here), differences);
+    field.accept("currency", NewAccount::ledger);
+    field.accept("code", one -> Integer.toString(one.code()));
     // The server accepts the old flags of an account that has been restricted since.
     if (!flags(there).equals(flags(here.asRestricted()))) {
-      compare("flags", flags(there), flags(here), differences);
+      field.accept("flags", AccountDifference::flags);
     }
-    compare(
-        "user_data_128",
-        there.userData().data128().toText(),
-        here.userData().data128().toText(),
-        differences);
-    compare(
-        "user_data_64",
-        Long.toUnsignedString(there.userData().data64()),
-        Long.toUnsignedString(here.userData().data64()),
-        differences);
-    compare(
-        "user_data_32",
-        Integer.toUnsignedString(there.userData().data32()),
-        Integer.toUnsignedString(here.userData().data32()),
-        differences);
+    field.accept("user_data_128", one -> one.userData().data128().toText());
+    field.accept("user_data_64", one -> Long.toUnsignedString(one.userData().data64()));
+    field.accept("user_data_32", one -> Integer.toUnsignedString(one.userData().data32()));
     return String.join("; ", differences);
   }
 

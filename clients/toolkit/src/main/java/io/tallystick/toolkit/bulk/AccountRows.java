@@ -208,14 +208,6 @@ final class AccountRows implements RowKind<NewAccount> {
   }
 
   private int flags(Row row) {
-    String text = row.text(FLAGS);
-    if (text.isEmpty()) {
-      return 0;
-    }
-    int flags = 0;
-    for (String name : text.split("[| ]+")) {
-      flags |= AccountFlags.of(name);
-    }
-    return flags & ~flagsLeftOut;
+    return RowFields.flags(row, FLAGS, AccountFlags::of) & ~flagsLeftOut;
   }
 }

@@ -164,13 +164,8 @@ final class FileImport<T> {
   }
 
   private SourceRow source(Row row, boolean linked) {
-    String id;
-    try {
-      id = row.text(kind.idColumn());
-    } catch (TallystickException e) {
-      id = "";
-    }
-    return new SourceRow(row.line(), row.raw(), id, linked);
+    return new SourceRow(
+        row.line(), row.raw(), RowFields.textOrEmpty(row, kind.idColumn()), linked);
   }
 
   private static boolean isAboutTheRow(TallystickException e) {

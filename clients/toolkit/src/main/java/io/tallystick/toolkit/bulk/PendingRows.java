@@ -61,15 +61,6 @@ final class PendingRows<T> {
     return end;
   }
 
-  /** The first row of the chain that contains a row; the row itself if it is not linked. */
-  int startOfChain(int row) {
-    int start = row;
-    while (start > 0 && sources.get(start - 1).linked()) {
-      start--;
-    }
-    return start;
-  }
-
   void add(T row, SourceRow source) {
     rows.add(row);
     sources.add(source);

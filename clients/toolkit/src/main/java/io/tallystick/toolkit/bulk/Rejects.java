@@ -33,10 +33,6 @@ final class Rejects implements AutoCloseable {
     return count;
   }
 
-  Path file() {
-    return file;
-  }
-
   /**
    * Reports one row.
    *

@@ -5,6 +5,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
 import io.tallystick.tables.Row;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 
 /** Reads fields of a row by column. Each error names its column. */
 final class RowFields {
@@ -50,6 +51,28 @@ final class RowFields {
       throw invalid(column, text, "expected a whole number below 2^128 or a UUID");
     }
     return inField(column, () -> Id.parse(text, Id.OPERATOR));
+  }
+
+  /** The flags that a field names, as bits. */
+  static int flags(Row row, String column, ToIntFunction<String> bitOf) {
+    String text = row.text(column);
+    if (text.isEmpty()) {
+      return 0;
+    }
+    int flags = 0;
+    for (String name : text.split("[| ]+")) {
+      flags |= bitOf.applyAsInt(name);
+    }
+    return flags;
+  }
+
+  /** Empty if the field cannot be read. */
+  static String textOrEmpty(Row row, String column) {
+    try {
+      return row.text(column);
+    } catch (TallystickException e) {
+      return "";
+    }
   }
 
   /** Runs a conversion and adds the column to its errors. */

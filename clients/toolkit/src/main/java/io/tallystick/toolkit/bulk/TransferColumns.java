@@ -145,15 +145,7 @@ final class TransferColumns {
 
   /** The flags named in a row's column, as bits of {@code TransferFlags}. */
   int flags(Row row) {
-    String text = row.text(FLAGS);
-    if (text.isEmpty()) {
-      return 0;
-    }
-    int flags = 0;
-    for (String name : text.split("[| ]+")) {
-      flags |= TransferFlags.of(name);
-    }
-    return flags;
+    return RowFields.flags(row, FLAGS, TransferFlags::of);
   }
 
   /**

@@ -44,7 +44,7 @@ final class TransferIds {
   TransferId of(Row row) {
     String text = row.required(idColumn);
     Id.Form form = RowFields.inField(idColumn, () -> Id.form(text));
-    String name = name(row);
+    String name = RowFields.textOrEmpty(row, nameColumn);
     if (!name.isEmpty() && !name.equals(text)) {
       if (isSame(name, text)) {
         return TransferId.named(name);
@@ -85,14 +85,6 @@ final class TransferIds {
     } catch (TallystickException e) {
       // More digits than 128 bits hold. The error is reported when the id itself is read.
       return false;
-    }
-  }
-
-  private String name(Row row) {
-    try {
-      return row.text(nameColumn);
-    } catch (TallystickException e) {
-      return "";
     }
   }
 }

@@ -28,28 +28,22 @@ public record LoadPlan(
     servers = List.copyOf(servers);
   }
 
-  /** A plan without signatures. */
-  public LoadPlan(
-      List<URI> servers, boolean open, long answerMsMax, long backOffMsMax, int uniformRows) {
-    this(servers, open, answerMsMax, backOffMsMax, uniformRows, Optional.empty());
-  }
-
   public LoadPlan signedBy(Optional<RequestSigner> signer) {
     return new LoadPlan(servers, open, answerMsMax, backOffMsMax, uniformRows, signer);
   }
 
   /** A single node. Clients wait for its response. */
   public static LoadPlan single(URI server) {
-    return new LoadPlan(List.of(server), false, 45_000, 500, 0);
+    return new LoadPlan(List.of(server), false, 45_000, 500, 0, Optional.empty());
   }
 
   /** The nodes of a group. Clients move to another node when one does not respond. */
   public static LoadPlan group(List<URI> servers) {
-    return new LoadPlan(servers, true, 5_000, 500, 0);
+    return new LoadPlan(servers, true, 5_000, 500, 0, Optional.empty());
   }
 
   /** For measuring an outage: clients retry so often that their pauses hardly add to it. */
   public static LoadPlan failover(List<URI> servers, int rows) {
-    return new LoadPlan(servers, true, 3_000, 25, rows);
+    return new LoadPlan(servers, true, 3_000, 25, rows, Optional.empty());
   }
 }
