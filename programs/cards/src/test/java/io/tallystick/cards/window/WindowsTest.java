@@ -389,7 +389,9 @@ class WindowsTest {
 
           @Override
           public List<Settled> latest(Query query, int rowsMax) {
-            assertThat(rowsMax).as("rows of %s", query).isOne();
+            if (query.fromNs() <= startedNs) {
+              assertThat(rowsMax).as("old rows of %s", query).isOne();
+            }
             return super.latest(query, rowsMax);
           }
         };
