@@ -280,7 +280,19 @@
           </executions>
         </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-assembly-plugin</artifactId><version>3.7.1</version></plugin>
-        <plugin><groupId>io.github.git-commit-id</groupId><artifactId>git-commit-id-maven-plugin</artifactId><version>9.2.0</version></plugin>
+        <plugin>
+          <!-- For BuildVersion; without a repository, as in a source archive, there is no such file. -->
+          <groupId>io.github.git-commit-id</groupId>
+          <artifactId>git-commit-id-maven-plugin</artifactId>
+          <version>9.2.0</version>
+          <executions><execution><id>commit</id><phase>generate-resources</phase><goals><goal>revision</goal></goals></execution></executions>
+          <configuration>
+            <generateGitPropertiesFile>true</generateGitPropertiesFile>
+            <generateGitPropertiesFilename>${project.build.outputDirectory}/io/tallystick/commit.properties</generateGitPropertiesFilename>
+            <includeOnlyProperties><includeOnlyProperty>^git.commit.id.abbrev$</includeOnlyProperty></includeOnlyProperties>
+            <failOnNoGitDirectory>false</failOnNoGitDirectory>
+          </configuration>
+        </plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId><version>1.7.3</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version></plugin>

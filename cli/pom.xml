@@ -29,18 +29,7 @@
   </dependencies>
   <build>
     <plugins>
-      <plugin>
-        <!-- For the command version; without a repository, as in a source archive, there is no such file. -->
-        <groupId>io.github.git-commit-id</groupId>
-        <artifactId>git-commit-id-maven-plugin</artifactId>
-        <executions><execution><id>commit</id><phase>generate-resources</phase><goals><goal>revision</goal></goals></execution></executions>
-        <configuration>
-          <generateGitPropertiesFile>true</generateGitPropertiesFile>
-          <generateGitPropertiesFilename>${project.build.outputDirectory}/io/tallystick/cli/command/commit.properties</generateGitPropertiesFilename>
-          <includeOnlyProperties><includeOnlyProperty>^git.commit.id.abbrev$</includeOnlyProperty></includeOnlyProperties>
-          <failOnNoGitDirectory>false</failOnNoGitDirectory>
-        </configuration>
-      </plugin>
+      <plugin><groupId>io.github.git-commit-id</groupId><artifactId>git-commit-id-maven-plugin</artifactId></plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
       <plugin>
         <!-- Tests of modules above use some of this module's test classes. -->

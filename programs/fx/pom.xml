@@ -37,6 +37,7 @@
   </dependencies>
   <build>
     <plugins>
+      <plugin><groupId>io.github.git-commit-id</groupId><artifactId>git-commit-id-maven-plugin</artifactId></plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
       <plugin>
         <!-- Tests of modules above use some of this module's test classes. -->

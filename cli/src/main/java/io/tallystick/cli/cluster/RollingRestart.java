@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Waiting;
+import io.tallystick.client.ApiClient;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
@@ -98,10 +99,12 @@ public final class RollingRestart {
     }
     ClusterFile file = control.file();
     try {
-      probe
-          .api(file.node(leader).url())
-          .post(
-              "/v1/cluster/leader", JsonNodeFactory.instance.objectNode().put("node", heir.get()));
+      ApiClient api = probe.api(file.node(leader).url());
+      // A signed request must name the members that it is based on.
+      String version = api.get("/v1/cluster").path("version").asText();
+      api.post(
+          "/v1/cluster/leader",
+          JsonNodeFactory.instance.objectNode().put("node", heir.get()).put("version", version));
     } catch (TallystickException refused) {
       // Only spares callers an election: without a handover the other nodes elect a leader.
       done.accept("node " + leader + " leads until it stops: " + refused.getMessage());

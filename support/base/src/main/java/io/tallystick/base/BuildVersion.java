@@ -7,8 +7,11 @@ import java.util.Properties;
 
 /** The version and commit of this build. */
 public final class BuildVersion {
-  /** In the command line's jar: in this module, every commit would rebuild all others. */
-  private static final String COMMIT_FILE = "/io/tallystick/cli/command/commit.properties";
+  /**
+   * In the jars of the command line and the programs: in this module, every commit would rebuild
+   * all others.
+   */
+  private static final String COMMIT_FILE = "/io/tallystick/commit.properties";
 
   private static final String COMMIT = readCommit();
 

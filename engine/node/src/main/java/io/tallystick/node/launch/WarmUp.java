@@ -63,7 +63,7 @@ final class WarmUp {
   static void run(NodeSettings real, StartProgress progress) {
     if (real.start().warmUpMs() > 0
         && isUseful(Runtime.getRuntime().maxMemory(), highestCompilerTier())) {
-      progress.step("warming up (start.warm-up, TALLYSTICK_WARM_UP=off)");
+      progress.step("warming up (TALLYSTICK_WARM_UP=off skips this; see start.warm-up)");
       new WarmUp(real).runUntilSignal(progress);
     }
   }
