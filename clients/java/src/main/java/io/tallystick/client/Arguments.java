@@ -13,12 +13,7 @@ final class Arguments {
   static String text(String field, String text) {
     if (text == null || text.isEmpty()) {
       throw TallystickException.field(
-          ErrorKind.INVALID,
-          "value_invalid",
-          field,
-          text,
-          TallystickException.NO_ROW,
-          "must not be empty");
+          ErrorKind.INVALID, "value_invalid", field, text, "must not be empty");
     }
     return text;
   }

@@ -32,12 +32,7 @@ public record EscrowTerms(String agent, String condition, String fulfilment) {
   private static String hex(String field, String text) {
     if (!HEX.matcher(text).matches()) {
       throw TallystickException.field(
-          ErrorKind.INVALID,
-          "value_invalid",
-          field,
-          null,
-          TallystickException.NO_ROW,
-          "32 bytes as 64 hex digits");
+          ErrorKind.INVALID, "value_invalid", field, null, "32 bytes as 64 hex digits");
     }
     return text.toLowerCase(Locale.ROOT);
   }

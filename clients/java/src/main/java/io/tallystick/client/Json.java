@@ -83,7 +83,6 @@ public final class Json {
           "answer_not_understood",
           field,
           digits,
-          TallystickException.NO_ROW,
           "The server's answer does not hold a number where one is expected.");
     }
   }

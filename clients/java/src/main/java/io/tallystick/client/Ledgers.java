@@ -65,7 +65,6 @@ public final class Ledgers {
                     "ledger_unknown",
                     "ledger",
                     codeOrNumber,
-                    TallystickException.NO_ROW,
                     "No such ledger is declared."));
   }
 

@@ -272,12 +272,7 @@ public record Transfer(
 
     private static TallystickException invalid(String field, Object value, String rule) {
       return TallystickException.field(
-          ErrorKind.INVALID,
-          "number_out_of_range",
-          field,
-          value.toString(),
-          TallystickException.NO_ROW,
-          rule);
+          ErrorKind.INVALID, "number_out_of_range", field, value.toString(), rule);
     }
 
     Builder amountOrNone(long minorUnits) {

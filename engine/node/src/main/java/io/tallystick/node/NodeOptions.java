@@ -152,8 +152,7 @@ public record NodeOptions(
 
     private static TallystickException refused(
         String code, String field, String value, String rule) {
-      return TallystickException.field(
-          ErrorKind.INVALID, code, field, value, TallystickException.NO_ROW, rule);
+      return TallystickException.field(ErrorKind.INVALID, code, field, value, rule);
     }
 
     /** Whether it runs alone: there are no other peers. */

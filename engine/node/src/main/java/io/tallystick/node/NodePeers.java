@@ -82,13 +82,11 @@ public record NodePeers(SortedMap<Integer, NodeAddress> addresses) {
         "node_number_invalid",
         field,
         text,
-        TallystickException.NO_ROW,
         "must be a node number from 1 to " + NODE_MAX);
   }
 
   private static TallystickException refused(String code, String value, String rule) {
-    return TallystickException.field(
-        ErrorKind.INVALID, code, FIELD, value, TallystickException.NO_ROW, rule);
+    return TallystickException.field(ErrorKind.INVALID, code, FIELD, value, rule);
   }
 
   /** The form that {@link #parse} reads. */

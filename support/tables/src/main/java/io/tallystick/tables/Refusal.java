@@ -18,24 +18,14 @@ final class Refusal {
   /** A row that cannot be read. */
   static TallystickException row(String code, long line, String rule) {
     return TallystickException.field(
-        ErrorKind.INVALID,
-        code,
-        WHOLE_ROW,
-        null,
-        TallystickException.NO_ROW,
-        place(line, WHOLE_ROW, null) + rule);
+        ErrorKind.INVALID, code, WHOLE_ROW, null, place(line, WHOLE_ROW, null) + rule);
   }
 
   /** A cell that cannot be read. */
   static TallystickException cell(
       String code, long line, String column, String value, String rule) {
     return TallystickException.field(
-        ErrorKind.INVALID,
-        code,
-        column,
-        value,
-        TallystickException.NO_ROW,
-        place(line, column, value) + rule);
+        ErrorKind.INVALID, code, column, value, place(line, column, value) + rule);
   }
 
   /** Start of a message: the line and, unless the whole row is refused, column and value. */

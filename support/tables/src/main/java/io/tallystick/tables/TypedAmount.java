@@ -80,7 +80,6 @@ public final class TypedAmount {
   }
 
   private static TallystickException refused(String code, String text, String rule) {
-    return TallystickException.field(
-        ErrorKind.INVALID, code, FIELD, Refusal.shortened(text), TallystickException.NO_ROW, rule);
+    return TallystickException.field(ErrorKind.INVALID, code, FIELD, Refusal.shortened(text), rule);
   }
 }

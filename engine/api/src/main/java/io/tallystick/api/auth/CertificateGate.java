@@ -96,7 +96,6 @@ public final class CertificateGate implements Gate {
           "origin_refused",
           site == null ? "Origin" : "Sec-Fetch-Site",
           site == null ? origin : site,
-          TallystickException.NO_ROW,
           "requests with a client certificate are not accepted from web pages of other sites");
     }
   }

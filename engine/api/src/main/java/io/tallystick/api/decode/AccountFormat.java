@@ -6,75 +6,36 @@ import io.tallystick.protocol.Id;
 import io.tallystick.settlement.BodyKind;
 import io.tallystick.settlement.Views.LedgerRow;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** The fields of an account. */
-final class AccountFormat implements RowFormat {
-  private static final int ID = 0;
-  private static final int LEDGER = 1;
-  private static final int CODE = 2;
-  private static final int FLAGS = 3;
-  private static final int USER_DATA_128 = 4;
-  private static final int USER_DATA_64 = 5;
-  private static final int USER_DATA_32 = 6;
-  private static final int TIMESTAMP = 7;
-  private static final int RESTRICTED = 8;
-  private static final int OWNER = 9;
+final class AccountFormat extends RowFormat<AccountFormat.Field> {
+  enum Field {
+    ID,
+    LEDGER,
+    CODE,
+    FLAGS,
+    USER_DATA_128,
+    USER_DATA_64,
+    USER_DATA_32,
+    TIMESTAMP,
+    RESTRICTED,
+    OWNER
+  }
 
-  private static final String[] NAMES = {
-    "id",
-    "ledger",
-    "code",
-    "flags",
-    "user_data_128",
-    "user_data_64",
-    "user_data_32",
-    "timestamp",
-    "restricted",
-    "owner"
-  };
-
-  private static final int[] REQUIRED = {ID, LEDGER, CODE};
-  private static final long U16_MAX = 0xFFFF;
-  private static final long U32_MAX = 0xFFFF_FFFFL;
-  private static final long U64_MAX = -1L;
+  private static final Map<String, Field> FIELDS = byName(Field.values());
 
   private final LedgerField ledgers;
 
   AccountFormat(Function<String, Optional<LedgerRow>> ledgers) {
+    super(BodyKind.ACCOUNTS, FIELDS);
     this.ledgers = new LedgerField(ledgers);
   }
 
   @Override
-  public BodyKind kind() {
-    return BodyKind.ACCOUNTS;
-  }
-
-  @Override
-  public String[] fieldNames() {
-    return NAMES;
-  }
-
-  @Override
-  public int field(String name) {
-    return switch (name) {
-      case "id" -> ID;
-      case "ledger" -> LEDGER;
-      case "code" -> CODE;
-      case "flags" -> FLAGS;
-      case "user_data_128" -> USER_DATA_128;
-      case "user_data_64" -> USER_DATA_64;
-      case "user_data_32" -> USER_DATA_32;
-      case "timestamp" -> TIMESTAMP;
-      case "restricted" -> RESTRICTED;
-      case "owner" -> OWNER;
-      default -> NO_FIELD;
-    };
-  }
-
-  @Override
-  public void read(int field, RowInput in) throws IOException {
+  void read(Field field, RowInput in) throws IOException {
     byte[] b = in.records();
     int at = in.at();
     switch (field) {
@@ -90,7 +51,7 @@ final class AccountFormat implements RowFormat {
         }
       }
       case LEDGER -> AccountRequest.ledger(b, at, ledgers.read(in));
-      case CODE -> AccountRequest.code(b, at, (int) in.unsigned(U16_MAX));
+      case CODE -> AccountRequest.code(b, at, in.unsigned16());
       case FLAGS -> addFlags(b, at, FlagsField.read(in, AccountFlags::of));
       case RESTRICTED -> addFlags(b, at, in.flag() ? AccountFlags.RESTRICTED : 0);
       case OWNER -> AccountRequest.owner(b, at, ParticipantField.read(in));
@@ -98,9 +59,9 @@ final class AccountFormat implements RowFormat {
         Id bits = in.bits128();
         AccountRequest.userData128(b, at, bits.high(), bits.low());
       }
-      case USER_DATA_64 -> AccountRequest.userData64(b, at, in.unsigned(U64_MAX));
-      case USER_DATA_32 -> AccountRequest.userData32(b, at, (int) in.unsigned(U32_MAX));
-      default -> AccountRequest.timestamp(b, at, in.unsigned(U64_MAX));
+      case USER_DATA_64 -> AccountRequest.userData64(b, at, in.unsigned64());
+      case USER_DATA_32 -> AccountRequest.userData32(b, at, in.unsigned32());
+      case TIMESTAMP -> AccountRequest.timestamp(b, at, in.unsigned64());
     }
   }
 
@@ -109,11 +70,9 @@ final class AccountFormat implements RowFormat {
   }
 
   @Override
-  public void finish(RowInput in, long given) {
-    for (int field : REQUIRED) {
-      if ((given & (1L << field)) == 0) {
-        throw in.missing(NAMES[field]);
-      }
-    }
+  void finish(RowInput in) {
+    require(Field.ID, in);
+    require(Field.LEDGER, in);
+    require(Field.CODE, in);
   }
 }

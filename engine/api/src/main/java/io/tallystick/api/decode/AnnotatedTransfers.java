@@ -61,10 +61,7 @@ public final class AnnotatedTransfers {
   public static Body read(byte[] body, Submitter submitter) {
     long rows = body.length < HEAD_BYTES ? 0 : LittleEndian.getUnsignedInt(body, 0);
     if (rows > Body.ROWS_MAX) {
-      throw TallystickException.of(
-          ErrorKind.TOO_LARGE,
-          "rows_too_many",
-          "A body can have at most " + Body.ROWS_MAX + " rows.");
+      throw BinaryTransfers.tooManyRows();
     }
     int end = HEAD_BYTES + (int) rows * Body.RECORD_BYTES;
     if (body.length < end || LittleEndian.getInt(body, Integer.BYTES) != 0) {

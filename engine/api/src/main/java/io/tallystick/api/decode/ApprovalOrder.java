@@ -1,10 +1,7 @@
 package io.tallystick.api.decode;
 
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import io.tallystick.api.format.Json;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
 import java.io.IOException;
@@ -27,39 +24,34 @@ public record ApprovalOrder(Id key, byte[] signature, String reason) {
    * @throws TallystickException INVALID
    */
   public static ApprovalOrder read(byte[] body, boolean isDecline) {
+    return OrderJson.read(body, json -> read(json, isDecline));
+  }
+
+  private static ApprovalOrder read(JsonParser json, boolean isDecline) throws IOException {
     String reason = null;
     String key = null;
     String signature = null;
-    try (JsonParser json = Json.factory().createParser(body)) {
-      if (json.nextToken() != JsonToken.START_OBJECT) {
-        throw refused("json_malformed", "", "must be one object");
+    OrderJson.begin(json, "must be one object");
+    while (json.nextToken() == JsonToken.FIELD_NAME) {
+      String name = json.currentName();
+      boolean text = json.nextToken() == JsonToken.VALUE_STRING;
+      if (text && name.equals("key") && key == null) {
+        key = json.getText();
+      } else if (text && name.equals("signature") && signature == null) {
+        signature = json.getText();
+      } else if (text && name.equals("reason") && reason == null && isDecline) {
+        reason = json.getText();
+      } else {
+        throw OrderJson.refused("field_unknown", name, "is not allowed here");
       }
-      while (json.nextToken() == JsonToken.FIELD_NAME) {
-        String name = json.currentName();
-        boolean text = json.nextToken() == JsonToken.VALUE_STRING;
-        if (text && name.equals("key") && key == null) {
-          key = json.getText();
-        } else if (text && name.equals("signature") && signature == null) {
-          signature = json.getText();
-        } else if (text && name.equals("reason") && reason == null && isDecline) {
-          reason = json.getText();
-        } else {
-          throw refused("field_unknown", name, "is not allowed here");
-        }
-      }
-      if (json.nextToken() != null) {
-        throw refused("json_malformed", "", "must be a single object, with nothing after it");
-      }
-    } catch (JsonProcessingException broken) {
-      throw refused("json_malformed", "", broken.getOriginalMessage());
-    } catch (IOException never) {
-      throw refused("json_malformed", "", never.getMessage());
     }
+    OrderJson.end(json);
     if (key == null || signature == null) {
-      throw refused("field_missing", key == null ? "key" : "signature", "is required");
+      throw OrderJson.refused("field_missing", key == null ? "key" : "signature", "is required");
     }
     if (reason != null && !REASON.matcher(reason).matches()) {
-      throw refused("value_invalid", "reason", "must be one line of up to 200 characters");
+      throw OrderJson.refused(
+          "value_invalid", "reason", "must be one line of up to 200 characters");
     }
     try {
       return new ApprovalOrder(
@@ -67,12 +59,7 @@ public record ApprovalOrder(Id key, byte[] signature, String reason) {
           Base64.getDecoder().decode(signature),
           Objects.toString(reason, ""));
     } catch (IllegalArgumentException notBase64) {
-      throw refused("value_invalid", "signature", "must be base64");
+      throw OrderJson.refused("value_invalid", "signature", "must be base64");
     }
-  }
-
-  private static TallystickException refused(String code, String field, String rule) {
-    return TallystickException.field(
-        ErrorKind.INVALID, code, field, "", TallystickException.NO_ROW, rule);
   }
 }

@@ -19,8 +19,7 @@ public final class BinaryTransfers {
    */
   public static int check(byte[] records) {
     if (records.length == 0) {
-      throw TallystickException.of(
-          ErrorKind.INVALID, "body_empty", "The body has no rows; send at least one.");
+      throw empty();
     }
     if (records.length % Body.RECORD_BYTES != 0) {
       throw TallystickException.of(
@@ -75,5 +74,17 @@ public final class BinaryTransfers {
         upper == 0 ? low : Long.toUnsignedString(upper) + " * 2^64 + " + low,
         at / Body.RECORD_BYTES,
         "at most 9223372036854775807 minor units");
+  }
+
+  static TallystickException empty() {
+    return TallystickException.of(
+        ErrorKind.INVALID, "body_empty", "The body has no rows; send at least one.");
+  }
+
+  static TallystickException tooManyRows() {
+    return TallystickException.of(
+        ErrorKind.TOO_LARGE,
+        "rows_too_many",
+        "A body can have at most " + Body.ROWS_MAX + " rows.");
   }
 }

@@ -16,14 +16,10 @@ final class CapsField {
   private CapsField() {}
 
   static List<CapChange> read(RowInput in, LedgerField ledgers) throws IOException {
-    if (in.token() != JsonToken.START_ARRAY) {
-      throw in.wrongType(RULE);
-    }
+    in.expect(JsonToken.START_ARRAY, RULE);
     List<CapChange> changes = new ArrayList<>();
     while (in.next() != JsonToken.END_ARRAY) {
-      if (in.token() != JsonToken.START_OBJECT) {
-        throw in.wrongType(RULE);
-      }
+      in.expect(JsonToken.START_OBJECT, RULE);
       if (changes.size() == CapChange.PER_ROW_MAX) {
         throw in.refused("caps_malformed", null, RULE);
       }

@@ -16,9 +16,8 @@ import java.util.regex.Pattern;
  * once the row is complete, since they share bytes with other fields.
  */
 final class EscrowFields {
-  static final String AGENT = "agent";
-  static final String CONDITION = "condition";
-  static final String FULFILMENT = "fulfilment";
+  private static final String AGENT = "agent";
+  private static final String CONDITION = "condition";
 
   private static final Pattern HEX = Pattern.compile("[0-9a-fA-F]{64}");
   private static final String HEX_RULE = "32 bytes as 64 hex digits";

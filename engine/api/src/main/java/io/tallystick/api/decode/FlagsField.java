@@ -15,9 +15,7 @@ final class FlagsField {
     if (in.token() == JsonToken.VALUE_NUMBER_INT) {
       return (int) in.unsigned(FLAGS_MAX);
     }
-    if (in.token() != JsonToken.START_ARRAY) {
-      throw in.wrongType("an array of flag names");
-    }
+    in.expect(JsonToken.START_ARRAY, "an array of flag names");
     int flags = 0;
     while (in.next() != JsonToken.END_ARRAY) {
       try {

@@ -1,9 +1,7 @@
 package io.tallystick.api.decode;
 
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import io.tallystick.api.format.Json;
 import io.tallystick.api.format.TimeFields;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
@@ -36,35 +34,30 @@ public record IdsBody(List<String> texts, List<Id> ids, Map<String, String> opti
    *     TOO_LARGE: {@code rows_too_many}
    */
   public static IdsBody read(byte[] body, String scope, int idsMax, String... optional) {
+    return OrderJson.read(body, json -> read(json, scope, idsMax, List.of(optional)));
+  }
+
+  private static IdsBody read(JsonParser json, String scope, int idsMax, List<String> optional)
+      throws IOException {
     List<String> texts = List.of();
     Map<String, String> options = new HashMap<>();
     Set<String> seen = new HashSet<>();
-    try (JsonParser json = Json.factory().createParser(body)) {
-      if (json.nextToken() != JsonToken.START_OBJECT) {
-        throw refused("json_malformed", "", "must be one object such as {\"ids\":[\"a\"]}");
+    OrderJson.begin(json, "must be one object such as {\"ids\":[\"a\"]}");
+    while (json.nextToken() == JsonToken.FIELD_NAME) {
+      String field = json.currentName();
+      JsonToken value = json.nextToken();
+      check(field, optional, seen);
+      if (field.equals(IDS)) {
+        texts = texts(json, value, idsMax);
+      } else if (!value.isScalarValue()) {
+        throw OrderJson.refused("field_type", field, "must be a string or a number");
+      } else if (value != JsonToken.VALUE_NULL) {
+        options.put(field, json.getText());
       }
-      while (json.nextToken() == JsonToken.FIELD_NAME) {
-        String field = json.currentName();
-        JsonToken value = json.nextToken();
-        check(field, List.of(optional), seen);
-        if (field.equals(IDS)) {
-          texts = texts(json, value, idsMax);
-        } else if (!value.isScalarValue()) {
-          throw refused("field_type", field, "must be a string or a number");
-        } else if (value != JsonToken.VALUE_NULL) {
-          options.put(field, json.getText());
-        }
-      }
-      if (json.nextToken() != null) {
-        throw refused("json_malformed", "", "must be a single object, with nothing after it");
-      }
-    } catch (JsonProcessingException broken) {
-      throw refused("json_malformed", "", broken.getOriginalMessage());
-    } catch (IOException never) {
-      throw refused("json_malformed", "", never.getMessage());
     }
+    OrderJson.end(json);
     if (texts.isEmpty()) {
-      throw refused("field_missing", IDS, "must contain at least one id");
+      throw OrderJson.refused("field_missing", IDS, "must contain at least one id");
     }
     return new IdsBody(texts, texts.stream().map(text -> Id.parse(text, scope)).toList(), options);
   }
@@ -79,7 +72,7 @@ public record IdsBody(List<String> texts, List<Id> ids, Map<String, String> opti
   public int limit(int otherwise, int max) {
     String text = options.getOrDefault("limit", Integer.toString(otherwise));
     if (!text.matches("[1-9][0-9]{0,8}") || Integer.parseInt(text) > max) {
-      throw refused("field_type", "limit", "must be a whole number from 1 to " + max);
+      throw OrderJson.refused("field_type", "limit", "must be a whole number from 1 to " + max);
     }
     return Integer.parseInt(text);
   }
@@ -87,40 +80,30 @@ public record IdsBody(List<String> texts, List<Id> ids, Map<String, String> opti
   private static void check(String field, List<String> optional, Set<String> seen) {
     if (!field.equals(IDS) && !optional.contains(field)) {
       String others = optional.isEmpty() ? "" : ", " + String.join(", ", optional);
-      throw refused("field_unknown", field, "the fields are " + IDS + others);
+      throw OrderJson.refused("field_unknown", field, "the fields are " + IDS + others);
     }
     if (!seen.add(field)) {
-      throw refused("field_repeated", field, "can appear only once");
+      throw OrderJson.refused("field_repeated", field, "can appear only once");
     }
   }
 
   private static List<String> texts(JsonParser json, JsonToken value, int idsMax)
       throws IOException {
     if (value != JsonToken.START_ARRAY) {
-      throw refused("field_type", IDS, "must be an array of ids");
+      throw OrderJson.refused("field_type", IDS, "must be an array of ids");
     }
     List<String> texts = new ArrayList<>();
     while (json.nextToken() != JsonToken.END_ARRAY) {
       JsonToken id = json.currentToken();
       if (id != JsonToken.VALUE_STRING && id != JsonToken.VALUE_NUMBER_INT) {
-        throw refused("field_type", IDS, "must contain names and numbers");
+        throw OrderJson.refused("field_type", IDS, "must contain names and numbers");
       }
       if (texts.size() == idsMax) {
         throw TallystickException.field(
-            ErrorKind.TOO_LARGE,
-            "rows_too_many",
-            IDS,
-            "",
-            TallystickException.NO_ROW,
-            "at most " + idsMax + " ids");
+            ErrorKind.TOO_LARGE, "rows_too_many", IDS, "", "at most " + idsMax + " ids");
       }
       texts.add(json.getText());
     }
     return texts;
-  }
-
-  private static TallystickException refused(String code, String field, String rule) {
-    return TallystickException.field(
-        ErrorKind.INVALID, code, field, "", TallystickException.NO_ROW, rule);
   }
 }

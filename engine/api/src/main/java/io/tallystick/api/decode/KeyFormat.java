@@ -19,38 +19,36 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** The fields of a key change, which depend on its action. */
-final class KeyFormat implements RowFormat {
-  private static final int ACTION = 0;
-  private static final int ID = 1;
-  private static final int TYPE = 2;
-  private static final int PUBLIC_KEY = 3;
-  private static final int ROLES = 4;
-  private static final int NOT_BEFORE = 5;
-  private static final int NOT_AFTER = 6;
-  private static final int REPLACES = 7;
-  private static final int REPLACED_UNTIL = 8;
-  private static final int REVOKE_OTHERS = 9;
-  private static final int SIGNATURES = 10;
-  private static final int LIMITS = 11;
+final class KeyFormat extends RowFormat<KeyFormat.Field> {
+  enum Field {
+    ACTION,
+    ID,
+    TYPE,
+    PUBLIC_KEY,
+    ROLES,
+    NOT_BEFORE,
+    NOT_AFTER,
+    REPLACES,
+    REPLACED_UNTIL,
+    REVOKE_OTHERS,
+    SIGNATURES,
+    LIMITS
+  }
 
-  private static final String[] NAMES = {
-    "action",
-    "id",
-    "type",
-    "public_key",
-    "roles",
-    "not_before",
-    "not_after",
-    "replaces",
-    "replaced_until",
-    "revoke_others",
-    "signatures",
-    "limits"
-  };
+  private static final Map<String, Field> FIELDS = byName(Field.values());
 
-  private static final long BRINGING = bits(ACTION, TYPE, PUBLIC_KEY, ROLES, NOT_BEFORE, NOT_AFTER);
+  private static final Set<Field> BRINGING =
+      Set.of(
+          Field.ACTION,
+          Field.TYPE,
+          Field.PUBLIC_KEY,
+          Field.ROLES,
+          Field.NOT_BEFORE,
+          Field.NOT_AFTER);
 
   private final String participant;
   private KeyAction action;
@@ -67,39 +65,12 @@ final class KeyFormat implements RowFormat {
   private List<OfficerSignatures.Signed> signatures;
 
   KeyFormat(String participant) {
+    super(BodyKind.KEYS, FIELDS);
     this.participant = participant;
   }
 
-  private static long bits(int... fields) {
-    long bits = 0;
-    for (int field : fields) {
-      bits |= 1L << field;
-    }
-    return bits;
-  }
-
   @Override
-  public BodyKind kind() {
-    return BodyKind.KEYS;
-  }
-
-  @Override
-  public String[] fieldNames() {
-    return NAMES;
-  }
-
-  @Override
-  public int field(String name) {
-    for (int i = 0; i < NAMES.length; i++) {
-      if (NAMES[i].equals(name)) {
-        return i;
-      }
-    }
-    return NO_FIELD;
-  }
-
-  @Override
-  public void read(int field, RowInput in) throws IOException {
+  void read(Field field, RowInput in) throws IOException {
     switch (field) {
       case ACTION -> {
         String text = in.string("add, rotate, revoke or recover");
@@ -116,7 +87,7 @@ final class KeyFormat implements RowFormat {
       }
       case PUBLIC_KEY -> {
         try {
-          publicKey = PublicKeyText.parse(in.string("a public key"), NAMES[PUBLIC_KEY]);
+          publicKey = PublicKeyText.parse(in.string("a public key"), name(Field.PUBLIC_KEY));
         } catch (TallystickException e) {
           throw in.here(e);
         }
@@ -128,7 +99,7 @@ final class KeyFormat implements RowFormat {
       case REPLACES -> replaces = keyId(in);
       case REPLACED_UNTIL -> replacedUntil = in.time();
       case REVOKE_OTHERS -> revokeOthers = in.flag();
-      default -> signatures = signatures(in);
+      case SIGNATURES -> signatures = signatures(in);
     }
   }
 
@@ -143,14 +114,10 @@ final class KeyFormat implements RowFormat {
 
   private static List<OfficerSignatures.Signed> signatures(RowInput in) throws IOException {
     String rule = "an array of objects with key_id and signature";
-    if (in.token() != JsonToken.START_ARRAY) {
-      throw in.wrongType(rule);
-    }
+    in.expect(JsonToken.START_ARRAY, rule);
     List<OfficerSignatures.Signed> signatures = new ArrayList<>();
     while (in.next() != JsonToken.END_ARRAY) {
-      if (in.token() != JsonToken.START_OBJECT) {
-        throw in.wrongType(rule);
-      }
+      in.expect(JsonToken.START_OBJECT, rule);
       signatures.add(signature(in, rule));
       if (signatures.size() > ParticipantRequest.QUORUM_MAX) {
         throw in.refused("signatures_malformed", null, "at most " + ParticipantRequest.QUORUM_MAX);
@@ -191,16 +158,16 @@ final class KeyFormat implements RowFormat {
   }
 
   @Override
-  public void finish(RowInput in, long given) {
-    KeyAction chosen = has(given, ACTION) ? action : KeyAction.ADD;
-    checkFields(in, given, chosen);
+  void finish(RowInput in) {
+    KeyAction chosen = has(Field.ACTION) ? action : KeyAction.ADD;
+    checkFields(in, chosen);
     if (chosen == KeyAction.REVOKE) {
       KeyRequest.begin(in.records(), in.at(), chosen, id, participant);
-      KeyRequest.notAfter(in.records(), in.at(), has(given, NOT_AFTER) ? notAfter : 0);
+      KeyRequest.notAfter(in.records(), in.at(), has(Field.NOT_AFTER) ? notAfter : 0);
       in.id(KeyIds.text(id));
       return;
     }
-    KeyType chosenType = has(given, TYPE) ? type : KeyType.ED25519;
+    KeyType chosenType = has(Field.TYPE) ? type : KeyType.ED25519;
     Id newId = KeyIds.of(chosenType.number(), publicKey);
     KeyRequest.begin(in.records(), in.at(), chosen, newId, participant);
     KeyRequest.brings(
@@ -208,19 +175,19 @@ final class KeyFormat implements RowFormat {
         in.at(),
         chosenType,
         roles,
-        has(given, NOT_BEFORE) ? notBefore : 0,
-        has(given, NOT_AFTER) ? notAfter : 0);
+        has(Field.NOT_BEFORE) ? notBefore : 0,
+        has(Field.NOT_AFTER) ? notAfter : 0);
     in.id(KeyIds.text(newId));
     in.value(ValueKind.PUBLIC_KEY, publicKey);
-    if (has(given, LIMITS)) {
+    if (has(Field.LIMITS)) {
       in.value(ValueKind.LIMITS, KeyLimit.write(limits));
     }
     if (chosen == KeyAction.ROTATE) {
       KeyRequest.replaces(
-          in.records(), in.at(), replaces, has(given, REPLACED_UNTIL) ? replacedUntil : 0);
+          in.records(), in.at(), replaces, has(Field.REPLACED_UNTIL) ? replacedUntil : 0);
     }
     if (chosen == KeyAction.RECOVER) {
-      boolean ends = has(given, REVOKE_OTHERS) && revokeOthers;
+      boolean ends = has(Field.REVOKE_OTHERS) && revokeOthers;
       KeyRequest.flags(in.records(), in.at(), ends ? KeyRequest.REVOKE_OTHERS : 0);
       if (!signatures.isEmpty()) {
         in.value(ValueKind.SIGNATURES, OfficerSignatures.write(signatures));
@@ -228,37 +195,34 @@ final class KeyFormat implements RowFormat {
     }
   }
 
-  private static void checkFields(RowInput in, long given, KeyAction action) {
-    long required =
-        switch (action) {
-          case ADD -> bits(PUBLIC_KEY, ROLES);
-          case ROTATE -> bits(PUBLIC_KEY, ROLES, REPLACES);
-          case REVOKE -> bits(ID);
-          case RECOVER -> bits(PUBLIC_KEY, ROLES, SIGNATURES);
+  private void checkFields(RowInput in, KeyAction chosen) {
+    Set<Field> required =
+        switch (chosen) {
+          case ADD -> Set.of(Field.PUBLIC_KEY, Field.ROLES);
+          case ROTATE -> Set.of(Field.PUBLIC_KEY, Field.ROLES, Field.REPLACES);
+          case REVOKE -> Set.of(Field.ID);
+          case RECOVER -> Set.of(Field.PUBLIC_KEY, Field.ROLES, Field.SIGNATURES);
         };
-    long allowed =
-        switch (action) {
-          case ADD -> BRINGING | bits(LIMITS);
-          case ROTATE -> BRINGING | bits(REPLACES, REPLACED_UNTIL, LIMITS);
-          case REVOKE -> bits(ACTION, ID, NOT_AFTER);
-          case RECOVER -> BRINGING | bits(REVOKE_OTHERS, SIGNATURES);
+    Set<Field> optional =
+        switch (chosen) {
+          case ADD -> Set.of(Field.LIMITS);
+          case ROTATE -> Set.of(Field.REPLACED_UNTIL, Field.LIMITS);
+          case REVOKE -> Set.of(Field.ACTION, Field.NOT_AFTER);
+          case RECOVER -> Set.of(Field.REVOKE_OTHERS);
         };
-    for (int field = 0; field < NAMES.length; field++) {
-      if (has(required & ~given, field)) {
-        throw in.missing(NAMES[field]);
-      }
-      if (has(given & ~allowed, field)) {
+    for (Field field : Field.values()) {
+      boolean isAllowed =
+          optional.contains(field) || (chosen != KeyAction.REVOKE && BRINGING.contains(field));
+      if (required.contains(field)) {
+        require(field, in);
+      } else if (has(field) && !isAllowed) {
         throw in.refused(
             ErrorKind.INVALID,
             "field_unknown",
-            NAMES[field],
+            name(field),
             null,
-            "not allowed for the action " + action.wireName());
+            "not allowed for the action " + chosen.wireName());
       }
     }
-  }
-
-  private static boolean has(long given, int field) {
-    return (given & (1L << field)) != 0;
   }
 }

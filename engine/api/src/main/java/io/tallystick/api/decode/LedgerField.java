@@ -33,10 +33,7 @@ final class LedgerField {
     if (text.equals(lastCode)) {
       return lastNumber;
     }
-    if (!LedgerRequest.codeAcceptable(text)) {
-      throw in.refused(
-          "ledger_code_malformed", text, "a capital letter and up to 15 of A-Z 0-9 . _ -");
-    }
+    checkCode(text, in);
     Optional<LedgerRow> ledger = known.apply(text);
     if (ledger.isEmpty()) {
       in.unknownLedger(text);
@@ -45,5 +42,12 @@ final class LedgerField {
     lastCode = text;
     lastNumber = ledger.get().number();
     return lastNumber;
+  }
+
+  static void checkCode(String code, RowInput in) {
+    if (!LedgerRequest.codeAcceptable(code)) {
+      throw in.refused(
+          "ledger_code_malformed", code, "a capital letter and up to 15 of A-Z 0-9 . _ -");
+    }
   }
 }

@@ -7,20 +7,23 @@ import io.tallystick.protocol.Id;
 import io.tallystick.protocol.LedgerRequest;
 import io.tallystick.settlement.BodyKind;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * The fields of a ledger. For ISO 4217 codes the number and usually the scale are known. Other
  * assets must supply both, and cannot use a number of ISO 4217.
  */
-final class LedgerFormat implements RowFormat {
-  private static final int CODE = 0;
-  private static final int ID = 1;
-  private static final int SCALE = 2;
-  private static final int ISSUE_ACCOUNT = 3;
-  private static final int REGISTRAR = 4;
-  private static final String[] NAMES = {"code", "id", "scale", "issue_account", "registrar"};
-  private static final long U32_MAX = 0xFFFF_FFFFL;
+final class LedgerFormat extends RowFormat<LedgerFormat.Field> {
+  enum Field {
+    CODE,
+    ID,
+    SCALE,
+    ISSUE_ACCOUNT,
+    REGISTRAR
+  }
+
+  private static final Map<String, Field> FIELDS = byName(Field.values());
 
   private String code;
   private long number;
@@ -28,61 +31,38 @@ final class LedgerFormat implements RowFormat {
   private Id issueAccount;
   private String registrar;
 
-  @Override
-  public BodyKind kind() {
-    return BodyKind.LEDGERS;
+  LedgerFormat() {
+    super(BodyKind.LEDGERS, FIELDS);
   }
 
   @Override
-  public String[] fieldNames() {
-    return NAMES;
-  }
-
-  @Override
-  public int field(String name) {
-    return switch (name) {
-      case "code" -> CODE;
-      case "id" -> ID;
-      case "scale" -> SCALE;
-      case "issue_account" -> ISSUE_ACCOUNT;
-      case "registrar" -> REGISTRAR;
-      default -> NO_FIELD;
-    };
-  }
-
-  @Override
-  public void read(int field, RowInput in) throws IOException {
+  void read(Field field, RowInput in) throws IOException {
     switch (field) {
       case CODE -> {
         code = in.string("a ledger's code");
-        if (!LedgerRequest.codeAcceptable(code)) {
-          throw in.refused(
-              "ledger_code_malformed", code, "a capital letter and up to 15 of A-Z 0-9 . _ -");
-        }
+        LedgerField.checkCode(code, in);
       }
       case ID -> number = in.unsigned(LedgerField.NUMBER_MAX);
       case ISSUE_ACCOUNT -> issueAccount = issueAccount(in);
       case REGISTRAR -> registrar = ParticipantField.read(in);
-      default -> scale = (int) in.unsigned(U32_MAX);
+      case SCALE -> scale = in.unsigned32();
     }
   }
 
   @Override
-  public void finish(RowInput in, long given) {
-    if ((given & (1L << CODE)) == 0) {
-      throw in.missing(NAMES[CODE]);
-    }
-    boolean numberGiven = (given & (1L << ID)) != 0;
-    boolean scaleGiven = (given & (1L << SCALE)) != 0;
+  void finish(RowInput in) {
+    require(Field.CODE, in);
+    boolean numberGiven = has(Field.ID);
+    boolean scaleGiven = has(Field.SCALE);
     Optional<Currency> currency = Iso4217.ofCode(code);
     if (currency.isEmpty() && !(numberGiven && scaleGiven)) {
       throw in.missing(
-          NAMES[numberGiven ? SCALE : ID],
+          name(numberGiven ? Field.SCALE : Field.ID),
           code + " is not an ISO 4217 code, so id and scale are required");
     }
     if (!scaleGiven && currency.map(Currency::scale).isEmpty()) {
       throw in.missing(
-          NAMES[SCALE],
+          name(Field.SCALE),
           "ISO 4217 defines no decimal places for " + code + ", so scale is required");
     }
     if (numberGiven) {
@@ -91,10 +71,10 @@ final class LedgerFormat implements RowFormat {
     long finalNumber = numberGiven ? number : currency.get().number();
     int finalScale = scaleGiven ? scale : currency.get().scale();
     LedgerRequest.write(in.records(), in.at(), (int) finalNumber, code, finalScale);
-    if ((given & (1L << ISSUE_ACCOUNT)) != 0) {
+    if (has(Field.ISSUE_ACCOUNT)) {
       LedgerRequest.issueAccount(in.records(), in.at(), issueAccount);
     }
-    if ((given & (1L << REGISTRAR)) != 0) {
+    if (has(Field.REGISTRAR)) {
       LedgerRequest.registrar(in.records(), in.at(), registrar);
     }
     in.id(code);
@@ -114,7 +94,7 @@ final class LedgerFormat implements RowFormat {
       throw in.refused(
           ErrorKind.UNPROCESSABLE,
           "ledger_number_differs",
-          NAMES[ID],
+          name(Field.ID),
           Long.toString(number),
           "the ISO 4217 number of " + code + " is " + currency.get().number());
     }
@@ -123,7 +103,7 @@ final class LedgerFormat implements RowFormat {
       throw in.refused(
           ErrorKind.UNPROCESSABLE,
           "ledger_number_reserved",
-          NAMES[ID],
+          name(Field.ID),
           Long.toString(number),
           "ISO 4217 assigns this number to " + other.get().code());
     }

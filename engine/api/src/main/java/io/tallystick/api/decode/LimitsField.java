@@ -24,14 +24,10 @@ final class LimitsField {
   private LimitsField() {}
 
   static List<KeyLimit> read(RowInput in) throws IOException {
-    if (in.token() != JsonToken.START_ARRAY) {
-      throw in.wrongType(RULE);
-    }
+    in.expect(JsonToken.START_ARRAY, RULE);
     List<KeyLimit> limits = new ArrayList<>();
     while (in.next() != JsonToken.END_ARRAY) {
-      if (in.token() != JsonToken.START_OBJECT) {
-        throw in.wrongType(RULE);
-      }
+      in.expect(JsonToken.START_OBJECT, RULE);
       if (limits.size() == KeyLimit.PER_KEY_MAX) {
         throw in.refused("limits_malformed", null, RULE);
       }

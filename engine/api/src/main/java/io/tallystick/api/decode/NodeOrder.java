@@ -1,10 +1,8 @@
 package io.tallystick.api.decode;
 
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import io.tallystick.api.format.Json;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.api.http.Parameters;
 import io.tallystick.base.TallystickException;
 import java.io.IOException;
 import java.util.HashSet;
@@ -34,56 +32,50 @@ public record NodeOrder(int node, String address, String version) {
    *     address_malformed}
    */
   public static NodeOrder read(byte[] body, boolean withAddress) {
+    return OrderJson.read(body, json -> read(json, withAddress));
+  }
+
+  private static NodeOrder read(JsonParser json, boolean withAddress) throws IOException {
     String node = null;
     String address = null;
     String version = null;
-    try (JsonParser json = Json.factory().createParser(body)) {
-      if (json.nextToken() != JsonToken.START_OBJECT) {
-        throw malformed("must be one object such as {\"node\":4}");
+    OrderJson.begin(json, "must be one object such as {\"node\":4}");
+    Set<String> seen = new HashSet<>();
+    while (json.nextToken() == JsonToken.FIELD_NAME) {
+      String field = json.currentName();
+      JsonToken value = json.nextToken();
+      if (!seen.add(field)) {
+        throw Parameters.invalid("field_repeated", field, field, "can appear only once");
       }
-      Set<String> seen = new HashSet<>();
-      while (json.nextToken() == JsonToken.FIELD_NAME) {
-        String field = json.currentName();
-        JsonToken value = json.nextToken();
-        if (!seen.add(field)) {
-          throw refused("field_repeated", field, field, "can appear only once");
-        }
-        boolean known =
-            field.equals(NODE) || field.equals(VERSION) || (withAddress && field.equals(ADDRESS));
-        if (known && value == JsonToken.VALUE_NULL) {
-          continue;
-        }
-        if (field.equals(NODE) && value.isScalarValue()) {
-          node = json.getText();
-        } else if (withAddress && field.equals(ADDRESS) && value == JsonToken.VALUE_STRING) {
-          address = json.getText();
-        } else if (field.equals(VERSION) && value == JsonToken.VALUE_STRING) {
-          version = json.getText();
-        } else {
-          throw refused("field_unknown", field, json.getText(), "is not allowed here");
-        }
+      boolean known =
+          field.equals(NODE) || field.equals(VERSION) || (withAddress && field.equals(ADDRESS));
+      if (known && value == JsonToken.VALUE_NULL) {
+        continue;
       }
-      if (json.nextToken() != null) {
-        throw malformed("must be a single object, with nothing after it");
+      if (field.equals(NODE) && value.isScalarValue()) {
+        node = json.getText();
+      } else if (withAddress && field.equals(ADDRESS) && value == JsonToken.VALUE_STRING) {
+        address = json.getText();
+      } else if (field.equals(VERSION) && value == JsonToken.VALUE_STRING) {
+        version = json.getText();
+      } else {
+        throw Parameters.invalid("field_unknown", field, json.getText(), "is not allowed here");
       }
-    } catch (JsonProcessingException broken) {
-      throw malformed(broken.getOriginalMessage());
-    } catch (IOException never) {
-      throw malformed(never.getMessage());
     }
+    OrderJson.end(json);
     return checked(node, address, version, withAddress);
   }
 
   private static NodeOrder checked(
       String node, String address, String version, boolean withAddress) {
     if (node == null) {
-      throw refused("field_missing", NODE, "", "is required");
+      throw Parameters.invalid("field_missing", NODE, "", "is required");
     }
     if (withAddress && address == null) {
-      throw refused("field_missing", ADDRESS, "", "is required");
+      throw Parameters.invalid("field_missing", ADDRESS, "", "is required");
     }
     if (withAddress && !address.matches("(\\[[0-9A-Fa-f:.%]+\\]|[A-Za-z0-9._-]+):[0-9]{1,5}")) {
-      throw refused(
+      throw Parameters.invalid(
           "address_malformed", ADDRESS, address, "must be host:port, such as 10.0.0.4:25520");
     }
     return new NodeOrder(number(NODE, node), withAddress ? address : "", version);
@@ -101,15 +93,7 @@ public record NodeOrder(int node, String address, String version) {
         return node;
       }
     }
-    throw refused("node_number_invalid", field, text, "must be a number from 1 to " + NODE_MAX);
-  }
-
-  private static TallystickException malformed(String rule) {
-    return refused("json_malformed", "", "", rule);
-  }
-
-  private static TallystickException refused(String code, String field, String value, String rule) {
-    return TallystickException.field(
-        ErrorKind.INVALID, code, field, value, TallystickException.NO_ROW, rule);
+    throw Parameters.invalid(
+        "node_number_invalid", field, text, "must be a number from 1 to " + NODE_MAX);
   }
 }

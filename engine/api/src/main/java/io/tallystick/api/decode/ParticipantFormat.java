@@ -11,24 +11,23 @@ import io.tallystick.settlement.Views.LedgerRow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** The fields of a participant. */
-final class ParticipantFormat implements RowFormat {
-  private static final int CODE = 0;
-  private static final int NAME = 1;
-  private static final int ROLES = 2;
-  private static final int SUSPENDED = 3;
-  private static final int RECOVERY_QUORUM = 4;
-  private static final int VERSION = 5;
-  private static final int CAPS = 6;
+final class ParticipantFormat extends RowFormat<ParticipantFormat.Field> {
+  enum Field {
+    CODE,
+    NAME,
+    ROLES,
+    SUSPENDED,
+    RECOVERY_QUORUM,
+    VERSION,
+    CAPS
+  }
 
-  private static final String[] NAMES = {
-    "code", "name", "roles", "suspended", "recovery_quorum", "version", "caps"
-  };
-  private static final int[] REQUIRED = {CODE, NAME, ROLES};
-  private static final long U32_MAX = 0xFFFF_FFFFL;
+  private static final Map<String, Field> FIELDS = byName(Field.values());
 
   private final LedgerField ledgers;
   private String code;
@@ -40,35 +39,12 @@ final class ParticipantFormat implements RowFormat {
   private List<CapChange> caps;
 
   ParticipantFormat(Function<String, Optional<LedgerRow>> ledgers) {
+    super(BodyKind.PARTICIPANTS, FIELDS);
     this.ledgers = new LedgerField(ledgers);
   }
 
   @Override
-  public BodyKind kind() {
-    return BodyKind.PARTICIPANTS;
-  }
-
-  @Override
-  public String[] fieldNames() {
-    return NAMES;
-  }
-
-  @Override
-  public int field(String field) {
-    return switch (field) {
-      case "code" -> CODE;
-      case "name" -> NAME;
-      case "roles" -> ROLES;
-      case "suspended" -> SUSPENDED;
-      case "recovery_quorum" -> RECOVERY_QUORUM;
-      case "version" -> VERSION;
-      case "caps" -> CAPS;
-      default -> NO_FIELD;
-    };
-  }
-
-  @Override
-  public void read(int field, RowInput in) throws IOException {
+  void read(Field field, RowInput in) throws IOException {
     switch (field) {
       case CODE -> {
         code = in.string("a participant's code");
@@ -92,33 +68,27 @@ final class ParticipantFormat implements RowFormat {
       case SUSPENDED -> suspended = in.flag();
       case RECOVERY_QUORUM -> quorum = (int) in.unsigned(ParticipantRequest.QUORUM_MAX);
       case CAPS -> caps = CapsField.read(in, ledgers);
-      default -> version = (int) in.unsigned(U32_MAX);
+      case VERSION -> version = in.unsigned32();
     }
   }
 
   @Override
-  public void finish(RowInput in, long given) {
-    for (int field : REQUIRED) {
-      if ((given & (1L << field)) == 0) {
-        throw in.missing(NAMES[field]);
-      }
-    }
+  void finish(RowInput in) {
+    require(Field.CODE, in);
+    require(Field.NAME, in);
+    require(Field.ROLES, in);
     ParticipantRequest.write(
         in.records(),
         in.at(),
         code,
         roles,
-        given(given, SUSPENDED) && suspended ? ParticipantRequest.SUSPENDED : 0,
-        given(given, RECOVERY_QUORUM) ? quorum : 0,
-        given(given, VERSION) ? version : 1);
+        has(Field.SUSPENDED) && suspended ? ParticipantRequest.SUSPENDED : 0,
+        has(Field.RECOVERY_QUORUM) ? quorum : 0,
+        has(Field.VERSION) ? version : 1);
     in.id(code);
     in.value(ValueKind.DISPLAY_NAME, name);
-    if (given(given, CAPS) && !caps.isEmpty()) {
+    if (has(Field.CAPS) && !caps.isEmpty()) {
       in.value(ValueKind.CAPS, CapChange.write(caps));
     }
-  }
-
-  private static boolean given(long given, int field) {
-    return (given & (1L << field)) != 0;
   }
 }

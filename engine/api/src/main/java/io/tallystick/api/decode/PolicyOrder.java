@@ -1,11 +1,9 @@
 package io.tallystick.api.decode;
 
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import io.tallystick.api.format.Json;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.api.http.Parameters;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.member.KeyIds;
@@ -36,21 +34,13 @@ public record PolicyOrder(Policy policy, long ifVersion) {
    *     {@code policy_invalid}, {@code key_id_malformed}, and the errors of ids
    */
   public static PolicyOrder read(byte[] body, String scope) {
-    try (JsonParser json = Json.factory().createParser(body)) {
-      return whole(json, scope);
-    } catch (JsonProcessingException broken) {
-      throw malformed(broken.getOriginalMessage());
-    } catch (IOException never) {
-      throw malformed(never.getMessage());
-    }
+    return OrderJson.read(body, json -> whole(json, scope));
   }
 
   private static PolicyOrder whole(JsonParser json, String scope) throws IOException {
     try {
       PolicyOrder order = new Reader(json, scope).order();
-      if (json.nextToken() != null) {
-        throw malformed("must be a single object, with nothing after it");
-      }
+      OrderJson.end(json);
       return order;
     } catch (StreamConstraintsException e) {
       throw TooLong.refused(json, json.currentName(), TallystickException.NO_ROW);
@@ -84,7 +74,7 @@ public record PolicyOrder(Policy policy, long ifVersion) {
     PolicyOrder order() throws IOException {
       object(this::field);
       if (version == NOT_GIVEN) {
-        throw refused(
+        throw Parameters.invalid(
             "field_missing",
             "version",
             null,
@@ -117,14 +107,14 @@ public record PolicyOrder(Policy policy, long ifVersion) {
     private void object(Field field) throws IOException {
       JsonToken start = json.currentToken() == null ? json.nextToken() : json.currentToken();
       if (start != JsonToken.START_OBJECT) {
-        throw malformed("must be an object");
+        throw OrderJson.malformed("must be an object");
       }
       Set<String> seen = new HashSet<>();
       while (json.nextToken() == JsonToken.FIELD_NAME) {
         String name = json.currentName();
         json.nextToken();
         if (!seen.add(name)) {
-          throw refused("field_repeated", name, name, "can appear only once");
+          throw Parameters.invalid("field_repeated", name, name, "can appear only once");
         }
         field.read(name);
       }
@@ -144,7 +134,8 @@ public record PolicyOrder(Policy policy, long ifVersion) {
         case "change_approvals" -> changeApprovals = number(name, changeApprovals);
         case "distinct_participants" -> distinctParticipants = bool(name, distinctParticipants);
         case "key_names" -> keyNames();
-        default -> throw refused("field_unknown", name, "", "is not a field of a policy");
+        default ->
+            throw Parameters.invalid("field_unknown", name, "", "is not a field of a policy");
       }
     }
 
@@ -155,7 +146,8 @@ public record PolicyOrder(Policy policy, long ifVersion) {
       object(
           key -> {
             if (json.currentToken() != JsonToken.VALUE_STRING) {
-              throw refused("value_invalid", "key_names", json.getText(), "must contain names");
+              throw Parameters.invalid(
+                  "value_invalid", "key_names", json.getText(), "must contain names");
             }
             keyNames.put(key(key), json.getText());
           });
@@ -169,7 +161,8 @@ public record PolicyOrder(Policy policy, long ifVersion) {
               case "seconds" -> values[0] = number(name, values[0]);
               case "amount_max" -> values[1] = number(name, values[1]);
               case "count_max" -> values[2] = number(name, values[2]);
-              default -> throw refused("field_unknown", name, "", "is not a field of a window");
+              default ->
+                  throw Parameters.invalid("field_unknown", name, "", "is not a field of a window");
             }
           });
       return new WindowLimit(values[0], values[1], values[2]);
@@ -188,12 +181,12 @@ public record PolicyOrder(Policy policy, long ifVersion) {
         return List.of();
       }
       if (json.currentToken() != JsonToken.START_ARRAY) {
-        throw refused("value_invalid", name, json.getText(), "must be an array");
+        throw Parameters.invalid("value_invalid", name, json.getText(), "must be an array");
       }
       List<T> items = new ArrayList<>();
       while (json.nextToken() != JsonToken.END_ARRAY) {
         if (items.size() > Policy.COUNTERPARTIES_MAX) {
-          throw refused("policy_invalid", name, "", "has too many entries");
+          throw Parameters.invalid("policy_invalid", name, "", "has too many entries");
         }
         items.add(item.read());
       }
@@ -205,7 +198,7 @@ public record PolicyOrder(Policy policy, long ifVersion) {
         return otherwise;
       }
       if (!json.currentToken().isBoolean()) {
-        throw refused("value_invalid", name, json.getText(), "must be true or false");
+        throw Parameters.invalid("value_invalid", name, json.getText(), "must be true or false");
       }
       return json.getBooleanValue();
     }
@@ -220,12 +213,12 @@ public record PolicyOrder(Policy policy, long ifVersion) {
               || json.currentToken() == JsonToken.VALUE_STRING;
       String digits = json.getText();
       if (!fits || !digits.matches("[0-9]{1,19}")) {
-        throw refused("value_invalid", name, digits, "must be digits");
+        throw Parameters.invalid("value_invalid", name, digits, "must be digits");
       }
       try {
         return Long.parseLong(digits);
       } catch (NumberFormatException large) {
-        throw refused("policy_invalid", name, digits, "must be at most 2^63-1");
+        throw Parameters.invalid("policy_invalid", name, digits, "must be at most 2^63-1");
       }
     }
 
@@ -233,7 +226,7 @@ public record PolicyOrder(Policy policy, long ifVersion) {
       JsonToken token = json.currentToken();
       // Without this check, null and true would be read as names.
       if (token != JsonToken.VALUE_STRING && token != JsonToken.VALUE_NUMBER_INT) {
-        throw refused("value_invalid", name, json.getText(), "must contain ids");
+        throw Parameters.invalid("value_invalid", name, json.getText(), "must contain ids");
       }
       return json.getText();
     }
@@ -247,17 +240,8 @@ public record PolicyOrder(Policy policy, long ifVersion) {
   public static Id key(String text) {
     Id key = KeyIds.parse(text);
     if (key == null) {
-      throw refused("key_id_malformed", "key", text, "must be 32 lower-case hex digits");
+      throw Parameters.invalid("key_id_malformed", "key", text, "must be 32 lower-case hex digits");
     }
     return key;
-  }
-
-  private static TallystickException malformed(String rule) {
-    return refused("json_malformed", "", "", rule);
-  }
-
-  private static TallystickException refused(String code, String field, String value, String rule) {
-    return TallystickException.field(
-        ErrorKind.INVALID, code, field, value, TallystickException.NO_ROW, rule);
   }
 }

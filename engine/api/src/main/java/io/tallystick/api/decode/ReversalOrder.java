@@ -3,7 +3,7 @@ package io.tallystick.api.decode;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.tallystick.api.format.Json;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.api.http.Parameters;
 import io.tallystick.base.TallystickException;
 import java.io.IOException;
 import java.util.OptionalInt;
@@ -28,11 +28,11 @@ public final class ReversalOrder {
       for (int fields = 0; json.nextToken() == JsonToken.FIELD_NAME; fields++) {
         String name = json.currentName();
         if (!name.equals(ATTEMPT)) {
-          throw invalid(
+          throw Parameters.invalid(
               "field_unknown", name, null, "only attempt is allowed: a reversal is always in full");
         }
         if (fields > 0) {
-          throw invalid("field_repeated", name, null, "each field can appear only once");
+          throw Parameters.invalid("field_repeated", name, null, "each field can appear only once");
         }
         if (json.nextToken() != JsonToken.VALUE_NULL) {
           attempt = OptionalInt.of(attempt(json.getText(), "number_malformed"));
@@ -54,17 +54,12 @@ public final class ReversalOrder {
    */
   public static int attempt(String text, String code) {
     if (!text.matches("[1-9][0-9]{0,8}")) {
-      throw invalid(code, ATTEMPT, text, "a number from 1 to 999999999");
+      throw Parameters.invalid(code, ATTEMPT, text, "a number from 1 to 999999999");
     }
     return Integer.parseInt(text);
   }
 
   private static TallystickException malformed() {
-    return invalid("json_malformed", "body", null, "must be one object, such as {}");
-  }
-
-  private static TallystickException invalid(String code, String field, String value, String rule) {
-    return TallystickException.field(
-        ErrorKind.INVALID, code, field, value, TallystickException.NO_ROW, rule);
+    return Parameters.invalid("json_malformed", "body", null, "must be one object, such as {}");
   }
 }

@@ -14,9 +14,7 @@ final class RolesField {
    * @param usual roles listed in the error for an unknown name
    */
   static int read(RowInput in, int usual) throws IOException {
-    if (in.token() != JsonToken.START_ARRAY) {
-      throw in.wrongType("an array of roles");
-    }
+    in.expect(JsonToken.START_ARRAY, "an array of roles");
     int roles = 0;
     while (in.next() != JsonToken.END_ARRAY) {
       String name = in.string("the name of a role");

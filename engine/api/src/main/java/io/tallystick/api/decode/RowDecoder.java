@@ -11,7 +11,6 @@ import io.tallystick.protocol.Id;
 import io.tallystick.settlement.Views.LedgerRow;
 import java.io.CharConversionException;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -64,7 +63,7 @@ public final class RowDecoder {
     return decode(body, Id.OPERATOR, new KeyFormat(participant));
   }
 
-  private static DecodedRows decode(byte[] body, String scope, RowFormat format) {
+  private static DecodedRows decode(byte[] body, String scope, RowFormat<?> format) {
     try (JsonParser parser = Json.factory().createParser(body)) {
       RowInput in = new RowInput(parser, scope);
       boolean single = document(parser, format, in);
@@ -89,7 +88,7 @@ public final class RowDecoder {
   }
 
   /** Reads the whole document; returns whether it is a single object. */
-  private static boolean document(JsonParser parser, RowFormat format, RowInput in)
+  private static boolean document(JsonParser parser, RowFormat<?> format, RowInput in)
       throws IOException {
     try {
       boolean single = rows(parser, format, in);
@@ -102,14 +101,15 @@ public final class RowDecoder {
     }
   }
 
-  private static boolean rows(JsonParser parser, RowFormat format, RowInput in) throws IOException {
+  private static boolean rows(JsonParser parser, RowFormat<?> format, RowInput in)
+      throws IOException {
     JsonToken first = parser.nextToken();
     if (first == JsonToken.START_OBJECT) {
-      row(parser, format, in);
+      format.readRow(parser, in);
       return true;
     }
     if (first == null) {
-      throw empty();
+      throw BinaryTransfers.empty();
     }
     if (first != JsonToken.START_ARRAY) {
       throw TallystickException.of(
@@ -122,42 +122,12 @@ public final class RowDecoder {
         throw TallystickException.field(
             ErrorKind.INVALID, "row_type", null, null, in.rows(), "Each row must be an object.");
       }
-      row(parser, format, in);
+      format.readRow(parser, in);
     }
     if (in.rows() == 0) {
-      throw empty();
+      throw BinaryTransfers.empty();
     }
     return false;
-  }
-
-  private static void row(JsonParser parser, RowFormat format, RowInput in) throws IOException {
-    in.beginRow();
-    long seen = 0;
-    long given = 0;
-    for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
-      in.field(name);
-      int field = format.field(name);
-      if (field == RowFormat.NO_FIELD) {
-        throw in.refused(
-            "field_unknown", null, "one of " + String.join(", ", List.of(format.fieldNames())));
-      }
-      long bit = 1L << field;
-      if ((seen & bit) != 0) {
-        throw in.refused("field_repeated", null, "each field can appear only once");
-      }
-      seen |= bit;
-      if (parser.nextToken() != JsonToken.VALUE_NULL) {
-        given |= bit;
-        format.read(field, in);
-      }
-      in.field(null);
-    }
-    format.finish(in, given);
-  }
-
-  private static TallystickException empty() {
-    return TallystickException.of(
-        ErrorKind.INVALID, "body_empty", "The body has no rows; send at least one.");
   }
 
   private static TallystickException malformed(JsonProcessingException e) {

@@ -43,10 +43,7 @@ final class RowInput {
 
   void beginRow() {
     if (rows == Body.ROWS_MAX) {
-      throw TallystickException.of(
-          ErrorKind.TOO_LARGE,
-          "rows_too_many",
-          "A body can have at most " + Body.ROWS_MAX + " rows.");
+      throw BinaryTransfers.tooManyRows();
     }
     int bytes = (rows + 1) * Body.RECORD_BYTES;
     if (bytes > records.length) {
@@ -167,6 +164,13 @@ final class RowInput {
   }
 
   /** The name of the current nested field. */
+  /** Refuses a current token of another type. */
+  void expect(JsonToken type, String rule) throws IOException {
+    if (token() != type) {
+      throw wrongType(rule);
+    }
+  }
+
   String fieldName() throws IOException {
     return parser.currentName();
   }
@@ -182,10 +186,8 @@ final class RowInput {
 
   /** Reads a string. */
   String string(String rule) throws IOException {
-    if (parser.currentToken() == JsonToken.VALUE_STRING) {
-      return parser.getText();
-    }
-    throw wrongType(rule);
+    expect(JsonToken.VALUE_STRING, rule);
+    return parser.getText();
   }
 
   /**
@@ -218,6 +220,18 @@ final class RowInput {
       throw refused("number_out_of_range", parser.getText(), wholeTo(max));
     }
     return value;
+  }
+
+  int unsigned16() throws IOException {
+    return (int) unsigned(0xFFFF);
+  }
+
+  int unsigned32() throws IOException {
+    return (int) unsigned(0xFFFF_FFFFL);
+  }
+
+  long unsigned64() throws IOException {
+    return unsigned(-1L);
   }
 
   private static boolean fits64Bits(String digits) {

@@ -10,99 +10,47 @@ import io.tallystick.settlement.BodyKind;
 import io.tallystick.settlement.Views.LedgerRow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** The fields of a transfer. */
-final class TransferFormat implements RowFormat {
-  private static final int ID = 0;
-  private static final int DEBIT_ACCOUNT_ID = 1;
-  private static final int CREDIT_ACCOUNT_ID = 2;
-  private static final int AMOUNT = 3;
-  private static final int LEDGER = 4;
-  private static final int CODE = 5;
-  private static final int FLAGS = 6;
-  private static final int PENDING_ID = 7;
-  private static final int TIMEOUT = 8;
-  private static final int USER_DATA_128 = 9;
-  private static final int USER_DATA_64 = 10;
-  private static final int USER_DATA_32 = 11;
-  private static final int TIMESTAMP = 12;
-  private static final int NOTE = 13;
-  private static final int AGENT = 14;
-  private static final int CONDITION = 15;
-  private static final int FULFILMENT = 16;
+final class TransferFormat extends RowFormat<TransferFormat.Field> {
+  enum Field {
+    ID,
+    DEBIT_ACCOUNT_ID,
+    CREDIT_ACCOUNT_ID,
+    AMOUNT,
+    LEDGER,
+    CODE,
+    FLAGS,
+    PENDING_ID,
+    TIMEOUT,
+    USER_DATA_128,
+    USER_DATA_64,
+    USER_DATA_32,
+    TIMESTAMP,
+    NOTE,
+    AGENT,
+    CONDITION,
+    FULFILMENT
+  }
 
-  private static final String[] NAMES = {
-    "id",
-    "debit_account_id",
-    "credit_account_id",
-    "amount",
-    "ledger",
-    "code",
-    "flags",
-    "pending_id",
-    "timeout",
-    "user_data_128",
-    "user_data_64",
-    "user_data_32",
-    "timestamp",
-    "note",
-    EscrowFields.AGENT,
-    EscrowFields.CONDITION,
-    EscrowFields.FULFILMENT
-  };
+  private static final Map<String, Field> FIELDS = byName(Field.values());
 
-  private static final int[] REQUIRED = {ID, DEBIT_ACCOUNT_ID, CREDIT_ACCOUNT_ID, LEDGER, CODE};
   private static final int RESOLVES =
       TransferFlags.POST_PENDING_TRANSFER | TransferFlags.VOID_PENDING_TRANSFER;
-  private static final long U16_MAX = 0xFFFF;
-  private static final long U32_MAX = 0xFFFF_FFFFL;
-  private static final long U64_MAX = -1L;
 
   private final LedgerField ledgers;
   private final EscrowFields escrow = new EscrowFields();
 
   TransferFormat(Function<String, Optional<LedgerRow>> ledgers) {
+    super(BodyKind.TRANSFERS, FIELDS);
     this.ledgers = new LedgerField(ledgers);
   }
 
   @Override
-  public BodyKind kind() {
-    return BodyKind.TRANSFERS;
-  }
-
-  @Override
-  public String[] fieldNames() {
-    return NAMES;
-  }
-
-  @Override
-  public int field(String name) {
-    return switch (name) {
-      case "id" -> ID;
-      case "debit_account_id" -> DEBIT_ACCOUNT_ID;
-      case "credit_account_id" -> CREDIT_ACCOUNT_ID;
-      case "amount" -> AMOUNT;
-      case "ledger" -> LEDGER;
-      case "code" -> CODE;
-      case "flags" -> FLAGS;
-      case "pending_id" -> PENDING_ID;
-      case "timeout" -> TIMEOUT;
-      case "user_data_128" -> USER_DATA_128;
-      case "user_data_64" -> USER_DATA_64;
-      case "user_data_32" -> USER_DATA_32;
-      case "timestamp" -> TIMESTAMP;
-      case "note" -> NOTE;
-      case EscrowFields.AGENT -> AGENT;
-      case EscrowFields.CONDITION -> CONDITION;
-      case EscrowFields.FULFILMENT -> FULFILMENT;
-      default -> NO_FIELD;
-    };
-  }
-
-  @Override
-  public void read(int field, RowInput in) throws IOException {
+  void read(Field field, RowInput in) throws IOException {
     byte[] b = in.records();
     int at = in.at();
     switch (field) {
@@ -121,24 +69,24 @@ final class TransferFormat implements RowFormat {
       }
       case AMOUNT -> TransferRequest.amount(b, at, in.amount());
       case LEDGER -> TransferRequest.ledger(b, at, ledgers.read(in));
-      case CODE -> TransferRequest.code(b, at, (int) in.unsigned(U16_MAX));
+      case CODE -> TransferRequest.code(b, at, in.unsigned16());
       case FLAGS -> TransferRequest.flags(b, at, FlagsField.read(in, TransferFlags::of));
       case PENDING_ID -> {
         Id id = in.reference();
         TransferRequest.pendingId(b, at, id.high(), id.low());
       }
-      case TIMEOUT -> TransferRequest.timeout(b, at, (int) in.unsigned(U32_MAX));
+      case TIMEOUT -> TransferRequest.timeout(b, at, in.unsigned32());
       case USER_DATA_128 -> {
         Id bits = in.bits128();
         TransferRequest.userData128(b, at, bits.high(), bits.low());
       }
-      case USER_DATA_64 -> TransferRequest.userData64(b, at, in.unsigned(U64_MAX));
-      case USER_DATA_32 -> TransferRequest.userData32(b, at, (int) in.unsigned(U32_MAX));
+      case USER_DATA_64 -> TransferRequest.userData64(b, at, in.unsigned64());
+      case USER_DATA_32 -> TransferRequest.userData32(b, at, in.unsigned32());
       case NOTE -> note(in);
       case AGENT -> escrow.agent(in);
       case CONDITION -> escrow.condition(in);
       case FULFILMENT -> escrow.fulfilment(in);
-      default -> TransferRequest.timestamp(b, at, in.unsigned(U64_MAX));
+      case TIMESTAMP -> TransferRequest.timestamp(b, at, in.unsigned64());
     }
   }
 
@@ -152,22 +100,19 @@ final class TransferFormat implements RowFormat {
   }
 
   @Override
-  public void finish(RowInput in, long given) {
+  void finish(RowInput in) {
     escrow.finish(in);
     byte[] b = in.records();
     int at = in.at();
     int flags = TransferRequest.flags(b, at);
-    boolean resolves = (flags & RESOLVES) != 0;
-    for (int field : REQUIRED) {
-      boolean inherited = resolves && field != ID;
-      if (!inherited && (given & (1L << field)) == 0) {
-        throw in.missing(NAMES[field]);
-      }
-    }
-    if ((given & (1L << AMOUNT)) == 0) {
-      if (!resolves) {
-        throw in.missing(NAMES[AMOUNT]);
-      }
+    require(Field.ID, in);
+    if ((flags & RESOLVES) == 0) {
+      require(Field.DEBIT_ACCOUNT_ID, in);
+      require(Field.CREDIT_ACCOUNT_ID, in);
+      require(Field.LEDGER, in);
+      require(Field.CODE, in);
+      require(Field.AMOUNT, in);
+    } else if (!has(Field.AMOUNT)) {
       // Without an amount, a post moves the full held amount; for a void, zero already means that.
       if ((flags & TransferFlags.POST_PENDING_TRANSFER) != 0) {
         TransferRequest.amount(b, at, Amounts.AMOUNT_MAX);

@@ -52,7 +52,6 @@ public final class AmbiguousPath {
         "path_ambiguous",
         "path",
         name + "/" + rest,
-        TallystickException.NO_ROW,
         "since "
             + name
             + "/"

@@ -54,7 +54,6 @@ public enum ContentKind {
 
   private static TallystickException unsupported(
       String code, String field, String value, String rule) {
-    return TallystickException.field(
-        ErrorKind.UNSUPPORTED, code, field, value, TallystickException.NO_ROW, rule);
+    return TallystickException.field(ErrorKind.UNSUPPORTED, code, field, value, rule);
   }
 }

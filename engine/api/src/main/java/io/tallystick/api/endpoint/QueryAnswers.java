@@ -135,11 +135,6 @@ public final class QueryAnswers {
     return found.orElseThrow(
         () ->
             TallystickException.field(
-                ErrorKind.NOT_FOUND,
-                code,
-                "path",
-                request.pathValue(0),
-                TallystickException.NO_ROW,
-                rule));
+                ErrorKind.NOT_FOUND, code, "path", request.pathValue(0), rule));
   }
 }

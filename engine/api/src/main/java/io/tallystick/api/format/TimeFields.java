@@ -56,7 +56,6 @@ public final class TimeFields {
   }
 
   private static TallystickException refused(String text, String field, String rule) {
-    return TallystickException.field(
-        ErrorKind.INVALID, "time_malformed", field, text, TallystickException.NO_ROW, rule);
+    return TallystickException.field(ErrorKind.INVALID, "time_malformed", field, text, rule);
   }
 }

@@ -127,7 +127,6 @@ public final class ApiRequest {
           "request_timeout_invalid",
           TIMEOUT_HEADER,
           text,
-          TallystickException.NO_ROW,
           "milliseconds, 1 to " + timeouts.requestTimeoutMsMax());
     }
     return timeoutMs;

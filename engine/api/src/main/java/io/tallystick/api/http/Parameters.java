@@ -138,7 +138,6 @@ public final class Parameters {
   }
 
   public static TallystickException invalid(String code, String name, String value, String rule) {
-    return TallystickException.field(
-        ErrorKind.INVALID, code, name, value, TallystickException.NO_ROW, rule);
+    return TallystickException.field(ErrorKind.INVALID, code, name, value, rule);
   }
 }

@@ -104,7 +104,6 @@ final class RequestGuard {
 
   private static TallystickException forbidden(
       String code, String field, String value, String rule) {
-    return TallystickException.field(
-        ErrorKind.FORBIDDEN, code, field, value, TallystickException.NO_ROW, rule);
+    return TallystickException.field(ErrorKind.FORBIDDEN, code, field, value, rule);
   }
 }

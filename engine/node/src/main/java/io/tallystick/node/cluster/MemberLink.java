@@ -169,12 +169,7 @@ public final class MemberLink {
         };
     if (!refused.field().isEmpty()) {
       return TallystickException.field(
-          kind,
-          refused.code(),
-          refused.field(),
-          refused.value(),
-          TallystickException.NO_ROW,
-          refused.message());
+          kind, refused.code(), refused.field(), refused.value(), refused.message());
     }
     boolean passes = kind == ErrorKind.UNAVAILABLE || kind == ErrorKind.TOO_MANY;
     return TallystickException.retry(

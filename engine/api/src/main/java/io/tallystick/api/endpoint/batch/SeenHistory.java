@@ -72,7 +72,6 @@ final class SeenHistory {
 
   private static TallystickException conflict(
       String code, EventId seen, String field, String message) {
-    return TallystickException.field(
-        ErrorKind.CONFLICT, code, field, seen.toString(), TallystickException.NO_ROW, message);
+    return TallystickException.field(ErrorKind.CONFLICT, code, field, seen.toString(), message);
   }
 }

@@ -85,7 +85,6 @@ public final class ClusterEndpoints {
           "field_missing",
           VERSION,
           "",
-          TallystickException.NO_ROW,
           "is required for authenticated changes: the version from GET /v1/cluster");
     }
     return members
@@ -98,7 +97,6 @@ public final class ClusterEndpoints {
                     "version_conflict",
                     VERSION,
                     version,
-                    TallystickException.NO_ROW,
                     "must be "
                         + view.version()
                         + ": members or leader have changed; read them again");

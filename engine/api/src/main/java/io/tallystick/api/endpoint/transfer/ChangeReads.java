@@ -135,7 +135,6 @@ public final class ChangeReads {
   }
 
   private static TallystickException conflict(String code, ChangeCursor seen, String message) {
-    return TallystickException.field(
-        ErrorKind.CONFLICT, code, AFTER, seen.toString(), TallystickException.NO_ROW, message);
+    return TallystickException.field(ErrorKind.CONFLICT, code, AFTER, seen.toString(), message);
   }
 }

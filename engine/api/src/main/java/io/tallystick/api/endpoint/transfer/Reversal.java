@@ -40,12 +40,7 @@ record Reversal(Id original, byte[] record, int attempt) {
 
   private static TallystickException notPossible(Id original, String rule) {
     return TallystickException.field(
-        ErrorKind.UNPROCESSABLE,
-        "reversal_not_possible",
-        "id",
-        original.toText(),
-        TallystickException.NO_ROW,
-        rule);
+        ErrorKind.UNPROCESSABLE, "reversal_not_possible", "id", original.toText(), rule);
   }
 
   /** Whether a stored record moved money, so that it can have a reversal. */

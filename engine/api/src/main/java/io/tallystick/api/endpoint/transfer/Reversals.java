@@ -174,7 +174,6 @@ public final class Reversals {
           "reversal_attempt_invalid",
           ReversalOrder.ATTEMPT,
           Integer.toString(attempt),
-          TallystickException.NO_ROW,
           "no refusal has used up attempt " + current.number() + ": send that one");
     }
     return new Target(first.at(attempt), /* isHidden= */ false, attempt < current.number());

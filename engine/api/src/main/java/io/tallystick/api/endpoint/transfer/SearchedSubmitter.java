@@ -78,12 +78,7 @@ record SearchedSubmitter(Integer participant, KeyView key) {
 
     private static TallystickException unknown(String field, String value, String rule) {
       return TallystickException.field(
-          ErrorKind.UNPROCESSABLE,
-          "submitter_unknown",
-          field,
-          value,
-          TallystickException.NO_ROW,
-          rule);
+          ErrorKind.UNPROCESSABLE, "submitter_unknown", field, value, rule);
     }
   }
 

@@ -77,7 +77,6 @@ public final class SumReads {
                     "account_not_found",
                     ACCOUNT,
                     p.text(ACCOUNT),
-                    TallystickException.NO_ROW,
                     "nothing with this name or number exists");
               }
             });
