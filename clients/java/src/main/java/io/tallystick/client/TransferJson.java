@@ -12,36 +12,30 @@ final class TransferJson {
 
   /** The body of a submission of transfers. */
   static byte[] transfers(List<Transfer> rows) {
-    return Json.write(
-        json -> {
-          json.writeStartArray();
-          for (Transfer row : rows) {
-            transfer(json, row);
-          }
-          json.writeEndArray();
-        });
+    return array(rows, TransferJson::transfer);
   }
 
   /** The body of a request that opens accounts. */
   static byte[] accounts(List<NewAccount> rows) {
-    return Json.write(
-        json -> {
-          json.writeStartArray();
-          for (NewAccount row : rows) {
-            account(json, row);
-          }
-          json.writeEndArray();
-        });
+    return array(rows, TransferJson::account);
   }
 
   /** The body of a request that restricts accounts. */
   static byte[] restrictions(List<String> ids) {
+    return array(ids, (json, id) -> json.writeStringField("id", id));
+  }
+
+  private interface Fields<T> {
+    void write(JsonGenerator json, T row) throws IOException;
+  }
+
+  private static <T> byte[] array(List<T> rows, Fields<T> fields) {
     return Json.write(
         json -> {
           json.writeStartArray();
-          for (String id : ids) {
+          for (T row : rows) {
             json.writeStartObject();
-            json.writeStringField("id", id);
+            fields.write(json, row);
             json.writeEndObject();
           }
           json.writeEndArray();
@@ -49,7 +43,6 @@ final class TransferJson {
   }
 
   private static void transfer(JsonGenerator json, Transfer row) throws IOException {
-    json.writeStartObject();
     json.writeStringField("id", row.id().text());
     text(json, "debit_account_id", row.debitAccount());
     text(json, "credit_account_id", row.creditAccount());
@@ -79,11 +72,9 @@ final class TransferJson {
     unlessEmpty(json, "agent", row.escrow().agent());
     unlessEmpty(json, "condition", row.escrow().condition());
     unlessEmpty(json, "fulfilment", row.escrow().fulfilment());
-    json.writeEndObject();
   }
 
   private static void account(JsonGenerator json, NewAccount row) throws IOException {
-    json.writeStartObject();
     json.writeStringField("id", row.id());
     json.writeStringField("ledger", row.ledger());
     json.writeNumberField("code", row.code());
@@ -100,7 +91,6 @@ final class TransferJson {
     }
     unlessEmpty(json, "owner", row.owner());
     userData(json, row.userData());
-    json.writeEndObject();
   }
 
   private static void unlessEmpty(JsonGenerator json, String field, String value)

@@ -284,12 +284,7 @@ public final class ApiServer {
     parts.streams().stop();
     return listener
         .unbind()
-        .thenCompose(
-            unbound -> {
-              CompletableFuture<Void> idle = new CompletableFuture<>();
-              Polling.until(system, () -> parts.handler().inFlight() == 0, grace, idle);
-              return idle;
-            })
+        .thenCompose(unbound -> Polling.until(system, () -> parts.handler().inFlight() == 0, grace))
         .thenCompose(
             idle -> {
               parts.connections().endInput();

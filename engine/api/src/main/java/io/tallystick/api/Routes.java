@@ -69,11 +69,11 @@ final class Routes {
     BulkReads bulk = new BulkReads(reads);
     BatchReads batches = new BatchReads(reads);
     ClusterEndpoints cluster = new ClusterEndpoints(context, members);
-    AccountPolicies policies = new AccountPolicies(context, queries);
-    ApprovalList approvals = new ApprovalList(context, queries);
+    AccountPolicies policies = new AccountPolicies(reads);
+    ApprovalList approvals = new ApprovalList(reads);
     Participants participants = new Participants(context, queries);
     Router router = own(writes(new Writes(context, queries)), context, log, registry);
-    afterSubmission(router, new SubmittedRows(reads, queries), new Reversals(reads, queries));
+    afterSubmission(router, new SubmittedRows(reads), new Reversals(reads));
     return new PublicLogReads(log, context.edge().aside())
         .addTo(router)
         .post("/v1/participants", participants::change)

@@ -61,7 +61,7 @@ class GatewayTest {
   private ApiServer replicaServer;
   private ClusterDirectory replicaDirectory;
   private ClusterDirectory gatewayDirectory;
-  private Gateway gateway;
+  private ServedEdge gateway;
 
   @BeforeEach
   void start() {

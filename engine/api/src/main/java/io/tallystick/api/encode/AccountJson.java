@@ -62,30 +62,18 @@ public final class AccountJson {
   }
 
   public void writePage(JsonGenerator json, Page<AccountRow> page) throws IOException {
-    json.writeStartObject();
-    json.writeArrayFieldStart("accounts");
-    for (AccountRow row : page.rows()) {
-      write(json, row);
-    }
-    json.writeEndArray();
-    Fields.cursor(json, page.cursor());
-    json.writeEndObject();
+    Fields.page(json, "accounts", page, this::fields);
   }
 
   public static void writeBalances(JsonGenerator json, Page<BalanceRow> page) throws IOException {
-    json.writeStartObject();
-    json.writeArrayFieldStart("balances");
-    for (BalanceRow row : page.rows()) {
-      json.writeStartObject();
-      Fields.balances(
-          json, row.debitsPending(), row.debitsPosted(), row.creditsPending(), row.creditsPosted());
-      Fields.time(json, row.timestamp());
-      json.writeNumberField("number", row.number());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-    Fields.cursor(json, page.cursor());
-    json.writeEndObject();
+    Fields.page(json, "balances", page, AccountJson::balance);
+  }
+
+  private static void balance(JsonGenerator json, BalanceRow row) throws IOException {
+    Fields.balances(
+        json, row.debitsPending(), row.debitsPosted(), row.creditsPending(), row.creditsPosted());
+    Fields.time(json, row.timestamp());
+    json.writeNumberField("number", row.number());
   }
 
   /**

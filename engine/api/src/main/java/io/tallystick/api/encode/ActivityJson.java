@@ -24,17 +24,12 @@ public final class ActivityJson {
       throws IOException {
     json.writeStartObject();
     json.writeNumberField("interval_seconds", intervalSeconds);
-    json.writeArrayFieldStart("samples");
-    for (Sample sample : samples) {
-      write(json, sample);
-    }
-    json.writeEndArray();
+    Fields.objects(json, "samples", samples, ActivityJson::fields);
     json.writeEndObject();
   }
 
-  private static void write(JsonGenerator json, Sample sample) throws IOException {
+  private static void fields(JsonGenerator json, Sample sample) throws IOException {
     StatusRow status = sample.status();
-    json.writeStartObject();
     Fields.time(json, sample.timeNs());
     json.writeNumberField(
         "transfers_per_second", Math.round(sample.transfersPerSecond() * 10) / 10.0);
@@ -46,7 +41,6 @@ public final class ActivityJson {
     json.writeNumberField("open_pending_transfers", status.openPendings());
     json.writeNumberField("heap_used_bytes", status.heapUsedBytes());
     json.writeNumberField("disk_free_bytes", status.diskFreeBytes());
-    json.writeEndObject();
   }
 
   private static void micros(JsonGenerator json, String name, long micros) throws IOException {

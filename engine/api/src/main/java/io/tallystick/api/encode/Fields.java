@@ -1,8 +1,10 @@
 package io.tallystick.api.encode;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.tallystick.api.format.Json;
 import io.tallystick.base.EpochNanos;
 import io.tallystick.protocol.Id;
+import io.tallystick.settlement.Views.Page;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
@@ -58,23 +60,31 @@ final class Fields {
   }
 
   static void hex(JsonGenerator json, String name, byte[] bytes) throws IOException {
-    if (bytes == null) {
-      json.writeNullField(name);
-    } else {
-      json.writeStringField(name, HEX.formatHex(bytes));
-    }
+    json.writeStringField(name, bytes == null ? null : hex(bytes));
   }
 
   static String hex(byte[] bytes) {
     return HEX.formatHex(bytes);
   }
 
-  static void cursor(JsonGenerator json, String cursor) throws IOException {
-    json.writeFieldName("cursor");
-    if (cursor == null) {
-      json.writeNull();
-    } else {
-      json.writeString(cursor);
+  /** Writes an array with an object for each row. */
+  static <T> void objects(JsonGenerator json, String name, List<T> rows, Json.Writer<T> fields)
+      throws IOException {
+    json.writeArrayFieldStart(name);
+    for (T row : rows) {
+      json.writeStartObject();
+      fields.write(json, row);
+      json.writeEndObject();
     }
+    json.writeEndArray();
+  }
+
+  /** Writes a document with the rows of a page and its cursor. */
+  static <T> void page(JsonGenerator json, String name, Page<T> page, Json.Writer<T> fields)
+      throws IOException {
+    json.writeStartObject();
+    objects(json, name, page.rows(), fields);
+    json.writeStringField("cursor", page.cursor());
+    json.writeEndObject();
   }
 }

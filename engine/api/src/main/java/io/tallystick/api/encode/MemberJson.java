@@ -26,24 +26,14 @@ public final class MemberJson {
   private MemberJson() {}
 
   public static void writePage(JsonGenerator json, Page<ListedMember> page) throws IOException {
-    json.writeStartObject();
-    json.writeArrayFieldStart("participants");
-    for (ListedMember row : page.rows()) {
-      json.writeStartObject();
-      fields(json, row.participant());
-      positions(json, row.positions());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-    Fields.cursor(json, page.cursor());
-    json.writeEndObject();
+    Fields.page(
+        json, "participants", page, (out, row) -> fields(out, row.participant(), row.positions()));
   }
 
   public static void write(JsonGenerator json, MemberRow row, long nowNanos) throws IOException {
     json.writeStartObject();
-    fields(json, row.participant());
-    positions(json, row.positions());
-    keys(json, row.keys(), nowNanos);
+    fields(json, row.participant(), row.positions());
+    Fields.objects(json, "keys", row.keys(), (out, key) -> key(out, key, nowNanos));
     json.writeEndObject();
   }
 
@@ -51,11 +41,13 @@ public final class MemberJson {
       throws IOException {
     json.writeStartObject();
     json.writeStringField("participant", row.participant().code());
-    keys(json, row.keys(), nowNanos);
+    Fields.objects(json, "keys", row.keys(), (out, key) -> key(out, key, nowNanos));
     json.writeEndObject();
   }
 
-  private static void fields(JsonGenerator json, ParticipantView participant) throws IOException {
+  private static void fields(
+      JsonGenerator json, ParticipantView participant, List<PositionView> positions)
+      throws IOException {
     json.writeStringField("code", participant.code());
     json.writeStringField("name", participant.name());
     Fields.names(json, "roles", Roles.names(participant.roles()));
@@ -64,67 +56,51 @@ public final class MemberJson {
     Fields.unsigned(json, "version", participant.version());
     Fields.digits(json, "created", participant.createdAt());
     Fields.time(json, participant.changedAt());
+    Fields.objects(json, "positions", positions, MemberJson::position);
   }
 
-  private static void keys(JsonGenerator json, List<KeyView> keys, long nowNanos)
-      throws IOException {
-    json.writeArrayFieldStart("keys");
-    for (KeyView key : keys) {
-      json.writeStartObject();
-      json.writeStringField("id", KeyIds.text(key.id()));
-      json.writeStringField("type", type(key.type()));
-      json.writeStringField("public_key", PublicKeyText.write(key.publicKey()));
-      Fields.names(json, "roles", Roles.names(key.roles()));
-      if (!key.limits().isEmpty()) {
-        limits(json, key.limits());
-      }
-      json.writeStringField("state", state(key, nowNanos));
-      Fields.digits(json, "valid_from", key.from());
-      if (key.until() == 0) {
-        json.writeNullField("valid_until");
-      } else {
-        Fields.digits(json, "valid_until", key.until());
-      }
-      Fields.time(json, key.addedAt());
-      json.writeEndObject();
+  private static void key(JsonGenerator json, KeyView key, long nowNanos) throws IOException {
+
+    json.writeStringField("id", KeyIds.text(key.id()));
+    json.writeStringField("type", type(key.type()));
+    json.writeStringField("public_key", PublicKeyText.write(key.publicKey()));
+    Fields.names(json, "roles", Roles.names(key.roles()));
+    if (!key.limits().isEmpty()) {
+      Fields.objects(json, "limits", key.limits(), MemberJson::limit);
     }
-    json.writeEndArray();
+    json.writeStringField("state", state(key, nowNanos));
+    Fields.digits(json, "valid_from", key.from());
+    if (key.until() == 0) {
+      json.writeNullField("valid_until");
+    } else {
+      Fields.digits(json, "valid_until", key.until());
+    }
+    Fields.time(json, key.addedAt());
   }
 
-  private static void limits(JsonGenerator json, List<KeyLimit> limits) throws IOException {
-    json.writeArrayFieldStart("limits");
-    for (KeyLimit limit : limits) {
-      json.writeStartObject();
-      json.writeStringField("kind", limit.kind().wireName());
-      json.writeNumberField("code", limit.code());
-      json.writeNumberField("debit_account_code", limit.debitAccountCode());
-      json.writeNumberField("credit_account_code", limit.creditAccountCode());
-      if (limit.ownAccounts()) {
-        json.writeBooleanField("own_accounts", true);
-      }
-      json.writeEndObject();
+  private static void limit(JsonGenerator json, KeyLimit limit) throws IOException {
+
+    json.writeStringField("kind", limit.kind().wireName());
+    json.writeNumberField("code", limit.code());
+    json.writeNumberField("debit_account_code", limit.debitAccountCode());
+    json.writeNumberField("credit_account_code", limit.creditAccountCode());
+    if (limit.ownAccounts()) {
+      json.writeBooleanField("own_accounts", true);
     }
-    json.writeEndArray();
   }
 
-  private static void positions(JsonGenerator json, List<PositionView> positions)
-      throws IOException {
-    json.writeArrayFieldStart("positions");
-    for (PositionView position : positions) {
-      json.writeStartObject();
-      json.writeStringField("ledger", position.ledgerCode());
-      json.writeNumberField("scale", position.scale());
-      json.writeStringField("net_debit", position.netDebit().toString());
-      if (position.cap().isPresent()) {
-        Fields.digits(json, "cap", position.cap().getAsLong());
-      } else {
-        json.writeNullField("cap");
-      }
-      json.writeBooleanField("own_cap", position.isOwnCap());
-      json.writeBooleanField("alarm", position.isAlarming());
-      json.writeEndObject();
+  private static void position(JsonGenerator json, PositionView position) throws IOException {
+
+    json.writeStringField("ledger", position.ledgerCode());
+    json.writeNumberField("scale", position.scale());
+    json.writeStringField("net_debit", position.netDebit().toString());
+    if (position.cap().isPresent()) {
+      Fields.digits(json, "cap", position.cap().getAsLong());
+    } else {
+      json.writeNullField("cap");
     }
-    json.writeEndArray();
+    json.writeBooleanField("own_cap", position.isOwnCap());
+    json.writeBooleanField("alarm", position.isAlarming());
   }
 
   private static String state(KeyView key, long nowNanos) {

@@ -123,7 +123,7 @@ public final class RecordJson {
 
   public void writePageFields(JsonGenerator json, Page<TransferRow> page) throws IOException {
     rows(json, "transfers", page.rows());
-    Fields.cursor(json, page.cursor());
+    json.writeStringField("cursor", page.cursor());
   }
 
   public void writeRefusals(JsonGenerator json, RefusalPage refusals) throws IOException {
@@ -135,14 +135,7 @@ public final class RecordJson {
 
   public void writeOpenHolds(JsonGenerator json, String list, Page<TransferRow> page)
       throws IOException {
-    json.writeStartObject();
-    json.writeArrayFieldStart(list);
-    for (TransferRow row : page.rows()) {
-      write(json, row, PendingState.OPEN, null, null);
-    }
-    json.writeEndArray();
-    Fields.cursor(json, page.cursor());
-    json.writeEndObject();
+    Fields.page(json, list, page, (out, row) -> fields(out, row, PendingState.OPEN, null));
   }
 
   public void writeRecords(JsonGenerator json, long height, List<TransferRow> rows)
@@ -154,11 +147,7 @@ public final class RecordJson {
   }
 
   private void rows(JsonGenerator json, String name, List<TransferRow> rows) throws IOException {
-    json.writeArrayFieldStart(name);
-    for (TransferRow row : rows) {
-      write(json, row);
-    }
-    json.writeEndArray();
+    Fields.objects(json, name, rows, (out, row) -> fields(out, row, null, null));
   }
 
   private void ledger(JsonGenerator json, byte[] record) throws IOException {
@@ -203,7 +192,7 @@ public final class RecordJson {
 
   private void transfer(JsonGenerator json, TransferRow row, int type) throws IOException {
     byte[] record = row.record();
-    InheritedFields fields = InheritedFields.of(record);
+    int ledger = TransferRequest.ledger(record, 0);
     if (type != RecordType.PENDING_EXPIRED) {
       json.writeStringField(
           "id",
@@ -220,15 +209,15 @@ public final class RecordJson {
     reference(
         json,
         "debit_account_id",
-        fields.debitHigh(),
-        fields.debitLow(),
+        TransferRequest.debitAccountIdHigh(record, 0),
+        TransferRequest.debitAccountIdLow(record, 0),
         row.debitAccountName(),
         row.debitOwner());
     reference(
         json,
         "credit_account_id",
-        fields.creditHigh(),
-        fields.creditLow(),
+        TransferRequest.creditAccountIdHigh(record, 0),
+        TransferRequest.creditAccountIdLow(record, 0),
         row.creditAccountName(),
         row.creditOwner());
     names.writeNumber(json, "debit_account_name", row.debitAccountName(), row.debitOwner());
@@ -244,14 +233,19 @@ public final class RecordJson {
     Fields.digits(json, "amount", refused ? requested : StoredRecord.actualAmount(record, 0));
     Fields.digits(json, "requested_amount", requested);
     json.writeStringField(
-        "ledger",
-        showsLedger(row) ? ledgers.of(fields.ledger()) : Integer.toUnsignedString(fields.ledger()));
-    json.writeNumberField("code", fields.code());
+        "ledger", showsLedger(row) ? ledgers.of(ledger) : Integer.toUnsignedString(ledger));
+    json.writeNumberField("code", TransferRequest.code(record, 0));
     Fields.names(json, "flags", TransferFlags.namesInResponse(TransferRequest.flags(record, 0)));
     hold(json, row);
     Fields.unsigned(json, "timeout", TransferRequest.timeout(record, 0));
+    // A hash lock has no user_data_128.
+    boolean locked = Escrows.hasCondition(record, 0);
     Fields.userData(
-        json, fields.data128High(), fields.data128Low(), fields.data64(), fields.data32());
+        json,
+        locked ? 0 : TransferRequest.userData128High(record, 0),
+        locked ? 0 : TransferRequest.userData128Low(record, 0),
+        TransferRequest.userData64(record, 0),
+        TransferRequest.userData32(record, 0));
   }
 
   private boolean showsLedger(TransferRow row) {

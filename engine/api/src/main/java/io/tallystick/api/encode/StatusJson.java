@@ -112,11 +112,10 @@ public final class StatusJson {
     place(json, "archive", backup.archive());
     place(json, "archive_copy", backup.copy());
     json.writeNumberField("policies_lost", backup.lostPolicies().size());
-    json.writeArrayFieldStart("policies_lost_accounts");
-    for (String account : backup.lostPolicies().stream().limit(LOST_POLICIES_MAX).toList()) {
-      json.writeString(account);
-    }
-    json.writeEndArray();
+    Fields.names(
+        json,
+        "policies_lost_accounts",
+        backup.lostPolicies().stream().limit(LOST_POLICIES_MAX).toList());
   }
 
   private static void place(

@@ -16,18 +16,13 @@ public final class SumJson {
   }
 
   public void writePage(JsonGenerator json, Page<SumRow> page) throws IOException {
-    json.writeStartObject();
-    json.writeArrayFieldStart("sums");
-    for (SumRow row : page.rows()) {
-      json.writeStartObject();
-      json.writeStringField("ledger", ledgers.of(row.ledger()));
-      json.writeStringField("group", row.account() == null ? row.group() : names.of(row.account()));
-      json.writeNumberField("count", row.count());
-      json.writeStringField("sum", row.sum().toString());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-    Fields.cursor(json, page.cursor());
-    json.writeEndObject();
+    Fields.page(json, "sums", page, this::fields);
+  }
+
+  private void fields(JsonGenerator json, SumRow row) throws IOException {
+    json.writeStringField("ledger", ledgers.of(row.ledger()));
+    json.writeStringField("group", row.account() == null ? row.group() : names.of(row.account()));
+    json.writeNumberField("count", row.count());
+    json.writeStringField("sum", row.sum().toString());
   }
 }

@@ -5,34 +5,59 @@ import io.tallystick.api.encode.AccountNames;
 import io.tallystick.api.encode.RecordJson;
 import io.tallystick.api.encode.SubmitterText;
 import io.tallystick.api.encode.SumJson;
+import io.tallystick.api.endpoint.submission.LostOutcome;
+import io.tallystick.api.endpoint.submission.Writes;
+import io.tallystick.api.format.Json;
 import io.tallystick.api.format.TimeFields;
+import io.tallystick.api.http.Answer;
+import io.tallystick.api.http.Answers;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.api.http.ApiSettings;
 import io.tallystick.api.http.Parameters;
+import io.tallystick.api.http.Response;
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.member.Roles;
 import io.tallystick.settlement.AmountRange;
+import io.tallystick.settlement.Consistency;
 import io.tallystick.settlement.HistoryFilter;
 import io.tallystick.settlement.Queries;
+import io.tallystick.settlement.ReadPoint;
+import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
-/** Context shared by the GET endpoints for accounts, transfers and batches. */
+/** Runs the queries of endpoints at a point of the order, within the request's deadline. */
 public final class ReadContext {
+  /** The parameter that selects how recent the data must be. */
+  public static final String CONSISTENCY = "consistency";
+
   public static final String AMOUNT_MIN = "amount_min";
   public static final String AMOUNT_MAX = "amount_max";
 
+  private static final int OK = 200;
+
   private final EdgeContext edge;
   private final Queries queries;
-  private final QueryAnswers asked;
 
   public ReadContext(EdgeContext edge, Queries queries) {
     this.edge = edge;
     this.queries = queries;
-    this.asked = new QueryAnswers(edge, queries);
   }
 
   public EdgeContext edge() {
     return edge;
+  }
+
+  /** The body of a request with a JSON document and without parameters. */
+  public CompletionStage<byte[]> jsonBody(ApiRequest request) {
+    return edge.jsonBody(request);
   }
 
   public long epoch() {
@@ -44,8 +69,133 @@ public final class ReadContext {
     return queries.members().code(number);
   }
 
-  public QueryAnswers asked() {
-    return asked;
+  public Queries queries() {
+    return queries;
+  }
+
+  /** A value and the point of the order at which it was read. */
+  private record ReadAt<T>(ReadPoint point, T value) {}
+
+  public <T> CompletionStage<Answer> answer(
+      ApiRequest request,
+      Consistency consistency,
+      Function<Queries, CompletionStage<T>> ask,
+      Function<T, Json.Document> document) {
+    return answerAt(request, consistency, ask, (value, point) -> document.apply(value));
+  }
+
+  /** Responds with what was found, or with 404 and the code {@code absent}. */
+  public <T> CompletionStage<Answer> answerFound(
+      ApiRequest request,
+      Consistency consistency,
+      Function<Queries, CompletionStage<Optional<T>>> ask,
+      String absent,
+      Json.Writer<T> writer) {
+    return answer(
+        request,
+        consistency,
+        ask,
+        found -> {
+          T value = orNotFound(found, absent, request);
+          return json -> writer.write(json, value);
+        });
+  }
+
+  /** Responds with a document that includes the point of the order at which it was read. */
+  public <T> CompletionStage<Answer> answerAt(
+      ApiRequest request,
+      Consistency consistency,
+      Function<Queries, CompletionStage<T>> ask,
+      BiFunction<T, ReadPoint, Json.Document> document) {
+    return ask(
+        request,
+        consistency,
+        ask,
+        (value, point) ->
+            Answers.json(
+                document.apply(value, point), Writes.HEIGHT_HEADER, Long.toString(point.height())));
+  }
+
+  /** Sealed batches never change; only their number differs between nodes. */
+  public <T> CompletionStage<Answer> batchAnswer(
+      ApiRequest request,
+      Function<Queries, CompletionStage<T>> ask,
+      Function<T, Json.Document> document) {
+    return ask(
+        request,
+        Consistency.LOCAL,
+        ask,
+        (value, point) ->
+            Answers.json(
+                document.apply(value), Writes.HEIGHT_HEADER, Long.toString(point.sealedHeight())));
+  }
+
+  /** Reads a batch in binary form. */
+  public CompletionStage<Answer> batchBytes(
+      ApiRequest request, String type, Function<Queries, CompletionStage<byte[]>> ask) {
+    return ask(
+        request,
+        Consistency.LOCAL,
+        ask,
+        (bytes, point) ->
+            () ->
+                Response.of(OK, type, bytes)
+                    .withField(Writes.HEIGHT_HEADER, Long.toString(point.sealedHeight())));
+  }
+
+  private <T> CompletionStage<Answer> ask(
+      ApiRequest request,
+      Consistency consistency,
+      Function<Queries, CompletionStage<T>> ask,
+      BiFunction<T, ReadPoint, Answer> answer) {
+    CompletionStage<ReadAt<T>> asked =
+        queries
+            .at(consistency)
+            .thenCompose(
+                point -> ask.apply(point.queries()).thenApply(value -> new ReadAt<>(point, value)));
+    return within(request, asked).thenApply(read -> answer.apply(read.value, read.point));
+  }
+
+  /**
+   * @return fails with {@code read_timed_out} (UNAVAILABLE) at the request's deadline
+   */
+  public <T> CompletionStage<T> within(ApiRequest request, CompletionStage<T> asked) {
+    return within(request, asked, Deadline::readTimedOut);
+  }
+
+  public <T> CompletionStage<T> within(
+      ApiRequest request, CompletionStage<T> asked, Supplier<TallystickException> late) {
+    long leftNanos = request.deadlineNanos(edge.settings().timeouts()) - System.nanoTime();
+    return Deadline.within(edge.system(), asked, Duration.ofNanos(leftNanos), late);
+  }
+
+  /** A read changes nothing, so its outcome cannot be unknown. */
+  public static <T> CompletionStage<T> asRead(Throwable failure) {
+    return CompletableFuture.failedStage(
+        LostOutcome.concerns(failure) ? Deadline.readTimedOut() : failure);
+  }
+
+  /** The consistency selected by {@link #CONSISTENCY}. */
+  public static Consistency consistency(Parameters p) {
+    String text = p.text(CONSISTENCY);
+    if (text == null || text.equals("linearizable")) {
+      return Consistency.LINEARIZABLE;
+    }
+    if (text.equals("local")) {
+      return Consistency.LOCAL;
+    }
+    throw Parameters.invalid("parameter_malformed", CONSISTENCY, text, "linearizable or local");
+  }
+
+  public static <T> T orNotFound(Optional<T> found, String code, ApiRequest request) {
+    return orNotFound(found, code, request, "nothing with this name or number exists");
+  }
+
+  public static <T> T orNotFound(Optional<T> found, String code, ApiRequest request, String rule) {
+    return found.orElseThrow(
+        () ->
+            TallystickException.field(
+                ErrorKind.NOT_FOUND, code, "path", request.pathValue(0), rule));
   }
 
   /**

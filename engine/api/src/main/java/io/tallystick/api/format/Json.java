@@ -53,6 +53,12 @@ public final class Json {
     void writeTo(JsonGenerator json) throws IOException;
   }
 
+  /** Writes a value, or its fields. */
+  @FunctionalInterface
+  public interface Writer<T> {
+    void write(JsonGenerator json, T value) throws IOException;
+  }
+
   /** The factory of streaming readers and writers. */
   public static JsonFactory factory() {
     return FACTORY;

@@ -136,8 +136,6 @@ public final class Connections extends ChannelInitializer<SocketChannel> {
 
   /** Completes when no connection is open. Polls, since it is only used at shutdown. */
   public CompletableFuture<Void> closed(Duration within) {
-    CompletableFuture<Void> closed = new CompletableFuture<>();
-    Polling.until(system, () -> open() == 0, within, closed);
-    return closed;
+    return Polling.until(system, () -> open() == 0, within);
   }
 }

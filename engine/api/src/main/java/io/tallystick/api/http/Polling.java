@@ -11,14 +11,13 @@ public final class Polling {
 
   private Polling() {}
 
-  /** Completes {@code done} once the condition holds or the timeout has passed. */
-  public static void until(
-      ActorSystem system,
-      BooleanSupplier condition,
-      Duration within,
-      CompletableFuture<Void> done) {
+  /** Completes once the condition holds or the timeout has passed. */
+  public static CompletableFuture<Void> until(
+      ActorSystem system, BooleanSupplier condition, Duration within) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
     long deadlineNanos = System.nanoTime() + within.toNanos();
     step(system, condition, deadlineNanos, done);
+    return done;
   }
 
   private static void step(

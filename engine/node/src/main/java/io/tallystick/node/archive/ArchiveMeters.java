@@ -3,21 +3,23 @@ package io.tallystick.node.archive;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.tallystick.settlement.RecoveryState;
 import java.time.InstantSource;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The {@link ArchiveStatus} as metrics. */
+/** The {@link RecoveryState.Backup} as metrics. */
 final class ArchiveMeters {
   private static final double MS_PER_SECOND = 1_000;
 
   private final MeterRegistry registry;
-  private final Supplier<ArchiveStatus> status;
+  private final Supplier<RecoveryState.Backup> status;
   private final InstantSource clock;
   private final long startedMs;
 
-  ArchiveMeters(MeterRegistry registry, Supplier<ArchiveStatus> status, InstantSource clock) {
+  ArchiveMeters(
+      MeterRegistry registry, Supplier<RecoveryState.Backup> status, InstantSource clock) {
     this.registry = registry;
     this.status = status;
     this.clock = clock;
@@ -35,23 +37,23 @@ final class ArchiveMeters {
     // A counter refers to its object weakly, so that is the registry.
     FunctionCounter.builder("tallystick.archive.repairs", registry, any -> repairs.getAsLong())
         .register(registry);
-    Supplier<ArchiveStatus.Place> archive = () -> status.get().archive().orElseThrow();
+    Supplier<RecoveryState.Place> archive = () -> status.get().archive().orElseThrow();
     seconds("tallystick.archive.age", () -> archive.get().ageMs());
     seconds("tallystick.archive.verified.age", () -> verifiedAgeMs(archive.get()));
     if (status.get().copy().isPresent()) {
-      Supplier<ArchiveStatus.Place> copy = () -> status.get().copy().orElseThrow();
+      Supplier<RecoveryState.Place> copy = () -> status.get().copy().orElseThrow();
       seconds("tallystick.archive.copy.age", () -> copy.get().ageMs());
       seconds("tallystick.archive.copy.verified.age", () -> verifiedAgeMs(copy.get()));
       seconds("tallystick.archive.copy.pass", copyPassMs);
     }
   }
 
-  private static boolean isFailing(ArchiveStatus now) {
+  private static boolean isFailing(RecoveryState.Backup now) {
     return Stream.concat(now.archive().stream(), now.copy().stream())
         .anyMatch(place -> place.failure().isPresent());
   }
 
-  private long verifiedAgeMs(ArchiveStatus.Place place) {
+  private long verifiedAgeMs(RecoveryState.Place place) {
     return Math.max(0, clock.millis() - place.verifiedAtMs().orElse(startedMs));
   }
 

@@ -15,6 +15,7 @@ import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.segment.ColdFiles;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.Pipelines;
+import io.tallystick.settlement.RecoveryState;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -111,8 +112,8 @@ public final class NodeArchive {
   }
 
   /** Never waits for the archive. Requires {@link #start}. */
-  public ArchiveStatus status() {
-    return new ArchiveStatus(
+  public RecoveryState.Backup status() {
+    return new RecoveryState.Backup(
         archive.map(RunningArchive::folderStatus),
         archive.flatMap(RunningArchive::copyStatus),
         recovery.map(PolicyRecovery::lostNames).orElse(List.of()));

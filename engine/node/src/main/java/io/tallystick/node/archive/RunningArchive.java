@@ -27,6 +27,7 @@ import io.tallystick.persistence.segment.BatchStoreSettings;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.commit.BatchLinks;
 import io.tallystick.protocol.Id;
+import io.tallystick.settlement.RecoveryState;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -85,9 +86,9 @@ final class RunningArchive {
       run(name, CHECKS, isEnding -> !isEnding.getAsBoolean() && check.step());
     }
 
-    ArchiveStatus.Place status(String address, OptionalLong height) {
+    RecoveryState.Place status(String address, OptionalLong height) {
       Optional<String> failure = chores.stream().flatMap(one -> one.failure().stream()).findFirst();
-      return new ArchiveStatus.Place(address, height, ageMs(height), check.verifiedAtMs(), failure);
+      return new RecoveryState.Place(address, height, ageMs(height), check.verifiedAtMs(), failure);
     }
   }
 
@@ -262,11 +263,11 @@ final class RunningArchive {
     return budget.msFor(newestPack());
   }
 
-  ArchiveStatus.Place folderStatus() {
+  RecoveryState.Place folderStatus() {
     return onFolder.status(folder.address(), archivedHeight());
   }
 
-  Optional<ArchiveStatus.Place> copyStatus() {
+  Optional<RecoveryState.Place> copyStatus() {
     return copy.map(
         packs -> onCopy.status(settings.archive().copy().orElseThrow(), packs.copiedHeight()));
   }

@@ -12,24 +12,14 @@ import io.tallystick.cluster.lookup.RemoteLookups;
 import io.tallystick.node.directory.ClusterDirectory;
 import io.tallystick.node.directory.DirectoryEntry;
 import io.tallystick.node.directory.NodeCard;
-import io.tallystick.settlement.NodeState;
-import java.net.InetSocketAddress;
 import java.util.concurrent.CompletionStage;
 
 /**
  * The services of a node without a replica that is part of the cluster. The actor system and the
  * directory belong to the caller.
  */
-public final class Gateway implements ServedEdge {
-  private final ForwardingIntake intake;
-  private final RemoteLookups lookups;
-  private final ApiServer server;
-
-  private Gateway(ForwardingIntake intake, RemoteLookups lookups, ApiServer server) {
-    this.intake = intake;
-    this.lookups = lookups;
-    this.server = server;
-  }
+public final class Gateway {
+  private Gateway() {}
 
   /**
    * Starts forwarding and HTTP.
@@ -38,7 +28,7 @@ public final class Gateway implements ServedEdge {
    * @param client sends requests to replicas over HTTP; closed with the gateway
    * @return fails as {@link ApiServer#start} does
    */
-  public static CompletionStage<Gateway> start(
+  public static CompletionStage<ServedEdge> start(
       ActorSystem<?> system,
       int node,
       ForwardSettings forward,
@@ -56,40 +46,28 @@ public final class Gateway implements ServedEdge {
             new GatewayStatus(Integer.toString(node), forward.group(), () -> term(directory))::row,
             intake::notReadyBecause);
     ForwardMeters.bind(registry, intake);
+    Runnable close =
+        () -> {
+          intake.close();
+          lookups.close();
+        };
     return ApiServer.startGateway(
             Adapter.toClassic(system), api, intake, lookups, replicas, client, registry)
         .whenComplete(
             (server, failure) -> {
               if (failure != null) {
-                intake.close();
-                lookups.close();
+                close.run();
               }
             })
-        .thenApply(server -> new Gateway(intake, lookups, server));
+        .thenApply(
+            server ->
+                new ServedEdge(
+                    lookups,
+                    server.address(),
+                    () -> server.stop().whenComplete((stopped, failure) -> close.run())));
   }
 
   private static long term(ClusterDirectory directory) {
     return directory.leader().map(DirectoryEntry::card).map(NodeCard::term).orElse(0L);
-  }
-
-  @Override
-  public NodeState state() {
-    return lookups;
-  }
-
-  @Override
-  public InetSocketAddress address() {
-    return server.address();
-  }
-
-  @Override
-  public CompletionStage<Void> stop() {
-    return server
-        .stop()
-        .whenComplete(
-            (stopped, failure) -> {
-              intake.close();
-              lookups.close();
-            });
   }
 }

@@ -8,7 +8,6 @@ import io.tallystick.api.endpoint.gateway.ProbedReplicas;
 import io.tallystick.api.http.ApiSettings;
 import io.tallystick.settlement.NodeState;
 import io.tallystick.settlement.Views.StatusRow;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -19,16 +18,8 @@ import java.util.concurrent.CompletionStage;
  * and is not part of the cluster. An attacker who controls it gains no more than one who controls
  * the network between a caller and a ledger node.
  */
-public final class Relay implements ServedEdge {
-  private final ProbedReplicas replicas;
-  private final NodeState state;
-  private final ApiServer server;
-
-  private Relay(ProbedReplicas replicas, NodeState state, ApiServer server) {
-    this.replicas = replicas;
-    this.state = state;
-    this.server = server;
-  }
+public final class Relay {
+  private Relay() {}
 
   /**
    * Starts HTTP and the probing of ledger nodes.
@@ -40,7 +31,7 @@ public final class Relay implements ServedEdge {
    * @param client sends requests to them; closed with the gateway
    * @return fails as {@link ApiServer#start} does
    */
-  public static CompletionStage<Relay> start(
+  public static CompletionStage<ServedEdge> start(
       ActorSystem<?> system,
       int number,
       String group,
@@ -60,7 +51,13 @@ public final class Relay implements ServedEdge {
                 replicas.close();
               }
             })
-        .thenApply(server -> new Relay(replicas, state, server));
+        .thenApply(server -> new ServedEdge(state, server.address(), () -> stop(replicas, server)));
+  }
+
+  private static CompletionStage<Void> stop(ProbedReplicas replicas, ApiServer server) {
+    // The threads that probe ledger nodes end with the server.
+    replicas.close();
+    return server.stop();
   }
 
   /** The gateway's state: ready while a ledger node is. */
@@ -76,22 +73,5 @@ public final class Relay implements ServedEdge {
           ? Optional.empty()
           : Optional.of("none of the gateway's ledger nodes is ready; see its log for the reason");
     }
-  }
-
-  @Override
-  public NodeState state() {
-    return state;
-  }
-
-  @Override
-  public InetSocketAddress address() {
-    return server.address();
-  }
-
-  @Override
-  public CompletionStage<Void> stop() {
-    // The threads that probe ledger nodes end with the server.
-    replicas.close();
-    return server.stop();
   }
 }

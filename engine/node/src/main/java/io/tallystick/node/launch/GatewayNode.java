@@ -16,6 +16,7 @@ import io.tallystick.node.directory.ClusterDirectory;
 import io.tallystick.node.directory.DirectorySettings;
 import io.tallystick.node.directory.NodeCard;
 import io.tallystick.node.gateway.Gateway;
+import io.tallystick.node.gateway.ServedEdge;
 import io.tallystick.ordering.transport.PeerDirectory;
 import java.net.URI;
 import java.util.Optional;
@@ -57,7 +58,7 @@ final class GatewayNode {
     NodeHttp http = new NodeHttp(options, settings);
     ApiSettings api = http.settings();
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    Gateway gateway =
+    ServedEdge gateway =
         NodeHttp.opened(
             Gateway.start(
                 system,

@@ -4,7 +4,6 @@ import io.tallystick.base.BuildVersion;
 import io.tallystick.base.TallystickException;
 import io.tallystick.ledger.LedgerView;
 import io.tallystick.node.NodeOptions;
-import io.tallystick.node.archive.ArchiveStatus;
 import io.tallystick.node.journal.JournalFollower;
 import io.tallystick.node.journal.NodeCassandra;
 import io.tallystick.node.store.GroupIdentity;
@@ -18,13 +17,13 @@ import io.tallystick.ordering.raft.Role;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.Members;
 import io.tallystick.pipeline.Pipelines;
+import io.tallystick.pipeline.WallClock;
 import io.tallystick.pipeline.ingress.Admission;
 import io.tallystick.pipeline.ingress.LedgerGauge;
 import io.tallystick.protocol.Restores;
 import io.tallystick.settlement.RecoveryState;
 import io.tallystick.settlement.Views.StatusRow;
 import java.io.File;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -34,7 +33,6 @@ import java.util.function.Supplier;
 
 /** Assembles the node's status from memory. Never blocks. */
 final class NodeStatus implements AutoCloseable {
-  private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
   private final int node;
   private final ReplicaId replica;
@@ -51,7 +49,7 @@ final class NodeStatus implements AutoCloseable {
   private final JournalFollower journal;
   private final NodeCassandra cassandra;
   private final Admission admission;
-  private final Supplier<ArchiveStatus> archive;
+  private final Supplier<RecoveryState.Backup> archive;
 
   NodeStatus(NodeOptions.Place place, NodeFolder folder, ReplicaParts parts, Admission admission) {
     this.node = place.node();
@@ -100,7 +98,7 @@ final class NodeStatus implements AutoCloseable {
         gauge.accounts(),
         gauge.openPendings(),
         gauge.lastTimestamp(),
-        Math.max(0, gauge.lastTimestamp() - nowNanos()),
+        Math.max(0, gauge.lastTimestamp() - WallClock.nowNanos()),
         runtime.totalMemory() - runtime.freeMemory(),
         store.index().offHeapBytes(),
         folder.getUsableSpace(),
@@ -114,7 +112,7 @@ final class NodeStatus implements AutoCloseable {
                 isDrill,
                 ordering.membership().voters().size(),
                 votersExpected(),
-                this::backup)));
+                archive)));
   }
 
   /** Follows {@link Restores}, as of the last applied batch. */
@@ -133,19 +131,6 @@ final class NodeStatus implements AutoCloseable {
         .departed()
         .forEach(removed -> expected.remove(removed.node()));
     return expected.size();
-  }
-
-  private RecoveryState.Backup backup() {
-    ArchiveStatus now = archive.get();
-    return new RecoveryState.Backup(
-        now.archive().map(NodeStatus::place),
-        now.copy().map(NodeStatus::place),
-        now.lostPolicies());
-  }
-
-  private static RecoveryState.Place place(ArchiveStatus.Place place) {
-    return new RecoveryState.Place(
-        place.address(), place.height(), place.ageMs(), place.verifiedAtMs(), place.failure());
   }
 
   private String journalText() {
@@ -167,10 +152,5 @@ final class NodeStatus implements AutoCloseable {
   @Override
   public void close() {
     lag.close();
-  }
-
-  private static long nowNanos() {
-    Instant now = Instant.now();
-    return now.getEpochSecond() * NANOS_PER_SECOND + now.getNano();
   }
 }

@@ -11,6 +11,7 @@ import io.tallystick.node.NodeOptions;
 import io.tallystick.node.RunningNode;
 import io.tallystick.node.StartProgress;
 import io.tallystick.node.gateway.Relay;
+import io.tallystick.node.gateway.ServedEdge;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +36,7 @@ final class RelayNode {
     NodeHttp http = new NodeHttp(options, settings);
     ApiSettings api = http.settings();
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    Relay relay =
+    ServedEdge relay =
         NodeHttp.opened(
             Relay.start(
                 system,
@@ -53,7 +54,7 @@ final class RelayNode {
     awaitReady(node, relay, settings.gateway().startWaitMs());
   }
 
-  private static void awaitReady(EdgeNode node, Relay relay, long waitMs) {
+  private static void awaitReady(EdgeNode node, ServedEdge relay, long waitMs) {
     if (!node.cameTrue(() -> relay.state().notReadyBecause().isEmpty(), waitMs)) {
       LOG.warn("no ledger node was ready within {} ms; requests are refused until one is", waitMs);
     }

@@ -7,13 +7,9 @@ import io.tallystick.api.decode.ApprovalOrder;
 import io.tallystick.api.decode.PolicyOrder;
 import io.tallystick.api.endpoint.AccountDocuments;
 import io.tallystick.api.endpoint.AmbiguousPath;
-import io.tallystick.api.endpoint.Deadline;
-import io.tallystick.api.endpoint.EdgeContext;
-import io.tallystick.api.endpoint.QueryAnswers;
-import io.tallystick.api.endpoint.submission.LostOutcome;
+import io.tallystick.api.endpoint.ReadContext;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.ApiRequest;
-import io.tallystick.api.http.ApiSettings;
 import io.tallystick.api.http.Parameters;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
@@ -24,12 +20,9 @@ import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.protocol.member.Roles;
 import io.tallystick.settlement.Queries;
 import io.tallystick.settlement.Views.AccountRow;
-import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** {@code /v1/accounts/{id}/policy} and {@code …/approvals} of guarded accounts. */
@@ -41,20 +34,18 @@ public final class AccountPolicies {
 
   static final int READERS = Roles.READ | Roles.ADMIN | Roles.APPROVE | Roles.AUDITOR;
 
-  private final EdgeContext context;
+  private final ReadContext context;
   private final Queries queries;
-  private final ApiSettings settings;
   private final Accounts accounts;
   private final GuardedVisibility visibility;
   private final AccountDocuments documents;
 
-  public AccountPolicies(EdgeContext context, Queries queries) {
+  public AccountPolicies(ReadContext context) {
     this.context = context;
-    this.queries = queries;
-    this.settings = context.settings();
-    this.accounts = context.accounts();
+    this.queries = context.queries();
+    this.accounts = context.edge().accounts();
     this.visibility = new GuardedVisibility(queries, accounts);
-    this.documents = new AccountDocuments(context, queries);
+    this.documents = new AccountDocuments(context.edge(), queries);
   }
 
   /** {@code GET /v1/accounts/{id}/policy}: the policy, its use, and waiting requests. */
@@ -71,7 +62,7 @@ public final class AccountPolicies {
   public CompletionStage<Answer> waiting(ApiRequest request) {
     request.require(READERS);
     Parameters p = request.parameters(APPROVER, "cursor", "limit", STATE);
-    int limit = p.limit(settings.limits().pageRowsDefault(), settings.limits().pageRowsMax());
+    int limit = context.limit(p);
     String cursor = p.text("cursor");
     WaitingCursor after = cursor == null ? null : WaitingCursor.parse(cursor);
     Id approver = approver(p);
@@ -116,7 +107,7 @@ public final class AccountPolicies {
   /** A document about an account that the sender may see. */
   private CompletionStage<Answer> shown(
       ApiRequest request, String rest, Function<Id, CompletionStage<AccountAnswer>> document) {
-    Id id = account(request);
+    Id id = ReadContext.pathId(request);
     return within(
             request,
             AmbiguousPath.check(request, rest, other -> queries.account(other.high(), other.low()))
@@ -126,11 +117,7 @@ public final class AccountPolicies {
                       requireGuarded(account);
                       return document.apply(id);
                     }))
-        .exceptionallyCompose(
-            failure ->
-                // A read changes nothing, so its outcome cannot be unknown.
-                CompletableFuture.failedStage(
-                    LostOutcome.concerns(failure) ? Deadline.readTimedOut() : failure));
+        .exceptionallyCompose(ReadContext::asRead);
   }
 
   /** {@code POST /v1/accounts/{id}/policy}. */
@@ -140,7 +127,7 @@ public final class AccountPolicies {
         .thenCompose(
             body -> {
               request.require(Roles.ADMIN);
-              Id id = account(request);
+              Id id = ReadContext.pathId(request);
               Submitter submitter = request.submitter();
               PolicyOrder order = PolicyOrder.read(body, submitter.scope());
               Id maker = submitter.keyId() == null ? Id.ZERO : submitter.keyId();
@@ -172,7 +159,7 @@ public final class AccountPolicies {
         .thenCompose(
             body -> {
               request.require(Roles.APPROVE);
-              Id id = account(request);
+              Id id = ReadContext.pathId(request);
               Id what = Id.parse(request.pathValue(1), request.submitter().scope());
               ApprovalOrder order = ApprovalOrder.read(body, isDecline);
               return within(
@@ -200,23 +187,18 @@ public final class AccountPolicies {
   /** Only the owner can see and set an account's policy; for others the account does not exist. */
   private static void requireOwn(
       Optional<AccountRow> found, Submitter submitter, ApiRequest request) {
-    QueryAnswers.orNotFound(
+    ReadContext.orNotFound(
         found.filter(row -> submitter.isOperator() || row.owner() == submitter.owner()),
         "account_not_found",
         request);
   }
 
-  private static Id account(ApiRequest request) {
-    return Id.parse(request.pathValue(0), request.submitter().scope());
-  }
-
   private CompletionStage<Answer> within(
       ApiRequest request, CompletionStage<AccountAnswer> answer) {
-    long left = request.deadlineNanos(settings.timeouts()) - System.nanoTime();
-    return Deadline.within(
-            context.system(),
+    return context
+        .within(
+            request,
             answer,
-            Duration.ofMillis(TimeUnit.NANOSECONDS.toMillis(left)),
             () ->
                 TallystickException.of(
                     ErrorKind.OUTCOME_UNKNOWN,

@@ -1,15 +1,14 @@
 package io.tallystick.api.endpoint.account;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.tallystick.api.decode.BalancesOrder;
 import io.tallystick.api.encode.AccountJson;
 import io.tallystick.api.encode.BalancesJson;
 import io.tallystick.api.endpoint.AmbiguousPath;
 import io.tallystick.api.endpoint.LedgerCodes;
-import io.tallystick.api.endpoint.QueryAnswers;
 import io.tallystick.api.endpoint.ReadContext;
 import io.tallystick.api.endpoint.SearchedValues;
 import io.tallystick.api.endpoint.Visibility;
+import io.tallystick.api.format.Json;
 import io.tallystick.api.format.TimeFields;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.ApiRequest;
@@ -21,7 +20,6 @@ import io.tallystick.settlement.AccountFilter;
 import io.tallystick.settlement.Consistency;
 import io.tallystick.settlement.HistoryFilter;
 import io.tallystick.settlement.Queries;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -43,52 +41,45 @@ public final class AccountReads {
   public CompletionStage<Answer> ledgers(ApiRequest request) {
     request.require(Roles.READ | Roles.AUDITOR | Roles.APPROVE);
     Visibility visibility = new Visibility(request.submitter());
-    Consistency consistency =
-        QueryAnswers.consistency(request.parameters(QueryAnswers.CONSISTENCY));
-    return context
-        .asked()
-        .answer(
-            request,
-            consistency,
-            visibility::ledgers,
-            rows ->
-                json ->
-                    context
-                        .accountJson(request)
-                        .writeLedgers(
-                            json, rows, context.epoch(), visibility::allOf, context::participant));
+    Consistency consistency = ReadContext.consistency(request.parameters(ReadContext.CONSISTENCY));
+    return context.answer(
+        request,
+        consistency,
+        visibility::ledgers,
+        rows ->
+            json ->
+                context
+                    .accountJson(request)
+                    .writeLedgers(
+                        json, rows, context.epoch(), visibility::allOf, context::participant));
   }
 
   /** {@code GET /v1/accounts/{id}}. */
   public CompletionStage<Answer> account(ApiRequest request) {
     Visibility visibility = ReadContext.visibility(request);
     Id id = ReadContext.pathId(request);
-    Parameters p = request.parameters("at", QueryAnswers.CONSISTENCY);
+    Parameters p = request.parameters("at", ReadContext.CONSISTENCY);
     String at = p.text("at");
     long timestamp = at == null ? 0 : TimeFields.parseOfHistory(at, "at");
-    return context
-        .asked()
-        .answerAt(
-            request,
-            QueryAnswers.consistency(p),
-            queries ->
-                at == null
-                    ? queries.account(id.high(), id.low())
-                    : queries.accountAt(id.high(), id.low(), timestamp),
-            (found, point) -> {
-              var seen = visibility.account(found);
-              var row =
-                  at == null
-                      ? QueryAnswers.orNotFound(seen, "account_not_found", request)
-                      : QueryAnswers.orNotFound(
-                          seen, "account_not_found", request, noneAt(request, timestamp));
-              return at == null
-                  ? json -> context.accountJson(request).write(json, row)
-                  : json ->
-                      context
-                          .accountJson(request)
-                          .writeAt(json, row, timestamp <= point.timestamp());
-            });
+    return context.answerAt(
+        request,
+        ReadContext.consistency(p),
+        queries ->
+            at == null
+                ? queries.account(id.high(), id.low())
+                : queries.accountAt(id.high(), id.low(), timestamp),
+        (found, point) -> {
+          var seen = visibility.account(found);
+          var row =
+              at == null
+                  ? ReadContext.orNotFound(seen, "account_not_found", request)
+                  : ReadContext.orNotFound(
+                      seen, "account_not_found", request, noneAt(request, timestamp));
+          return at == null
+              ? json -> context.accountJson(request).write(json, row)
+              : json ->
+                  context.accountJson(request).writeAt(json, row, timestamp <= point.timestamp());
+        });
   }
 
   private static String noneAt(ApiRequest request, long timestamp) {
@@ -102,26 +93,22 @@ public final class AccountReads {
   /** {@code POST /v1/accounts/balances}. */
   public CompletionStage<Answer> balances(ApiRequest request) {
     return context
-        .edge()
         .jsonBody(request)
         .thenCompose(
             body -> {
               Visibility visibility = ReadContext.visibility(request);
               BalancesOrder order = BalancesOrder.read(body, request.submitter().scope());
-              return context
-                  .asked()
-                  .answerAt(
-                      request,
-                      Consistency.LINEARIZABLE,
-                      queries -> queries.accountsAt(order.ids(), order.timestamp()),
-                      (found, point) -> {
-                        // Current balances may be newer than the time at which they were requested.
-                        long settledNs =
-                            order.timestamp() == null ? found.timestamp() : point.timestamp();
-                        return json ->
-                            BalancesJson.write(
-                                json, order.texts(), found, visibility::of, settledNs);
-                      });
+              return context.answerAt(
+                  request,
+                  Consistency.LINEARIZABLE,
+                  queries -> queries.accountsAt(order.ids(), order.timestamp()),
+                  (found, point) -> {
+                    // Current balances may be newer than the time at which they were requested.
+                    long settledNs =
+                        order.timestamp() == null ? found.timestamp() : point.timestamp();
+                    return json ->
+                        BalancesJson.write(json, order.texts(), found, visibility::of, settledNs);
+                  });
             });
   }
 
@@ -138,32 +125,30 @@ public final class AccountReads {
             NAME_PREFIX,
             "cursor",
             "limit",
-            QueryAnswers.CONSISTENCY);
+            ReadContext.CONSISTENCY);
     SearchedValues values = SearchedValues.read(p);
     byte[] prefix = namePrefix(p);
     int limit = context.limit(p);
-    return context
-        .asked()
-        .answer(
-            request,
-            QueryAnswers.consistency(p),
-            queries ->
-                new LedgerCodes(queries)
-                    .parameter(p)
-                    .thenCompose(
-                        ledger ->
-                            queries.accounts(
-                                new AccountFilter(
-                                    owner,
-                                    ledger,
-                                    values.code(),
-                                    values.userData64(),
-                                    values.userData32(),
-                                    values.userData128(),
-                                    prefix,
-                                    p.text("cursor"),
-                                    limit))),
-            page -> json -> context.accountJson(request).writePage(json, page));
+    return context.answer(
+        request,
+        ReadContext.consistency(p),
+        queries ->
+            new LedgerCodes(queries)
+                .parameter(p)
+                .thenCompose(
+                    ledger ->
+                        queries.accounts(
+                            new AccountFilter(
+                                owner,
+                                ledger,
+                                values.code(),
+                                values.userData64(),
+                                values.userData32(),
+                                values.userData128(),
+                                prefix,
+                                p.text("cursor"),
+                                limit))),
+        page -> json -> context.accountJson(request).writePage(json, page));
   }
 
   private static byte[] namePrefix(Parameters p) {
@@ -200,10 +185,6 @@ public final class AccountReads {
     CompletionStage<Optional<T>> page(Queries queries, Id account, HistoryFilter filter);
   }
 
-  private interface HistoryText<T> {
-    void write(JsonGenerator json, T page) throws IOException;
-  }
-
   /**
    * Responds with a page of an account's history.
    *
@@ -211,32 +192,26 @@ public final class AccountReads {
    * @param more parameters that only this list has
    */
   private <T> CompletionStage<Answer> history(
-      ApiRequest request, String rest, HistoryRead<T> read, HistoryText<T> text, String... more) {
+      ApiRequest request, String rest, HistoryRead<T> read, Json.Writer<T> text, String... more) {
     Visibility visibility = ReadContext.visibility(request);
     Id id = ReadContext.pathId(request);
     Parameters p =
         request.parameters(
             Stream.concat(
-                    Stream.of("from", "to", "side", "cursor", "limit", QueryAnswers.CONSISTENCY),
+                    Stream.of("from", "to", "side", "cursor", "limit", ReadContext.CONSISTENCY),
                     Stream.of(more))
                 .toArray(String[]::new));
     HistoryFilter filter = context.history(p);
-    return context
-        .asked()
-        .answer(
-            request,
-            QueryAnswers.consistency(p),
-            queries ->
-                AmbiguousPath.check(
-                        request, rest, other -> queries.account(other.high(), other.low()))
-                    .thenCompose(
-                        bare ->
-                            ofVisible(
-                                visibility, queries, id, () -> read.page(queries, id, filter))),
-            found -> {
-              T page = QueryAnswers.orNotFound(found, "account_not_found", request);
-              return json -> text.write(json, page);
-            });
+    return context.answerFound(
+        request,
+        ReadContext.consistency(p),
+        queries ->
+            AmbiguousPath.check(request, rest, other -> queries.account(other.high(), other.low()))
+                .thenCompose(
+                    bare ->
+                        ofVisible(visibility, queries, id, () -> read.page(queries, id, filter))),
+        "account_not_found",
+        text);
   }
 
   /** Runs a query on an account, unless the sender may not see it. */

@@ -7,11 +7,10 @@ import io.tallystick.api.encode.ActorDocument;
 import io.tallystick.api.encode.IdText;
 import io.tallystick.api.endpoint.AccountDocuments;
 import io.tallystick.api.endpoint.Deadline;
-import io.tallystick.api.endpoint.EdgeContext;
+import io.tallystick.api.endpoint.ReadContext;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.Answers;
 import io.tallystick.api.http.ApiRequest;
-import io.tallystick.api.http.ApiSettings;
 import io.tallystick.api.http.Parameters;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.Id;
@@ -57,33 +56,30 @@ public final class ApprovalList {
 
   private static final Pattern CURSOR = Pattern.compile("0x[0-9a-f]{32}");
 
-  private final EdgeContext context;
+  private final ReadContext context;
   private final Queries queries;
   private final Accounts accounts;
-  private final ApiSettings settings;
   private final AccountDocuments documents;
 
-  public ApprovalList(EdgeContext context, Queries queries) {
+  public ApprovalList(ReadContext context) {
     this.context = context;
-    this.queries = queries;
-    this.accounts = context.accounts();
-    this.settings = context.settings();
-    this.documents = new AccountDocuments(context, queries);
+    this.queries = context.queries();
+    this.accounts = context.edge().accounts();
+
+    this.documents = new AccountDocuments(context.edge(), queries);
   }
 
   /** Responds with a page of accounts that have waiting requests visible to the sender. */
   public CompletionStage<Answer> list(ApiRequest request) {
     request.require(AccountPolicies.READERS);
     Parameters p = request.parameters(AccountPolicies.APPROVER, "cursor", "limit");
-    int limit = p.limit(settings.limits().pageRowsDefault(), settings.limits().pageRowsMax());
+    int limit = context.limit(p);
     String after = cursor(p);
     Viewer viewer = new Viewer(request.submitter(), AccountPolicies.approver(p));
-    long left = request.deadlineNanos(settings.timeouts()) - System.nanoTime();
-    return Deadline.within(
-            context.system(),
-            accounts.withWaiting().thenCompose(all -> new Page(viewer, all, after, limit).filled()),
-            Duration.ofNanos(left),
-            Deadline::readTimedOut)
+    return context
+        .within(
+            request,
+            accounts.withWaiting().thenCompose(all -> new Page(viewer, all, after, limit).filled()))
         .thenCompose(
             page ->
                 documents
@@ -216,7 +212,7 @@ public final class ApprovalList {
                             .waiting(account, null, EACH_MAX, approver.get())
                             .thenApply(page -> Optional.of(page).filter(AccountAnswer::waits));
                   });
-      return Deadline.within(context.system(), answer, EACH_WAIT, Deadline::readTimedOut)
+      return Deadline.within(context.edge().system(), answer, EACH_WAIT, Deadline::readTimedOut)
           .toCompletableFuture();
     }
 

@@ -3,7 +3,7 @@ package io.tallystick.api.endpoint.account;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.tallystick.account.actor.Accounts;
-import io.tallystick.api.endpoint.QueryAnswers;
+import io.tallystick.api.endpoint.ReadContext;
 import io.tallystick.api.format.Json;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.participant.Submitter;
@@ -53,7 +53,7 @@ final class GuardedVisibility {
                     ? CompletableFuture.completedStage(found)
                     : isApprover(submitter, found.get(), id)
                         .thenApply(approves -> approves ? found : Optional.<AccountRow>empty()))
-        .thenApply(visible -> QueryAnswers.orNotFound(visible, "account_not_found", request));
+        .thenApply(visible -> ReadContext.orNotFound(visible, "account_not_found", request));
   }
 
   private CompletionStage<Boolean> isApprover(Submitter submitter, AccountRow account, Id id) {

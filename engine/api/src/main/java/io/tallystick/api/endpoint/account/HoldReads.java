@@ -1,7 +1,6 @@
 package io.tallystick.api.endpoint.account;
 
 import io.tallystick.api.endpoint.LedgerCodes;
-import io.tallystick.api.endpoint.QueryAnswers;
 import io.tallystick.api.endpoint.ReadContext;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.ApiRequest;
@@ -33,29 +32,22 @@ public final class HoldReads {
   private CompletionStage<Answer> open(ApiRequest request, boolean escrowsOnly, String list) {
     Integer party = ReadContext.visibility(request).party();
     Parameters p =
-        request.parameters("ledger", "account", "cursor", "limit", QueryAnswers.CONSISTENCY);
+        request.parameters("ledger", "account", "cursor", "limit", ReadContext.CONSISTENCY);
     String named = p.text("account");
     List<Id> accounts =
         named == null ? null : List.of(Id.parse(named, request.submitter().scope()));
     int limit = context.limit(p);
-    return context
-        .asked()
-        .answer(
-            request,
-            QueryAnswers.consistency(p),
-            queries ->
-                new LedgerCodes(queries)
-                    .parameter(p)
-                    .thenCompose(
-                        ledger ->
-                            queries.holds(
-                                new HoldFilter(
-                                    escrowsOnly,
-                                    party,
-                                    ledger,
-                                    accounts,
-                                    p.text("cursor"),
-                                    limit))),
-            page -> json -> context.recordJson(request).writeOpenHolds(json, list, page));
+    return context.answer(
+        request,
+        ReadContext.consistency(p),
+        queries ->
+            new LedgerCodes(queries)
+                .parameter(p)
+                .thenCompose(
+                    ledger ->
+                        queries.holds(
+                            new HoldFilter(
+                                escrowsOnly, party, ledger, accounts, p.text("cursor"), limit))),
+        page -> json -> context.recordJson(request).writeOpenHolds(json, list, page));
   }
 }

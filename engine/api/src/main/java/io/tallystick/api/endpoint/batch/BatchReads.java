@@ -1,7 +1,6 @@
 package io.tallystick.api.endpoint.batch;
 
 import io.tallystick.api.encode.BatchJson;
-import io.tallystick.api.endpoint.QueryAnswers;
 import io.tallystick.api.endpoint.ReadContext;
 import io.tallystick.api.endpoint.Visibility;
 import io.tallystick.api.http.Answer;
@@ -36,27 +35,22 @@ public final class BatchReads {
     if (SealedBytes.areWanted(request, SealedBytes.MANY)) {
       request.require(Roles.AUDITOR);
       int most = p.limit(SEALED_MAX, SEALED_MAX);
-      return context
-          .asked()
-          .batchBytes(
-              request,
-              SealedBytes.MANY,
-              queries ->
-                  new SeenHistory(queries)
-                      .heightAfter(seen, "after")
-                      .thenCompose(
-                          height -> queries.sealedBatches(height, most, SEALED_BYTES_MAX)));
+      return context.batchBytes(
+          request,
+          SealedBytes.MANY,
+          queries ->
+              new SeenHistory(queries)
+                  .heightAfter(seen, "after")
+                  .thenCompose(height -> queries.sealedBatches(height, most, SEALED_BYTES_MAX)));
     }
     int limit = context.limit(p);
-    return context
-        .asked()
-        .batchAnswer(
-            request,
-            queries ->
-                new SeenHistory(queries)
-                    .heightAfter(seen, "after")
-                    .thenCompose(height -> queries.batches(height, limit)),
-            rows -> json -> BatchJson.writeAll(json, rows, seen.height()));
+    return context.batchAnswer(
+        request,
+        queries ->
+            new SeenHistory(queries)
+                .heightAfter(seen, "after")
+                .thenCompose(height -> queries.batches(height, limit)),
+        rows -> json -> BatchJson.writeAll(json, rows, seen.height()));
   }
 
   /** {@code GET /v1/batches/{height}}: the header as JSON, or the whole batch in binary form. */
@@ -66,26 +60,21 @@ public final class BatchReads {
     request.parameters();
     if (SealedBytes.areWanted(request, SealedBytes.TYPE)) {
       request.require(Roles.AUDITOR);
-      return context
-          .asked()
-          .batchBytes(
-              request,
-              SealedBytes.TYPE,
-              queries ->
-                  queries
-                      .sealedBatch(height)
-                      .thenApply(
-                          found -> QueryAnswers.orNotFound(found, "batch_not_found", request)));
+      return context.batchBytes(
+          request,
+          SealedBytes.TYPE,
+          queries ->
+              queries
+                  .sealedBatch(height)
+                  .thenApply(found -> ReadContext.orNotFound(found, "batch_not_found", request)));
     }
-    return context
-        .asked()
-        .batchAnswer(
-            request,
-            queries -> queries.batch(height),
-            found -> {
-              var row = QueryAnswers.orNotFound(found, "batch_not_found", request);
-              return json -> BatchJson.write(json, row);
-            });
+    return context.batchAnswer(
+        request,
+        queries -> queries.batch(height),
+        found -> {
+          var row = ReadContext.orNotFound(found, "batch_not_found", request);
+          return json -> BatchJson.write(json, row);
+        });
   }
 
   /** {@code GET /v1/batches/{height}/records}. */
@@ -93,23 +82,19 @@ public final class BatchReads {
     Visibility visibility = ReadContext.visibility(request);
     long height = pathHeight(request);
     int limit = request.parameters("limit").limit(BATCH_RECORDS_MAX, BATCH_RECORDS_MAX);
-    return context
-        .asked()
-        .batchAnswer(
-            request,
-            queries ->
-                queries
-                    .batch(height)
-                    .thenCompose(
-                        found -> {
-                          QueryAnswers.orNotFound(found, "batch_not_found", request);
-                          return queries.batchRecords(height, limit);
-                        }),
-            rows ->
-                json ->
-                    context
-                        .recordJson(request)
-                        .writeRecords(json, height, visibility.records(rows)));
+    return context.batchAnswer(
+        request,
+        queries ->
+            queries
+                .batch(height)
+                .thenCompose(
+                    found -> {
+                      ReadContext.orNotFound(found, "batch_not_found", request);
+                      return queries.batchRecords(height, limit);
+                    }),
+        rows ->
+            json ->
+                context.recordJson(request).writeRecords(json, height, visibility.records(rows)));
   }
 
   private static long pathHeight(ApiRequest request) {

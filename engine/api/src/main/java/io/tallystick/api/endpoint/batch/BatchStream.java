@@ -13,7 +13,7 @@ import akka.util.ByteString;
 import io.tallystick.api.encode.BatchJson;
 import io.tallystick.api.endpoint.EdgeContext;
 import io.tallystick.api.endpoint.OpenStreams;
-import io.tallystick.api.endpoint.QueryAnswers;
+import io.tallystick.api.endpoint.ReadContext;
 import io.tallystick.api.format.Json;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.ApiRequest;
@@ -56,7 +56,7 @@ public final class BatchStream implements OpenStreams {
 
   private final EdgeContext context;
   private final Queries queries;
-  private final QueryAnswers asked;
+  private final ReadContext asked;
   private final ApiSettings.Streams settings;
   private final AtomicInteger subscribers = new AtomicInteger();
   private final SharedKillSwitch end = KillSwitches.shared("batch-streams");
@@ -64,7 +64,7 @@ public final class BatchStream implements OpenStreams {
   public BatchStream(EdgeContext context, Queries queries) {
     this.context = context;
     this.queries = queries;
-    this.asked = new QueryAnswers(context, queries);
+    this.asked = new ReadContext(context, queries);
     this.settings = context.settings().streams();
   }
 

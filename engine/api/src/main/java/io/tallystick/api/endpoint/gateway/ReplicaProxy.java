@@ -67,9 +67,7 @@ public final class ReplicaProxy implements OpenStreams {
 
   /** Forwards a POST that only reads. */
   public CompletionStage<Answer> query(ApiRequest request) {
-    int bytesMax = edge.settings().limits().jsonBodyBytesMax();
-    return edge.bodies()
-        .collect(request, bytesMax)
+    return body(request)
         .thenCompose(body -> ask(request, leftNanos(request), with(request, body)))
         .thenApply(response -> () -> response);
   }
@@ -92,15 +90,12 @@ public final class ReplicaProxy implements OpenStreams {
 
   /** Forwards a change without row ids. The replica checks it. */
   public CompletionStage<Answer> change(ApiRequest request) {
-    int bytesMax = edge.settings().limits().jsonBodyBytesMax();
-    return edge.bodies().collect(request, bytesMax).thenCompose(body -> send(request, body));
+    return body(request).thenCompose(body -> send(request, body));
   }
 
   /** Forwards rows with ids, see {@link RepeatedRows}. */
   public CompletionStage<Answer> rows(ApiRequest request) {
-    int bytesMax = edge.settings().limits().jsonBodyBytesMax();
-    return edge.bodies()
-        .collect(request, bytesMax)
+    return body(request)
         .thenCompose(
             body ->
                 new RepeatedRows(edge, () -> order(request), with(request, body))
@@ -123,6 +118,10 @@ public final class ReplicaProxy implements OpenStreams {
     return new PassedRequest(edge, order(request), true, with(request, body))
         .within(leftNanos(request), graceNanos())
         .thenApply(response -> () -> response);
+  }
+
+  private CompletionStage<byte[]> body(ApiRequest request) {
+    return edge.bodies().collect(request, edge.settings().limits().jsonBodyBytesMax());
   }
 
   private PassedRequest.Way with(ApiRequest request, byte[] body) {

@@ -5,7 +5,7 @@ import io.tallystick.api.decode.RowDecoder;
 import io.tallystick.api.encode.MemberJson;
 import io.tallystick.api.endpoint.EdgeContext;
 import io.tallystick.api.endpoint.LedgerCodes;
-import io.tallystick.api.endpoint.QueryAnswers;
+import io.tallystick.api.endpoint.ReadContext;
 import io.tallystick.api.endpoint.Visibility;
 import io.tallystick.api.endpoint.submission.Submissions;
 import io.tallystick.api.endpoint.submission.Writes;
@@ -26,7 +26,6 @@ import io.tallystick.settlement.Views.MemberRow;
 import io.tallystick.settlement.Views.Page;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 
 /** {@code /v1/participants}. The ledger decides who may change what. */
 public final class Participants {
@@ -35,14 +34,14 @@ public final class Participants {
   private final EdgeContext context;
   private final ApiSettings settings;
   private final Submissions submissions;
-  private final QueryAnswers asked;
+  private final ReadContext asked;
   private final OfficerCheck officers;
 
   public Participants(EdgeContext context, Queries queries) {
     this.context = context;
     this.settings = context.settings();
     this.submissions = new Submissions(context, queries::participant);
-    this.asked = new QueryAnswers(context, queries);
+    this.asked = new ReadContext(context, queries);
     this.officers = new OfficerCheck(queries::participant, context.edge().aside());
   }
 
@@ -100,12 +99,12 @@ public final class Participants {
   /** {@code GET /v1/participants}: all participants, or only the caller's own. */
   public CompletionStage<Answer> list(ApiRequest request) {
     request.require(SEES);
-    Parameters p = request.parameters("cursor", "limit", QueryAnswers.CONSISTENCY);
-    int limit = p.limit(settings.limits().pageRowsDefault(), settings.limits().pageRowsMax());
+    Parameters p = request.parameters("cursor", "limit", ReadContext.CONSISTENCY);
+    int limit = asked.limit(p);
     Visibility visibility = new Visibility(request.submitter());
     return asked.answer(
         request,
-        QueryAnswers.consistency(p),
+        ReadContext.consistency(p),
         at -> visibility.all() ? at.participants(p.text("cursor"), limit) : own(request, at),
         found -> json -> MemberJson.writePage(json, found));
   }
@@ -122,30 +121,27 @@ public final class Participants {
 
   /** {@code GET /v1/participants/{code}}. */
   public CompletionStage<Answer> one(ApiRequest request) {
-    return visible(request, row -> json -> MemberJson.write(json, row, WallClock.nowNanos()));
+    return visible(request, (json, row) -> MemberJson.write(json, row, WallClock.nowNanos()));
   }
 
   /** {@code GET /v1/participants/{code}/keys}. */
   public CompletionStage<Answer> keys(ApiRequest request) {
-    return visible(request, row -> json -> MemberJson.writeKeys(json, row, WallClock.nowNanos()));
+    return visible(request, (json, row) -> MemberJson.writeKeys(json, row, WallClock.nowNanos()));
   }
 
-  private CompletionStage<Answer> visible(
-      ApiRequest request, Function<MemberRow, Json.Document> document) {
+  private CompletionStage<Answer> visible(ApiRequest request, Json.Writer<MemberRow> writer) {
     request.require(SEES);
-    Parameters p = request.parameters(QueryAnswers.CONSISTENCY);
+    Parameters p = request.parameters(ReadContext.CONSISTENCY);
     String code = pathCode(request);
     Visibility visibility = new Visibility(request.submitter());
-    return asked.answer(
+    return asked.answerFound(
         request,
-        QueryAnswers.consistency(p),
-        at -> at.participant(code),
-        found ->
-            document.apply(
-                QueryAnswers.orNotFound(
-                    found.filter(row -> visibility.ofParticipant(code)),
-                    "participant_not_found",
-                    request)));
+        ReadContext.consistency(p),
+        at ->
+            at.participant(code)
+                .thenApply(found -> found.filter(row -> visibility.ofParticipant(code))),
+        "participant_not_found",
+        writer);
   }
 
   private static String pathCode(ApiRequest request) {

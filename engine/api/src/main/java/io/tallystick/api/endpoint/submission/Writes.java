@@ -106,42 +106,38 @@ public final class Writes {
 
   /** {@code POST /v1/accounts}. */
   public CompletionStage<Answer> accounts(ApiRequest request) {
-    long deadlineNanos = request.deadlineNanos(settings.timeouts());
-    ContentKind.of(request, false);
-    request.parameters();
-    return json(
-        request,
-        Roles.SUBMIT | Roles.ADMIN,
-        deadlineNanos,
-        false,
-        body -> {
-          request.requireUnlimitedKey();
-          return RowDecoder.accounts(body, scope(request), lookups::knownLedger);
-        });
+    return ofAccounts(
+        request, body -> RowDecoder.accounts(body, scope(request), lookups::knownLedger));
   }
 
   /** {@code POST /v1/accounts/restrictions}. */
   public CompletionStage<Answer> restrictions(ApiRequest request) {
-    long deadlineNanos = request.deadlineNanos(settings.timeouts());
-    ContentKind.of(request, false);
-    request.parameters();
-    return json(
+    return ofAccounts(request, body -> RowDecoder.restrictions(body, scope(request)));
+  }
+
+  private CompletionStage<Answer> ofAccounts(
+      ApiRequest request, Function<byte[], DecodedRows> decode) {
+    return plain(
         request,
         Roles.SUBMIT | Roles.ADMIN,
-        deadlineNanos,
-        false,
         body -> {
           request.requireUnlimitedKey();
-          return RowDecoder.restrictions(body, scope(request));
+          return decode.apply(body);
         });
   }
 
   /** {@code POST /v1/ledgers}. */
   public CompletionStage<Answer> ledgers(ApiRequest request) {
+    return plain(request, Roles.OPERATOR, RowDecoder::ledgers);
+  }
+
+  /** Submits rows that have only the JSON form, and no parameters. */
+  private CompletionStage<Answer> plain(
+      ApiRequest request, int roles, Function<byte[], DecodedRows> decode) {
     long deadlineNanos = request.deadlineNanos(settings.timeouts());
     ContentKind.of(request, false);
     request.parameters();
-    return json(request, Roles.OPERATOR, deadlineNanos, false, RowDecoder::ledgers);
+    return json(request, roles, deadlineNanos, false, decode);
   }
 
   private CompletionStage<Answer> json(

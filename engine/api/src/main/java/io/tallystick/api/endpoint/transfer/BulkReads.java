@@ -1,6 +1,5 @@
 package io.tallystick.api.endpoint.transfer;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.tallystick.api.decode.IdsBody;
 import io.tallystick.api.encode.AccountJson;
 import io.tallystick.api.encode.RecordJson;
@@ -16,7 +15,6 @@ import io.tallystick.ledger.LedgerLimits;
 import io.tallystick.settlement.Consistency;
 import io.tallystick.settlement.HistoryFilter;
 import io.tallystick.settlement.Queries;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -43,10 +41,6 @@ public final class BulkReads {
 
   private interface Query<T> {
     CompletionStage<T> run(Queries queries, IdsBody body, Visibility visibility);
-  }
-
-  private interface ResultFields<T> {
-    void write(JsonGenerator json, T found) throws IOException;
   }
 
   public BulkReads(ReadContext context) {
@@ -133,19 +127,16 @@ public final class BulkReads {
       String... optional) {
     Executor aside = context.edge().edge().aside();
     return context
-        .edge()
         .jsonBody(request)
         .thenComposeAsync(
             bytes -> {
               Visibility visibility = ReadContext.visibility(request);
               IdsBody body = IdsBody.read(bytes, request.submitter().scope(), IDS_MAX, optional);
-              return context
-                  .asked()
-                  .answer(
-                      request,
-                      Consistency.LINEARIZABLE,
-                      queries -> query.run(queries, body, visibility),
-                      found -> document.apply(body, found));
+              return context.answer(
+                  request,
+                  Consistency.LINEARIZABLE,
+                  queries -> query.run(queries, body, visibility),
+                  found -> document.apply(body, found));
             },
             aside)
         .thenApplyAsync(
@@ -158,7 +149,7 @@ public final class BulkReads {
 
   /** One result for each id that was read, in order; that of a missing one has only the id. */
   private static <T> Json.Document results(
-      IdsBody body, List<Optional<T>> found, ResultFields<T> fields) {
+      IdsBody body, List<Optional<T>> found, Json.Writer<T> fields) {
     return json -> {
       json.writeStartObject();
       json.writeArrayFieldStart("results");

@@ -47,50 +47,45 @@ public final class ChangeReads {
       return now(request);
     }
     Optional<ChangeCursor> after = ChangeCursor.parse(AFTER, p.text(AFTER));
-    return context
-        .asked()
-        .answer(
-            request,
-            Consistency.LINEARIZABLE,
-            queries ->
-                after
-                    .map(seen -> after(seen, limit, queries))
-                    .orElseGet(() -> queries.recordsFrom(0, limit)),
-            records ->
-                json -> {
-                  RecordJson recordJson = context.recordJson(request);
-                  json.writeStartObject();
-                  json.writeArrayFieldStart("changes");
-                  for (SealedRecord record : records) {
-                    if (movesMoney(record.row()) && visibility.of(record.row())) {
-                      recordJson.writeChange(
-                          json, ChangeCursor.of(record).toString(), record.row());
-                    }
-                  }
-                  json.writeEndArray();
-                  json.writeStringField("cursor", next(after, records));
-                  json.writeBooleanField("more", records.size() == limit);
-                  json.writeEndObject();
-                });
+    return context.answer(
+        request,
+        Consistency.LINEARIZABLE,
+        queries ->
+            after
+                .map(seen -> after(seen, limit, queries))
+                .orElseGet(() -> queries.recordsFrom(0, limit)),
+        records ->
+            json -> {
+              RecordJson recordJson = context.recordJson(request);
+              json.writeStartObject();
+              json.writeArrayFieldStart("changes");
+              for (SealedRecord record : records) {
+                if (movesMoney(record.row()) && visibility.of(record.row())) {
+                  recordJson.writeChange(json, ChangeCursor.of(record).toString(), record.row());
+                }
+              }
+              json.writeEndArray();
+              json.writeStringField("cursor", next(after, records));
+              json.writeBooleanField("more", records.size() == limit);
+              json.writeEndObject();
+            });
   }
 
   /** An empty page whose cursor follows everything that was acknowledged before the request. */
   private CompletionStage<Answer> now(ApiRequest request) {
-    return context
-        .asked()
-        .answer(
-            request,
-            Consistency.LINEARIZABLE,
-            queries -> queries.recordsFrom(Math.max(0, queries.status().records() - 1), 1),
-            newest ->
-                json -> {
-                  json.writeStartObject();
-                  json.writeArrayFieldStart("changes");
-                  json.writeEndArray();
-                  json.writeStringField("cursor", next(Optional.empty(), newest));
-                  json.writeBooleanField("more", false);
-                  json.writeEndObject();
-                });
+    return context.answer(
+        request,
+        Consistency.LINEARIZABLE,
+        queries -> queries.recordsFrom(Math.max(0, queries.status().records() - 1), 1),
+        newest ->
+            json -> {
+              json.writeStartObject();
+              json.writeArrayFieldStart("changes");
+              json.writeEndArray();
+              json.writeStringField("cursor", next(Optional.empty(), newest));
+              json.writeBooleanField("more", false);
+              json.writeEndObject();
+            });
   }
 
   private static boolean movesMoney(TransferRow row) {

@@ -5,7 +5,6 @@ import io.tallystick.api.encode.OutcomeJson;
 import io.tallystick.api.endpoint.AccountDocuments;
 import io.tallystick.api.endpoint.AmbiguousPath;
 import io.tallystick.api.endpoint.EdgeContext;
-import io.tallystick.api.endpoint.QueryAnswers;
 import io.tallystick.api.endpoint.ReadContext;
 import io.tallystick.api.endpoint.Visibility;
 import io.tallystick.api.endpoint.submission.Submissions;
@@ -68,12 +67,12 @@ public final class Reversals {
     }
   }
 
-  public Reversals(ReadContext reads, Queries queries) {
+  public Reversals(ReadContext reads) {
     this.reads = reads;
     this.context = reads.edge();
-    this.queries = queries;
+    this.queries = reads.queries();
     this.submissions = new Submissions(context, new AccountDocuments(context, queries)::answer);
-    this.states = new RowStates(context, queries);
+    this.states = new RowStates(reads);
   }
 
   /** {@code POST /v1/transfers/{id}/reverse}. */
@@ -114,7 +113,6 @@ public final class Reversals {
             "reversal",
             other -> queries.transfer(other.high(), other.low()).thenApply(visibility::transfer));
     return reads
-        .asked()
         .within(request, unambiguous)
         .thenCompose(bare -> target(request, attempt))
         .thenCompose(target -> report(request, target, RowState.NOT_FOUND, states::read));
@@ -147,7 +145,7 @@ public final class Reversals {
             .thenCompose(
                 found -> {
                   TransferRow original =
-                      QueryAnswers.orNotFound(
+                      ReadContext.orNotFound(
                           new Visibility(sender).transfer(found), "transfer_not_found", request);
                   Reversal first = Reversal.first(id, original.record());
                   boolean mayDebit =
@@ -155,7 +153,7 @@ public final class Reversals {
                   return CurrentAttempt.of(queries, id)
                       .thenApply(current -> target(first, current, attempt, mayDebit));
                 });
-    return reads.asked().within(request, target);
+    return reads.within(request, target);
   }
 
   private static Target target(

@@ -4,9 +4,8 @@ import io.tallystick.account.RequestState;
 import io.tallystick.api.endpoint.AsyncLoop;
 import io.tallystick.api.endpoint.Deadline;
 import io.tallystick.api.endpoint.EdgeContext;
-import io.tallystick.api.endpoint.QueryAnswers;
+import io.tallystick.api.endpoint.ReadContext;
 import io.tallystick.api.endpoint.Visibility;
-import io.tallystick.api.endpoint.submission.LostOutcome;
 import io.tallystick.api.endpoint.submission.Submissions;
 import io.tallystick.api.format.Abandonment;
 import io.tallystick.api.http.ApiRequest;
@@ -45,17 +44,17 @@ final class RowStates {
 
   private final EdgeContext context;
   private final Queries queries;
-  private final QueryAnswers asked;
+  private final ReadContext asked;
 
   /** {@link #read} or {@link #abandon}. */
   interface Action {
     CompletionStage<List<RowState>> run(ApiRequest request, Body body, Set<Integer> internal);
   }
 
-  RowStates(EdgeContext context, Queries queries) {
-    this.context = context;
-    this.queries = queries;
-    this.asked = new QueryAnswers(context, queries);
+  RowStates(ReadContext reads) {
+    this.context = reads.edge();
+    this.queries = reads.queries();
+    this.asked = reads;
   }
 
   /** The records with these ids, all at one point of the order. */
@@ -83,13 +82,7 @@ final class RowStates {
                             .accounts()
                             .inquire(body)
                             .thenCompose(known -> withRequest(body, internal, known)));
-    return asked
-        .within(request, states)
-        .exceptionallyCompose(
-            failure ->
-                // A read changes nothing, so its outcome cannot be unknown.
-                CompletableFuture.failedStage(
-                    LostOutcome.concerns(failure) ? Deadline.readTimedOut() : failure));
+    return asked.within(request, states).exceptionallyCompose(ReadContext::asRead);
   }
 
   /** Reads the ledger again, since the request may have settled before its account was asked. */
@@ -165,10 +158,10 @@ final class RowStates {
       return CompletableFuture.completedStage(refusals);
     }
     long deadlineNanos = request.deadlineNanos(context.settings().timeouts());
-    return Deadline.within(
-            context.system(),
+    return asked
+        .within(
+            request,
             context.intake().submit(abandoning(body, own), deadlineNanos),
-            Duration.ofNanos(deadlineNanos - System.nanoTime()),
             RowStates::unknown)
         .thenApply(
             outcome -> {

@@ -12,7 +12,6 @@ import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.Answers;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.protocol.member.Roles;
-import io.tallystick.settlement.Queries;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -25,9 +24,9 @@ public final class SubmittedRows {
   private final ReadContext context;
   private final RowStates states;
 
-  public SubmittedRows(ReadContext context, Queries queries) {
+  public SubmittedRows(ReadContext context) {
     this.context = context;
-    this.states = new RowStates(context.edge(), queries);
+    this.states = new RowStates(context);
   }
 
   /** {@code POST /v1/transfers/state}. */
@@ -42,7 +41,6 @@ public final class SubmittedRows {
 
   private CompletionStage<Answer> answer(ApiRequest request, RowStates.Action action) {
     return context
-        .edge()
         .jsonBody(request)
         .thenCompose(body -> decode(request, body))
         .thenCompose(
@@ -60,7 +58,7 @@ public final class SubmittedRows {
     EdgeContext edge = context.edge();
     DecodedRows rows =
         RowDecoder.transfers(body, request.submitter().scope(), edge.lookups()::knownLedger);
-    return context.asked().within(request, new LedgerCodes(edge.lookups()).resolve(rows));
+    return context.within(request, new LedgerCodes(edge.lookups()).resolve(rows));
   }
 
   private Json.Document document(ApiRequest request, DecodedRows rows, List<RowState> found) {

@@ -1,6 +1,5 @@
 package io.tallystick.api.endpoint.transfer;
 
-import io.tallystick.api.endpoint.QueryAnswers;
 import io.tallystick.api.endpoint.ReadContext;
 import io.tallystick.api.endpoint.Visibility;
 import io.tallystick.api.http.Answer;
@@ -49,17 +48,15 @@ public final class SumReads {
                 search.range().credits(),
                 grouping,
                 zone);
-    return context
-        .asked()
-        .answer(
-            request,
-            QueryAnswers.consistency(p),
-            queries ->
-                requireVisible(queries, visibility, account, p)
-                    .thenCompose(seen -> search.filter(queries, visibility))
-                    .thenApply(grouped)
-                    .thenCompose(queries::sums),
-            page -> json -> context.sumJson(request).writePage(json, page));
+    return context.answer(
+        request,
+        ReadContext.consistency(p),
+        queries ->
+            requireVisible(queries, visibility, account, p)
+                .thenCompose(seen -> search.filter(queries, visibility))
+                .thenApply(grouped)
+                .thenCompose(queries::sums),
+        page -> json -> context.sumJson(request).writePage(json, page));
   }
 
   private static CompletionStage<Void> requireVisible(

@@ -2,7 +2,6 @@ package io.tallystick.api.endpoint.transfer;
 
 import io.tallystick.api.encode.BatchJson;
 import io.tallystick.api.endpoint.AmbiguousPath;
-import io.tallystick.api.endpoint.QueryAnswers;
 import io.tallystick.api.endpoint.ReadContext;
 import io.tallystick.api.endpoint.Visibility;
 import io.tallystick.api.http.Answer;
@@ -34,18 +33,13 @@ public final class TransferReads {
   public CompletionStage<Answer> transfer(ApiRequest request) {
     Visibility visibility = ReadContext.visibility(request);
     Id id = ReadContext.pathId(request);
-    Consistency consistency =
-        QueryAnswers.consistency(request.parameters(QueryAnswers.CONSISTENCY));
-    return context
-        .asked()
-        .answer(
-            request,
-            consistency,
-            queries -> SingleTransfer.read(queries, id, visibility),
-            found -> {
-              var one = QueryAnswers.orNotFound(found, "transfer_not_found", request);
-              return json -> one.write(json, context.recordJson(request));
-            });
+    Consistency consistency = ReadContext.consistency(request.parameters(ReadContext.CONSISTENCY));
+    return context.answerFound(
+        request,
+        consistency,
+        queries -> SingleTransfer.read(queries, id, visibility),
+        "transfer_not_found",
+        (json, one) -> one.write(json, context.recordJson(request)));
   }
 
   /** {@code GET /v1/transfers}. */
@@ -53,83 +47,71 @@ public final class TransferReads {
     Visibility visibility = ReadContext.visibility(request);
     Parameters p = request.parameters(TransferSearch.parametersAnd("limit"));
     TransferSearch search = TransferSearch.read(p, context);
-    return context
-        .asked()
-        .answer(
-            request,
-            QueryAnswers.consistency(p),
-            queries -> search.filter(queries, visibility).thenCompose(queries::transfers),
-            page -> json -> context.recordJson(request).writePage(json, page));
+    return context.answer(
+        request,
+        ReadContext.consistency(p),
+        queries -> search.filter(queries, visibility).thenCompose(queries::transfers),
+        page -> json -> context.recordJson(request).writePage(json, page));
   }
 
   /** {@code GET /v1/refusals}. */
   public CompletionStage<Answer> refusals(ApiRequest request) {
     Visibility visibility = ReadContext.visibility(request);
     Parameters p =
-        request.parameters("account", "from", "to", "cursor", "limit", QueryAnswers.CONSISTENCY);
+        request.parameters("account", "from", "to", "cursor", "limit", ReadContext.CONSISTENCY);
     RefusalFilter filter =
         new RefusalFilter(
             Optional.ofNullable(p.text("account"))
                 .map(name -> Id.parse(name, request.submitter().scope())),
             context.history(p),
             visibility::of);
-    return context
-        .asked()
-        .answer(
-            request,
-            QueryAnswers.consistency(p),
-            queries -> queries.refusals(filter),
-            page -> json -> context.recordJson(request).writeRefusals(json, page));
+    return context.answer(
+        request,
+        ReadContext.consistency(p),
+        queries -> queries.refusals(filter),
+        page -> json -> context.recordJson(request).writeRefusals(json, page));
   }
 
   /** {@code GET /v1/transfers/{id}/proof}. */
   public CompletionStage<Answer> proof(ApiRequest request) {
     Visibility visibility = ReadContext.visibility(request);
     Id id = ReadContext.pathId(request);
-    Parameters parameters = request.parameters(QueryAnswers.CONSISTENCY, TREE_SIZE, RESOLUTION);
+    Parameters parameters = request.parameters(ReadContext.CONSISTENCY, TREE_SIZE, RESOLUTION);
     boolean ofResolution = parameters.flag(RESOLUTION);
-    Consistency consistency = QueryAnswers.consistency(parameters);
+    Consistency consistency = ReadContext.consistency(parameters);
     long treeSize = treeSize(parameters);
-    return context
-        .asked()
-        .answer(
-            request,
-            consistency,
-            queries ->
-                AmbiguousPath.check(
-                        request, "proof", other -> queries.transfer(other.high(), other.low()))
-                    .thenCompose(bare -> proof(visibility, queries, id, treeSize, ofResolution)),
-            found -> {
-              var row = QueryAnswers.orNotFound(found, "transfer_not_found", request);
-              return json -> BatchJson.writeProof(json, row);
-            });
+    return context.answerFound(
+        request,
+        consistency,
+        queries ->
+            AmbiguousPath.check(
+                    request, "proof", other -> queries.transfer(other.high(), other.low()))
+                .thenCompose(bare -> proof(visibility, queries, id, treeSize, ofResolution)),
+        "transfer_not_found",
+        BatchJson::writeProof);
   }
 
   /** {@code GET /v1/transfers/{id}/chain}. */
   public CompletionStage<Answer> chain(ApiRequest request) {
     Visibility visibility = ReadContext.visibility(request);
     Id id = ReadContext.pathId(request);
-    Parameters p = request.parameters("cursor", "limit", QueryAnswers.CONSISTENCY);
+    Parameters p = request.parameters("cursor", "limit", ReadContext.CONSISTENCY);
     int limit = context.limit(p);
-    return context
-        .asked()
-        .answer(
-            request,
-            QueryAnswers.consistency(p),
-            queries ->
-                AmbiguousPath.check(
-                        request, "chain", other -> queries.transfer(other.high(), other.low()))
-                    .thenCompose(bare -> queries.transfer(id.high(), id.low()))
-                    .thenCompose(
-                        found ->
-                            visibility.transfer(found).isPresent()
-                                ? queries.chain(
-                                    id.high(), id.low(), p.text("cursor"), limit, visibility::of)
-                                : CompletableFuture.completedFuture(Optional.empty())),
-            found -> {
-              var page = QueryAnswers.orNotFound(found, "transfer_not_found", request);
-              return json -> context.recordJson(request).writePage(json, page);
-            });
+    return context.answerFound(
+        request,
+        ReadContext.consistency(p),
+        queries ->
+            AmbiguousPath.check(
+                    request, "chain", other -> queries.transfer(other.high(), other.low()))
+                .thenCompose(bare -> queries.transfer(id.high(), id.low()))
+                .thenCompose(
+                    found ->
+                        visibility.transfer(found).isPresent()
+                            ? queries.chain(
+                                id.high(), id.low(), p.text("cursor"), limit, visibility::of)
+                            : CompletableFuture.completedFuture(Optional.empty())),
+        "transfer_not_found",
+        (json, page) -> context.recordJson(request).writePage(json, page));
   }
 
   /** {@code GET /v1/ledgers/{id}/proof}: of the record with the ledger's code and scale. */
@@ -139,18 +121,14 @@ public final class TransferReads {
     if (!id.matches("[1-9][0-9]{0,9}") || Long.parseLong(id) > LEDGER_MAX) {
       throw Parameters.invalid("parameter_malformed", "id", id, "the number of a ledger");
     }
-    Parameters parameters = request.parameters(QueryAnswers.CONSISTENCY, TREE_SIZE);
+    Parameters parameters = request.parameters(ReadContext.CONSISTENCY, TREE_SIZE);
     long treeSize = treeSize(parameters);
-    return context
-        .asked()
-        .answer(
-            request,
-            QueryAnswers.consistency(parameters),
-            queries -> ledgerProof(visibility, queries, (int) Long.parseLong(id), treeSize),
-            found -> {
-              var row = QueryAnswers.orNotFound(found, "ledger_not_found", request);
-              return json -> BatchJson.writeProof(json, row);
-            });
+    return context.answerFound(
+        request,
+        ReadContext.consistency(parameters),
+        queries -> ledgerProof(visibility, queries, (int) Long.parseLong(id), treeSize),
+        "ledger_not_found",
+        BatchJson::writeProof);
   }
 
   private static CompletionStage<Optional<ProofRow>> ledgerProof(

@@ -1,7 +1,6 @@
 package io.tallystick.api.endpoint.transfer;
 
 import io.tallystick.api.endpoint.LedgerCodes;
-import io.tallystick.api.endpoint.QueryAnswers;
 import io.tallystick.api.endpoint.ReadContext;
 import io.tallystick.api.endpoint.SearchedValues;
 import io.tallystick.api.endpoint.Visibility;
@@ -34,7 +33,7 @@ record TransferSearch(
                 ReadContext.AMOUNT_MIN,
                 ReadContext.AMOUNT_MAX,
                 "cursor",
-                QueryAnswers.CONSISTENCY),
+                ReadContext.CONSISTENCY),
             Stream.of(own))
         .toArray(String[]::new);
   }
