@@ -116,7 +116,7 @@ public final class ApiServer {
     Activity activity = new Activity(queries, registry, InstantSource.system());
     Router router =
         Routes.ofReplica(context, queries, streams, members, log, activity, discarded, registry);
-    Served served = new Served(edge, queries, router, streams, activity::begin);
+    Served served = new Served(edge, queries, router, streams.streams(), activity::begin);
     return bind(threads, served, registry);
   }
 
@@ -141,7 +141,7 @@ public final class ApiServer {
     ReplicaProxy proxy = new ReplicaProxy(edge, replicas, client);
     EdgeContext context = EdgeContext.of(edge, intake, lookups);
     Router router = Routes.ofGateway(context, proxy, registry);
-    return bind(client.threads(), Served.idle(edge, lookups, router, proxy), registry);
+    return bind(client.threads(), Served.idle(edge, lookups, router, proxy.streams()), registry);
   }
 
   /**
@@ -166,7 +166,7 @@ public final class ApiServer {
     Router router =
         Routes.ofRelay(
             proxy, new NodeReads(node, PublicLog.OFF, registry, edge.aside()), settings.console());
-    return bind(client.threads(), Served.idle(edge, node, router, proxy), registry);
+    return bind(client.threads(), Served.idle(edge, node, router, proxy.streams()), registry);
   }
 
   private static Edge edge(

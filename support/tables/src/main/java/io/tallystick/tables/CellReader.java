@@ -33,10 +33,10 @@ final class CellReader {
   CellReader(List<Column> columns, Header header, TableFile file, ReadOptions options) {
     this.columns = columns;
     this.header = header;
-    this.isText = file.isText();
+    this.isText = file.form().isText();
     this.amounts = new AmountColumn[columns.size()];
     this.dates = new DateColumn[columns.size()];
-    this.swallowed = new SwallowedRows(columns, header, file.separator());
+    this.swallowed = new SwallowedRows(columns, header, file.form().separator());
     for (int i = 0; i < columns.size(); i++) {
       byName.put(columns.get(i).name(), i);
       Column column = columns.get(i);

@@ -165,33 +165,10 @@ final class Spreadsheet implements TableFile {
   }
 
   @Override
-  public boolean isText() {
-    return false;
-  }
-
-  @Override
-  public String encoding() {
-    return "";
-  }
-
-  @Override
-  public boolean encodingGuessed() {
-    return false;
-  }
-
-  @Override
-  public String separator() {
-    return "";
-  }
-
-  @Override
-  public String sheet() {
-    return sheet.name;
-  }
-
-  @Override
-  public List<String> otherSheets() {
-    return sheets.stream().filter(other -> !other.equals(sheet)).map(Sheet::name).toList();
+  public Form form() {
+    List<String> others =
+        sheets.stream().filter(other -> !other.equals(sheet)).map(Sheet::name).toList();
+    return new Form("", false, "", sheet.name, others);
   }
 
   @Override

@@ -48,7 +48,7 @@ final class Survey {
     return lastLine;
   }
 
-  TableSummary summary(TableFile file) {
+  TableSummary summary(TableFile.Form form) {
     List<String> unknown = new ArrayList<>(header.unknown());
     for (int i = 0; i < unnamedFilled.length; i++) {
       if (unnamedFilled[i]) {
@@ -58,16 +58,16 @@ final class Survey {
     return new TableSummary(
         rows,
         found.line(),
-        file.encoding(),
-        file.encodingGuessed(),
-        file.separator(),
-        file.sheet(),
+        form.encoding(),
+        form.encodingGuessed(),
+        form.separator(),
+        form.sheet(),
         new SkippedLines(titleCount, titleNames),
         emptyRows,
         hiddenRows,
         new SkippedLines(totalCount, totalNames),
         unknown,
-        file.otherSheets());
+        form.otherSheets());
   }
 
   private void see(RawRow row) {

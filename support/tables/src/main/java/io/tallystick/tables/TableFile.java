@@ -11,21 +11,20 @@ interface TableFile extends Closeable {
 
   FoundHeader header();
 
-  /** Whether every row must have a cell for each column, as in text files. */
-  boolean isText();
+  Form form();
 
-  /** Name of the encoding; empty for a spreadsheet. */
-  String encoding();
-
-  /** Whether the encoding is a guess. */
-  boolean encodingGuessed();
-
-  /** Column separator; empty for a spreadsheet. */
-  String separator();
-
-  /** Name of the sheet; empty for a text file. */
-  String sheet();
-
-  /** Names of the sheets that are not read. */
-  List<String> otherSheets();
+  /**
+   * How the file is written. A spreadsheet has no encoding or separator, and a text has no sheets.
+   */
+  record Form(
+      String encoding,
+      boolean encodingGuessed,
+      String separator,
+      String sheet,
+      List<String> otherSheets) {
+    /** Whether every row must have a cell for each column, as in text files. */
+    boolean isText() {
+      return !separator.isEmpty();
+    }
+  }
 }

@@ -40,7 +40,7 @@ public final class TableReader implements Closeable {
     this.input = input;
     OpenTable table = OpenTable.of(input, columns, options);
     this.cells = table.cells();
-    this.summary = table.survey().summary(table.file());
+    this.summary = table.survey().summary(table.file().form());
     this.lastLine = table.survey().lastLine();
     this.file = table.file();
     this.rows = file.open();

@@ -85,32 +85,8 @@ final class TextFile implements TableFile {
   }
 
   @Override
-  public boolean isText() {
-    return true;
-  }
-
-  @Override
-  public String encoding() {
-    return encoding.charset().name();
-  }
-
-  @Override
-  public boolean encodingGuessed() {
-    return encoding.guessed();
-  }
-
-  @Override
-  public String separator() {
-    return String.valueOf(separator);
-  }
-
-  @Override
-  public String sheet() {
-    return "";
-  }
-
-  @Override
-  public List<String> otherSheets() {
-    return List.of();
+  public Form form() {
+    return new Form(
+        encoding.charset().name(), encoding.guessed(), String.valueOf(separator), "", List.of());
   }
 }

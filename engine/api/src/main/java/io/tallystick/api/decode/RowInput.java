@@ -163,7 +163,6 @@ final class RowInput {
     return parser.nextToken();
   }
 
-  /** The name of the current nested field. */
   /** Refuses a current token of another type. */
   void expect(JsonToken type, String rule) throws IOException {
     if (token() != type) {
@@ -171,6 +170,7 @@ final class RowInput {
     }
   }
 
+  /** The name of the current nested field. */
   String fieldName() throws IOException {
     return parser.currentName();
   }

@@ -60,7 +60,6 @@ public final class MemberJson {
   }
 
   private static void key(JsonGenerator json, KeyView key, long nowNanos) throws IOException {
-
     json.writeStringField("id", KeyIds.text(key.id()));
     json.writeStringField("type", type(key.type()));
     json.writeStringField("public_key", PublicKeyText.write(key.publicKey()));
@@ -79,7 +78,6 @@ public final class MemberJson {
   }
 
   private static void limit(JsonGenerator json, KeyLimit limit) throws IOException {
-
     json.writeStringField("kind", limit.kind().wireName());
     json.writeNumberField("code", limit.code());
     json.writeNumberField("debit_account_code", limit.debitAccountCode());
@@ -90,7 +88,6 @@ public final class MemberJson {
   }
 
   private static void position(JsonGenerator json, PositionView position) throws IOException {
-
     json.writeStringField("ledger", position.ledgerCode());
     json.writeNumberField("scale", position.scale());
     json.writeStringField("net_debit", position.netDebit().toString());

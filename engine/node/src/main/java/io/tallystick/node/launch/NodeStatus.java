@@ -33,7 +33,6 @@ import java.util.function.Supplier;
 
 /** Assembles the node's status from memory. Never blocks. */
 final class NodeStatus implements AutoCloseable {
-
   private final int node;
   private final ReplicaId replica;
   private final Members members;

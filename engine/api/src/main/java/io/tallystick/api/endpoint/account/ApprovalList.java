@@ -65,7 +65,6 @@ public final class ApprovalList {
     this.context = context;
     this.queries = context.queries();
     this.accounts = context.edge().accounts();
-
     this.documents = new AccountDocuments(context.edge(), queries);
   }
 

@@ -4,10 +4,7 @@ import akka.NotUsed;
 import akka.japi.Pair;
 import akka.japi.pf.PFBuilder;
 import akka.stream.BoundedSourceQueue;
-import akka.stream.KillSwitches;
 import akka.stream.QueueOfferResult;
-import akka.stream.SharedKillSwitch;
-import akka.stream.javadsl.Keep;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import io.tallystick.api.encode.BatchJson;
@@ -21,7 +18,6 @@ import io.tallystick.api.http.ApiSettings;
 import io.tallystick.api.http.ErrorLog;
 import io.tallystick.api.http.Problem;
 import io.tallystick.api.http.Response;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.member.Roles;
 import io.tallystick.settlement.Queries;
@@ -32,7 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * which must belong to this history. Unread batches wait in a limited buffer per subscriber. When
  * it is full, the stream ends with {@code event: dropped} after the buffered batches.
  */
-public final class BatchStream implements OpenStreams {
+public final class BatchStream {
   private static final Logger LOG = LoggerFactory.getLogger(BatchStream.class);
   private static final String EVENTS = "text/event-stream";
   private static final int OK = 200;
@@ -58,14 +53,14 @@ public final class BatchStream implements OpenStreams {
   private final Queries queries;
   private final ReadContext asked;
   private final ApiSettings.Streams settings;
-  private final AtomicInteger subscribers = new AtomicInteger();
-  private final SharedKillSwitch end = KillSwitches.shared("batch-streams");
+  private final OpenStreams streams;
 
   public BatchStream(EdgeContext context, Queries queries) {
     this.context = context;
     this.queries = queries;
     this.asked = new ReadContext(context, queries);
     this.settings = context.settings().streams();
+    this.streams = new OpenStreams(settings.subscribersMax(), RETRY_AFTER_MS);
   }
 
   /**
@@ -79,14 +74,8 @@ public final class BatchStream implements OpenStreams {
     return asked.within(request, after(request)).thenApply(after -> () -> response(after, request));
   }
 
-  @Override
-  public int subscribers() {
-    return subscribers.get();
-  }
-
-  @Override
-  public void stop() {
-    end.shutdown();
+  public OpenStreams streams() {
+    return streams;
   }
 
   /**
@@ -108,15 +97,11 @@ public final class BatchStream implements OpenStreams {
   }
 
   private Response response(Long after, ApiRequest request) {
-    if (subscribers.incrementAndGet() > settings.subscribersMax()) {
-      subscribers.decrementAndGet();
-      return Problem.from(
-              TallystickException.retry(
-                  ErrorKind.UNAVAILABLE,
-                  "streams_in_use",
-                  "The limit on open streams is reached.",
-                  RETRY_AFTER_MS))
-          .toResponse();
+    OpenStreams.Place place;
+    try {
+      place = streams.enter();
+    } catch (TallystickException inUse) {
+      return Problem.from(inUse).toResponse();
     }
     Subscription subscription = new Subscription(after);
     Source<ByteString, NotUsed> events =
@@ -132,21 +117,9 @@ public final class BatchStream implements OpenStreams {
             .recover(
                 new PFBuilder<Throwable, ByteString>()
                     .matchAny(failure -> failedEvent(request, failure))
-                    .build())
-            .via(end.flow())
-            .viaMat(KillSwitches.single(), Keep.right())
-            .watchTermination(
-                (left, done) -> {
-                  // Without heartbeats, a departed reader would only be noticed when a write fails.
-                  request.clientLeft().thenRun(left::shutdown);
-                  done.whenComplete(
-                      (end, failure) -> {
-                        subscription.end();
-                        subscribers.decrementAndGet();
-                      });
-                  return NotUsed.getInstance();
-                });
-    return Response.streamed(OK, EVENTS, events)
+                    .build());
+    return Response.streamed(
+            OK, EVENTS, place.serve(events, request.clientLeft(), subscription::end))
         .withField("Cache-Control", "no-store")
         // nginx would otherwise buffer events until its buffer is full.
         .withField("X-Accel-Buffering", "no");

@@ -1,15 +1,12 @@
 package io.tallystick.api.endpoint.gateway;
 
-import akka.NotUsed;
 import akka.japi.pf.PFBuilder;
-import akka.stream.KillSwitches;
-import akka.stream.SharedKillSwitch;
-import akka.stream.javadsl.Keep;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import io.tallystick.api.client.ReplicaClient;
 import io.tallystick.api.endpoint.Edge;
 import io.tallystick.api.endpoint.OpenStreams;
+import io.tallystick.api.endpoint.OpenStreams.Place;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.api.http.Endpoint;
@@ -23,8 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Forwards requests to a node with a replica and returns its response. If a node is unreachable, a
@@ -33,7 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <p>The number of forwarded requests is limited by the server's connections, each of which has one
  * request at a time.
  */
-public final class ReplicaProxy implements OpenStreams {
+public final class ReplicaProxy {
   private static final int OK = 200;
   private static final long RETRY_AFTER_MS = 1_000;
   private static final byte[] NO_BODY = new byte[0];
@@ -47,8 +42,7 @@ public final class ReplicaProxy implements OpenStreams {
   private final Edge edge;
   private final ReplicaUrls replicas;
   private final ReplicaClient client;
-  private final AtomicInteger streams = new AtomicInteger();
-  private final SharedKillSwitch end = KillSwitches.shared("passed-on-streams");
+  private final OpenStreams streams;
 
   /**
    * @param replicas tried in their order
@@ -57,6 +51,7 @@ public final class ReplicaProxy implements OpenStreams {
     this.edge = edge;
     this.replicas = replicas;
     this.client = client;
+    this.streams = new OpenStreams(edge.settings().streams().subscribersMax(), RETRY_AFTER_MS);
   }
 
   /** Forwards a GET with a finite response. */
@@ -142,7 +137,7 @@ public final class ReplicaProxy implements OpenStreams {
 
   /** {@code GET /v1/batches/stream}. */
   public CompletionStage<Answer> open(ApiRequest request) {
-    Place place = new Place();
+    Place place = streams.enter();
     long openNanos = TimeUnit.MILLISECONDS.toNanos(edge.settings().timeouts().requestTimeoutMs());
     CompletionStage<Response> asked;
     try {
@@ -170,28 +165,6 @@ public final class ReplicaProxy implements OpenStreams {
         });
   }
 
-  /** One of the open streams; released once. */
-  private final class Place {
-    private final AtomicBoolean left = new AtomicBoolean();
-
-    Place() {
-      if (streams.incrementAndGet() > edge.settings().streams().subscribersMax()) {
-        streams.decrementAndGet();
-        throw TallystickException.retry(
-            ErrorKind.UNAVAILABLE,
-            "streams_in_use",
-            "The limit on open streams is reached.",
-            RETRY_AFTER_MS);
-      }
-    }
-
-    void leave() {
-      if (left.compareAndSet(false, true)) {
-        streams.decrementAndGet();
-      }
-    }
-  }
-
   private CompletionStage<Response> ask(ApiRequest request, long leftNanos, PassedRequest.Way way) {
     return new PassedRequest(edge, order(request), false, way).within(leftNanos, 0);
   }
@@ -215,29 +188,14 @@ public final class ReplicaProxy implements OpenStreams {
 
   private Response.Streamed relay(
       Response.Streamed received, CompletionStage<Void> clientLeft, Place place) {
-    Source<ByteString, NotUsed> events =
+    Source<ByteString, ?> events =
         received
             .parts()
-            .mapMaterializedValue(ignored -> NotUsed.getInstance())
-            .recover(new PFBuilder<Throwable, ByteString>().matchAny(failure -> LOST).build())
-            .via(end.flow())
-            .viaMat(KillSwitches.single(), Keep.right())
-            .watchTermination(
-                (left, done) -> {
-                  clientLeft.thenRun(left::shutdown);
-                  done.whenComplete((ended, failure) -> place.leave());
-                  return NotUsed.getInstance();
-                });
-    return new Response.Streamed(events);
+            .recover(new PFBuilder<Throwable, ByteString>().matchAny(failure -> LOST).build());
+    return new Response.Streamed(place.serve(events, clientLeft, () -> {}));
   }
 
-  @Override
-  public int subscribers() {
-    return streams.get();
-  }
-
-  @Override
-  public void stop() {
-    end.shutdown();
+  public OpenStreams streams() {
+    return streams;
   }
 }
