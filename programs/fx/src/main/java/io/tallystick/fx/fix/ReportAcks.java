@@ -40,12 +40,25 @@ final class ReportAcks {
     if (capture instanceof Capture.Refused refused) {
       return refused(report, refused.reason());
     }
+    if (action == Action.AMEND && capture instanceof Capture.Withdrawn withdrawn) {
+      TradeView kept = withdrawn.kept();
+      return accepted(report, isCancelled(kept) ? ExecType.TRADE_CANCEL : ExecType.RESTATED, kept);
+    }
     TradeView view = capture.view();
     if (action == Action.CANCEL && view.state().isEnd() && view.state() != TradeState.CANCELLED) {
       // A resent request whose trade has ended otherwise.
       return refused(report, TradeRefusals.ended(view));
     }
-    Message ack = ack(report, execType(action, view), TrdRptStatus.ACCEPTED);
+    return accepted(report, execType(action, view), view);
+  }
+
+  /** A version that was replaced has the same state, but its trade may still settle. */
+  private static boolean isCancelled(TradeView view) {
+    return view.state() == TradeState.CANCELLED && view.change().successor().isEmpty();
+  }
+
+  private static Message accepted(FixFields report, char execType, TradeView view) {
+    Message ack = ack(report, execType, TrdRptStatus.ACCEPTED);
     ack.setString(Text.FIELD, state(view));
     return ack;
   }
@@ -54,7 +67,7 @@ final class ReportAcks {
     if (action == Action.NEW) {
       return ExecType.TRADE;
     }
-    if (view.state() == TradeState.CANCELLED) {
+    if (isCancelled(view)) {
       return ExecType.TRADE_CANCEL;
     }
     if (action == Action.CANCEL) {

@@ -71,6 +71,16 @@ public final class TradeVersions {
             () -> TradeRefusals.notFound("trade_id", version.toString(), "no trade has this id"));
   }
 
+  /** The version that a replacement named, if the replacement ended without taking its place. */
+  public Optional<TradeView> keptInsteadOf(TradeView replacement) {
+    return replacement
+        .trade()
+        .replaces()
+        .filter(any -> replacement.state().isEnd())
+        .flatMap(trades)
+        .filter(old -> !old.change().successor().equals(Optional.of(replacement.id())));
+  }
+
   /** The version that stands, or with which the trade ended. It is never a held replacement. */
   public TradeView current(TradeId version) {
     TradeView named = get(version);

@@ -247,7 +247,7 @@ public final class Samples {
    * 2000} or {@code B cancel c 1}. Its reference precedes the one that it replaces; a UTI may
    * follow the amount.
    */
-  static TradeMessage message(String text) {
+  public static TradeMessage message(String text) {
     String[] words = text.strip().split(" ");
     String bank = words[0];
     Action action = Action.valueOf(words[1].toUpperCase(Locale.ROOT));

@@ -19,7 +19,7 @@ public sealed interface Capture {
 
   /** Whether it was applied, now or before. */
   default boolean isTaken() {
-    return this instanceof Taken;
+    return !(this instanceof Refused);
   }
 
   /** Whether it had been applied before. */
@@ -28,6 +28,13 @@ public sealed interface Capture {
   }
 
   record Taken(TradeView view, boolean isRepeat) implements Capture {}
+
+  /**
+   * An amendment that was taken, and was withdrawn or has lapsed before the other bank agreed.
+   *
+   * @param kept the version that it did not replace
+   */
+  record Withdrawn(TradeView view, boolean isRepeat, TradeView kept) implements Capture {}
 
   /** A message that had no effect. */
   record Refused(TallystickException reason) implements Capture {

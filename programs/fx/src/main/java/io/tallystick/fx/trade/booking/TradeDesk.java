@@ -12,8 +12,10 @@ import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeRefusals;
 import io.tallystick.fx.trade.TradeState;
+import io.tallystick.fx.trade.TradeVersions;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.fx.trade.booking.Capture.Taken;
+import io.tallystick.fx.trade.booking.Capture.Withdrawn;
 import io.tallystick.fx.trade.booking.Chains.Answer;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
@@ -92,12 +94,18 @@ public final class TradeDesk {
       results.addAll(isNew ? newTrades.capture(run, moment) : changes.apply(run, moment));
       matchWithinTolerance(moment);
     }
-    results.replaceAll(
-        result ->
-            result.isTaken() && book.state(result.view().id()).isPresent()
-                ? new Taken(book.get(result.view().id()), result.isRepeat())
-                : result);
+    TradeVersions versions = past.versions();
+    results.replaceAll(result -> result.isTaken() ? asItStands(result, versions) : result);
     return results;
+  }
+
+  private Capture asItStands(Capture taken, TradeVersions versions) {
+    TradeId id = taken.view().id();
+    TradeView view = book.state(id).isPresent() ? book.get(id) : taken.view();
+    return versions
+        .keptInsteadOf(view)
+        .<Capture>map(kept -> new Withdrawn(view, taken.isRepeat(), kept))
+        .orElseGet(() -> new Taken(view, taken.isRepeat()));
   }
 
   /** Captures and matches trades in order. Returns one result per trade. */
