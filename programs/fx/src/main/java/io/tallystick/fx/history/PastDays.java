@@ -55,7 +55,8 @@ public final class PastDays {
     int kept = ended.values().stream().mapToInt(Integer::intValue).sum();
     for (Map.Entry<LocalDate, Integer> day : ended.entrySet()) {
       LocalDate valueDate = day.getKey();
-      if (kept > keptMax || days.containsKey(valueDate)) {
+      // References take as much memory as trades.
+      if (kept + book.amendments().references().size() > keptMax || days.containsKey(valueDate)) {
         book.forget(valueDate);
         kept -= day.getValue();
         restore(valueDate, new Stretch(firstNs.get(valueDate), nowNs, day.getValue()));

@@ -1,5 +1,6 @@
 package io.tallystick.fx.trade;
 
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -23,6 +24,7 @@ public final class Amendments {
   private final Set<CapturedTrade> pending = new TreeSet<>(CapturedTrade.OLDEST_FIRST);
 
   private final Map<TradeId, TradeReference> references = new LinkedHashMap<>();
+  private final Places referencePlaces = new Places();
   private long revision;
 
   Amendments(Map<TradeId, CapturedTrade> entries) {
@@ -53,9 +55,21 @@ public final class Amendments {
 
   /** Adds a reference without its effect on requests. */
   public void restore(TradeReference reference) {
-    if (entries.containsKey(reference.trade())) {
-      references.put(reference.id(), reference);
+    CapturedTrade entry = entries.get(reference.trade());
+    if (entry != null && references.put(reference.id(), reference) == null) {
+      referencePlaces.count(entry.trade, 1);
     }
+  }
+
+  /**
+   * Whether a bank has fewer references than are still free, as with the places of trades.
+   *
+   * @param closed value dates, whose references do not count
+   */
+  public boolean hasRoomForReference(String bank, int referencesMax, Set<LocalDate> closed) {
+    Map<String, Integer> taken = referencePlaces.byBank(closed);
+    int free = referencesMax - taken.values().stream().mapToInt(Integer::intValue).sum();
+    return taken.getOrDefault(bank, 0) < free;
   }
 
   /**
@@ -163,7 +177,8 @@ public final class Amendments {
   }
 
   /** Removes the references of trades that have left the book. */
-  void forget() {
+  void forget(LocalDate closed) {
+    referencePlaces.forget(closed);
     references.values().removeIf(reference -> !entries.containsKey(reference.trade()));
   }
 }

@@ -57,6 +57,18 @@ public record Change(
     return replacement.isEmpty() && reference.isEmpty();
   }
 
+  /**
+   * Whether it adds a reference that is subject to their limit. A cancellation that has an effect
+   * is exempt, since only an amendment can give a bank the chance of another.
+   */
+  public boolean needsRoomForReference() {
+    boolean isNewRequest =
+        isRequest && standing.change().kind() != ChangeState.Kind.CANCEL_REQUESTED;
+    return reference
+        .filter(one -> !(one.action() == Action.CANCEL && (isNewRequest || ending.isPresent())))
+        .isPresent();
+  }
+
   /** The id that it takes. */
   public TradeId id() {
     return replacement.map(Trade::id).orElseGet(() -> reference.orElseThrow().id());

@@ -21,12 +21,21 @@ final class Places {
    * @param sign 1 to take a trade's places, -1 to free them
    */
   void add(Trade trade, int sign) {
+    count(trade, sign * of(trade));
+  }
+
+  /** Changes the count of a trade's bank and value date. */
+  void count(Trade trade, int change) {
     LocalDate valueDate = trade.terms().valueDate();
     Map<String, Integer> byBank = byValueDate.computeIfAbsent(valueDate, any -> new HashMap<>());
-    if (byBank.merge(trade.party(), sign * of(trade), Integer::sum) == 0) {
+    if (byBank.merge(trade.party(), change, Integer::sum) == 0) {
       byBank.remove(trade.party());
       byValueDate.remove(valueDate, Map.of());
     }
+  }
+
+  void forget(LocalDate valueDate) {
+    byValueDate.remove(valueDate);
   }
 
   Map<String, Integer> byBank(Set<LocalDate> without) {

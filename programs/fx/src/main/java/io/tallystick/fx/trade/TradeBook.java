@@ -358,7 +358,7 @@ public final class TradeBook {
         places.add(entry.trade, -1);
       }
     }
-    amendments.forget();
+    amendments.forget(valueDate);
     executions.forget();
   }
 

@@ -64,7 +64,7 @@ public final class TradeRoom {
     return TallystickException.of(
         ErrorKind.UNPROCESSABLE,
         "open_trades_limit",
-        "%s has used its share of the desk's limit of %d places for open trades: send this trade again after a value date has closed, or ask the operator to raise the desk's heap"
+        "%s has used its share of the desk's limit of %d places for open trades: send this trade again after a value date of its trades has closed, or ask the operator to raise the desk's heap"
             .formatted(trade.party(), placesMax));
   }
 }

@@ -90,6 +90,48 @@ class OpenTradesLimitTest extends DeskCase {
     assertThat(results(other.apply(reports, now))).as("over FIX").isEqualTo("ok ok " + expected);
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      a bank gets half     | A amend z 1 10                             | references_limit
+      another gets less    | B amend y 1 10; B amend z 1 10             | ok references_limit
+      repeats              | A amend x 1 10; A new 1 10                 | ok ok
+      new terms and trades | A amend z 1 30; B new 2 20                 | ok ok
+      one cancellation     | A cancel c 1; A cancel d 1; B cancel c 1   | ok references_limit ok
+      no endless requests  | A cancel c 1; A amend z 1 10               | ok references_limit
+      """)
+  void afterTwoOfFourReferences(String rule, String sent, String expected) {
+    TradeDesk trades = limited(ledger);
+    trades.apply(messages("A new 1 10; B new 1 10; A amend x 1 10; A amend y 1 10"), now);
+    assertThat(results(trades.apply(messages(sent), now))).isEqualTo(expected);
+  }
+
+  @Test
+  void aCopyPassesBeyondTheLimitOnReferences() {
+    TradeDesk trades = limited(ledger);
+    VenueReport report =
+        new VenueReport("X", "X", 1, new VenueIds("", "deal", ""), VenueReport.Resent.NO);
+    Delivery delivery = new Delivery(report, Set.of("X"), Optional.empty(), false);
+    for (TradeMessage copy : messages("A new 1 10; A new 2 10; A new 3 10; A new 4 10")) {
+      assertThat(trades.apply(List.of(copy.delivered(delivery)), now).get(0).view().id())
+          .isEqualTo(id("A/1"));
+    }
+    desk.catchUp();
+    assertThat(desk.book().amendments().references()).hasSize(2);
+  }
+
+  @Test
+  void referencesPushAClosedValueDateOutOfMemory() {
+    HistorySource source = new HistorySource(folder.resolve("desk"), SharedTail.none(), 2);
+    desk = Desk.open(ledger, RULES, source, () -> now);
+    desk.apply(messages("A new 1 10; A amend x 1 10; A cancel c 1"));
+    settleDay();
+    desk.closeDay(Samples.VALUE_DATE);
+    assertThat(desk.book().amendments().references()).isEmpty();
+  }
+
   @Test
   void aLargerBookOpensAndARefusedTradePassesAfterAClose() {
     TradeDesk stale = limited(ledger);

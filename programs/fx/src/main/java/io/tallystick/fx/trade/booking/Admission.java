@@ -22,6 +22,9 @@ public final class Admission {
   /** Code of a currency that {@code currencies.csv} does not list. */
   public static final String CURRENCY_UNKNOWN = "currency_unknown";
 
+  /** The limit on further references is that on places, divided by this. One takes 700 bytes. */
+  private static final int PLACES_OF_REFERENCE = 2;
+
   private final DeskTables tables;
   private final CaptureChecks checks;
   private final History history;
@@ -39,6 +42,24 @@ public final class Admission {
 
   TradeRoom room() {
     return history.book().room(placesMax, history.turns().closed(), tolerance());
+  }
+
+  /** References that are no trades have their own limit, so that they pass in a full book. */
+  boolean hasRoomForReference(String bank) {
+    return history
+        .book()
+        .amendments()
+        .hasRoomForReference(bank, placesMax / PLACES_OF_REFERENCE, history.turns().closed());
+  }
+
+  void requireRoomForReference(String bank) {
+    if (!hasRoomForReference(bank)) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          "references_limit",
+          "%s has used its share of the desk's limit of %d further references, and this message states no new terms: the trade stays as it is. The operator can raise the desk's heap"
+              .formatted(bank, placesMax / PLACES_OF_REFERENCE));
+    }
   }
 
   void check(Trade trade, Instant moment) {

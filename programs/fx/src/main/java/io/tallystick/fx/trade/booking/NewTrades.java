@@ -159,7 +159,9 @@ final class NewTrades {
         pending.message.requireNoObjection();
         admission.check(fresh.trade(), moment);
         history.book().requireFreeUti(fresh.trade());
-      } else if (decision instanceof Repeat) {
+      } else if (decision instanceof Repeat
+          || !admission.hasRoomForReference(pending.message.bank())) {
+        // A refused copy might be sent again as a new trade, so only its reference is dropped.
         pending.take(known);
       }
       return Optional.empty();

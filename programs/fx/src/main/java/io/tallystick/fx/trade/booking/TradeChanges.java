@@ -108,6 +108,9 @@ final class TradeChanges {
       if (message.action() == Action.AMEND) {
         message.requireNoObjection();
       }
+      if (change.needsRoomForReference()) {
+        admission.requireRoomForReference(message.bank());
+      }
       List<Posting> claims =
           change.replacement().map(one -> admit(one, change, moment)).orElse(List.of());
       return new Booking(message, change, chains.rows().changed(change, claims));
