@@ -368,7 +368,7 @@ class DaysInBrowserTest {
     anna.sign("its short positions become debts", WAITS);
     ben.approve("Suspend D");
     ben.begin("Close 2026-11-12");
-    ben.sign("No trade is left.", "value date 2026-11-12 is closed");
+    ben.sign("No matched trade is left.", "value date 2026-11-12 is closed");
 
     ben.begin("Cover USD");
     ben.enter("rate", "0,8");

@@ -5,8 +5,10 @@ import io.tallystick.base.TerminalText;
 import io.tallystick.options.ExitCode;
 import io.tallystick.options.Failure;
 import io.tallystick.tables.DiskFailure;
+import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.util.concurrent.CompletionException;
@@ -32,6 +34,10 @@ public final class Failures {
 
   /** A failure in one line for logs: code and message where it has them. */
   public static String line(Exception failure) {
+    Exception cause = failure instanceof UncheckedIOException io ? io.getCause() : own(failure);
+    if (cause instanceof FileSystemException) {
+      return TerminalText.of(ofFile(cause));
+    }
     return TerminalText.of(
         own(failure) instanceof TallystickException ours
             ? ours.code() + ": " + text(ours)

@@ -35,7 +35,7 @@ public final class WarmUp {
     if (limitMs == 0 || compiler == null || !compiler.isCompilationTimeMonitoringSupported()) {
       return;
     }
-    log.log("warming up (" + VARIABLE + "=off)", log.event("warming_up"));
+    log.log("warming up (" + VARIABLE + "=off skips this)", log.event("warming_up"));
     long beganNs = System.nanoTime();
     try {
       boolean isQuiet = false;

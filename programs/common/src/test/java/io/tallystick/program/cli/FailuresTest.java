@@ -14,6 +14,8 @@ import io.tallystick.options.grammar.Grammar;
 import io.tallystick.program.ledger.Ops;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -47,6 +49,13 @@ class FailuresTest {
             .execute("pay")
         + " "
         + err;
+  }
+
+  @Test
+  void aLogLineNamesTheCauseOfAFileFailure() {
+    AccessDeniedException denied = new AccessDeniedException("in/C");
+    assertThat(List.of(Failures.line(denied), Failures.line(new UncheckedIOException(denied))))
+        .containsOnly("in/C: permission denied");
   }
 
   @Test

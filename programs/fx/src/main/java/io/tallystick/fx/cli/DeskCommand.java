@@ -11,6 +11,7 @@ import io.tallystick.program.cli.Failures;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.ledger.Ledger;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 
@@ -45,13 +46,26 @@ abstract class DeskCommand extends LedgerCommand {
 
   /** The trade with a typed label, of any value date. */
   final TradeView find(Desk desk, String label) {
-    return desk.find(trade(label))
-        .orElseThrow(
-            () ->
-                TallystickException.of(
-                    ErrorKind.NOT_FOUND,
-                    "trade_not_found",
-                    "there is no trade " + label + ": fx trade list shows them"));
+    TradeId id = trade(label);
+    Optional<TradeView> found = desk.find(id);
+    if (found.isPresent()) {
+      return found.get();
+    }
+    Optional<TradeView> named =
+        desk.book().amendments().reference(id).flatMap(one -> desk.find(one.trade()));
+    if (named.isPresent()) {
+      throw TallystickException.of(
+          ErrorKind.NOT_FOUND,
+          "trade_not_found",
+          label
+              + " is a further reference of "
+              + named.get().trade().label()
+              + ": name that trade");
+    }
+    throw TallystickException.of(
+        ErrorKind.NOT_FOUND,
+        "trade_not_found",
+        "there is no trade " + label + ": fx trade list shows them");
   }
 
   /** An amount from the command line, in minor units. */

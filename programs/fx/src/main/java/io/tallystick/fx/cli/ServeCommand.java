@@ -155,7 +155,12 @@ final class ServeCommand extends LedgerCommand {
       tasks.every(PAUSE, Attempts.of(round(ledger), log));
       tasks.every(BETWEEN_BANK_FILES, Attempts.of(this::serveBanks, log));
       gateway.ifPresent(one -> tasks.every(Duration.ofMillis(1), Attempts.of(one::serve, log)));
-      gateway.ifPresent(one -> tasks.every(PAUSE, Attempts.of(one::listen, log)));
+      if (gateway.isPresent()) {
+        Attempts listen = Attempts.of(gateway.get()::listen, log);
+        // The ports open before the server reports that it is ready.
+        listen.run();
+        tasks.every(PAUSE, listen);
+      }
       PolicyWatch.start(tasks, ledger, log);
       health.started();
       return tasks.await();

@@ -142,14 +142,19 @@ final class DeskActions {
     long left = day.desk().settleable().filter(trade -> trade.valueDate().equals(date)).count();
     String trades =
         left == 0
-            ? "No trade is left."
+            ? "No matched trade is left."
             : Cell.counted(left, "trade")
                 + " will fail for good, unless a last settlement run settles them.";
+    long waiting = day.unmatched().filter(trade -> trade.terms().valueDate().equals(date)).count();
+    String unmatched =
+        waiting == 0
+            ? ""
+            : " " + Cell.counted(waiting, "unmatched trade") + " can then no longer settle on it.";
     String payOuts =
         day.rules().hours().isPresent() ? " The server then pays out long balances." : "";
     String effect =
         "Closes value date %s. %s A bank that is short keeps the date open.%s"
-            .formatted(date, trades, payOuts);
+            .formatted(date, trades + unmatched, payOuts);
     return atDesk("Close " + date, effect, "value-date", "close", date.toString())
         .books(Term.routine(Code.END, TradeState.FAILED + " ", ""), Term.routine(Code.PAY_OUT))
         .drastic();

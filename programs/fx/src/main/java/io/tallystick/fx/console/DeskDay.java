@@ -13,7 +13,10 @@ import io.tallystick.fx.position.PositionReader;
 import io.tallystick.fx.risk.RiskTest;
 import io.tallystick.fx.settle.Settlement;
 import io.tallystick.fx.settle.Waiting;
+import io.tallystick.fx.trade.Trade;
+import io.tallystick.fx.trade.TradeBook;
 import io.tallystick.fx.trade.TradeId;
+import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.nostro.console.NostroAccounts;
 import io.tallystick.program.console.Cell;
@@ -145,5 +148,12 @@ public record DeskDay(
       return Optional.empty();
     }
     return desk.find(id);
+  }
+
+  /** A pending replacement of a matched pair is none: it waits for the other bank's consent. */
+  Stream<Trade> unmatched() {
+    TradeBook book = desk().book();
+    return book.trades(TradeState.ALLEGED)
+        .filter(trade -> !book.get(trade.id()).change().isPending());
   }
 }

@@ -10,7 +10,6 @@ import io.tallystick.fx.trade.NearMiss;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeBook;
 import io.tallystick.fx.trade.TradeId;
-import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.nostro.console.BankTasks;
 import io.tallystick.nostro.money.BankTables;
@@ -222,13 +221,7 @@ record DeskTasks(DeskDay day, DeskActions actions) {
   }
 
   List<Task> unmatched() {
-    TradeBook book = day.desk().book();
-    // The replacement in a request to amend a matched pair waits for the other bank, not for a
-    // match.
-    List<Trade> trades =
-        book.trades(TradeState.ALLEGED)
-            .filter(trade -> !book.get(trade.id()).change().isPending())
-            .toList();
+    List<Trade> trades = day.unmatched().toList();
     if (trades.isEmpty()) {
       return List.of();
     }
@@ -237,11 +230,18 @@ record DeskTasks(DeskDay day, DeskActions actions) {
             .map(trade -> trade.terms().valueDate())
             .min(Comparator.naturalOrder())
             .orElseThrow();
+    String remedy =
+        day.desk().isClosed(first)
+            ? "Value date "
+                + first
+                + " is closed. Unless the banks amend its trades to a later date or cancel them"
+            : "Unless the banks correct or complete their captures";
     Task task =
         new Task(
                 Tone.WARN,
                 Cell.counted(trades.size(), "trade") + " without a match",
-                "Unless the banks correct or complete their captures, the first expires at "
+                remedy
+                    + ", the first expires at "
                     + day.clock().text(day.rules().matching().on(first))
                     + '.')
             .see("Unmatched trades", Links.UNMATCHED);

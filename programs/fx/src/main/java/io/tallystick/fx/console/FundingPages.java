@@ -144,7 +144,7 @@ record FundingPages(DeskDay day) {
         new Bars(
             "Net against gross",
             "To fund, as a share of the turnover",
-            "No trade is matched for " + date + '.');
+            "No matched trade of " + date + " is waiting to settle.");
     for (Saving saving : day.funding().savings().getOrDefault(date, List.of())) {
       String currency = saving.currency();
       String toFund = day.money(saving.toFund(), currency).text();

@@ -234,7 +234,7 @@ final class BankInbox implements MemberFolders.Inbox, Closeable {
   private void fail(Path file, Exception failure) {
     String reason =
         "it could not be read or answered ("
-            + failure
+            + Failures.line(failure)
             + ") and will be retried. Trades that were captured from it stay captured";
     if (retries.failed(file, reason)) {
       taken.accept(new Taken(file, Optional.empty(), reason, /* isRetried= */ true));

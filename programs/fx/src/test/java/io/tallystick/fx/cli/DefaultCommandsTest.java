@@ -285,6 +285,30 @@ class DefaultCommandsTest {
     assertThat(press(button("Close 2026-11-13"))).contains("is closed");
   }
 
+  @Test
+  void aCloseNamesItsUnmatchedTradesAndTheirRemedy() throws IOException {
+    table("matching", "cut_off,zone", "23:59:59,UTC");
+    assertThat(run("load " + folder.resolve("tables"))).as(text).isZero();
+    capture("5,A,B,buy,EUR,USD,10,11,1.1");
+    now = now.plusSeconds(86_400);
+    run("value-date open 2026-11-13");
+    assertThat(page("now")).contains("Unless the banks correct or complete");
+    assertThat(button("Close 2026-11-13").effect())
+        .contains("1 unmatched trade can then no longer");
+    press(button("Close 2026-11-13"));
+    assertThat(page("now")).contains("2026-11-13 is closed. Unless the banks amend its trades");
+  }
+
+  @Test
+  void aFurtherReferenceLeadsToItsTrade() throws IOException {
+    capture("5,A,B,buy,EUR,USD,10,11,1.1");
+    Path file =
+        Files.writeString(folder.resolve("c.csv"), "trade_id,party,action,replaces\nc,A,cancel,5");
+    assertThat(run("capture " + file)).as(text).isZero();
+    assertThat(run("trade show A/c")).isOne();
+    assertThat(text).contains("A/c is a further reference of A/5");
+  }
+
   private void capture(String... trades) throws IOException {
     String header = Files.readAllLines(folder.resolve("trades.csv")).get(0);
     String dates = ",2026-11-12,2026-11-13\n";
