@@ -5,7 +5,6 @@ import io.tallystick.api.encode.AccountNames;
 import io.tallystick.api.encode.RecordJson;
 import io.tallystick.api.encode.SubmitterText;
 import io.tallystick.api.encode.SumJson;
-import io.tallystick.api.endpoint.submission.LostOutcome;
 import io.tallystick.api.endpoint.submission.Writes;
 import io.tallystick.api.format.Json;
 import io.tallystick.api.format.TimeFields;
@@ -14,6 +13,7 @@ import io.tallystick.api.http.Answers;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.api.http.ApiSettings;
 import io.tallystick.api.http.Parameters;
+import io.tallystick.api.http.Problem;
 import io.tallystick.api.http.Response;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
@@ -172,7 +172,7 @@ public final class ReadContext {
   /** A read changes nothing, so its outcome cannot be unknown. */
   public static <T> CompletionStage<T> asRead(Throwable failure) {
     return CompletableFuture.failedStage(
-        LostOutcome.concerns(failure) ? Deadline.readTimedOut() : failure);
+        Problem.isOutcomeUnknown(failure) ? Deadline.readTimedOut() : failure);
   }
 
   /** The consistency selected by {@link #CONSISTENCY}. */

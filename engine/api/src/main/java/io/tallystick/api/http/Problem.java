@@ -169,4 +169,9 @@ public record Problem(
     }
     json.writeEndObject();
   }
+
+  public static boolean isOutcomeUnknown(Throwable failure) {
+    return unwrap(failure) instanceof TallystickException e
+        && e.kind() == ErrorKind.OUTCOME_UNKNOWN;
+  }
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.tallystick.api.encode.BinaryResults;
 import io.tallystick.api.endpoint.Edge;
-import io.tallystick.api.endpoint.submission.LostOutcome;
 import io.tallystick.api.format.Json;
 import io.tallystick.api.http.Problem;
 import io.tallystick.api.http.Response;
@@ -54,7 +53,7 @@ final class RepeatedRows {
             (response, failure) -> {
               if (failure == null) {
                 answer.complete(response);
-              } else if (LostOutcome.concerns(failure)) {
+              } else if (Problem.isOutcomeUnknown(failure)) {
                 again(Problem.unwrap(failure));
               } else {
                 answer.completeExceptionally(failure);

@@ -7,7 +7,6 @@ import io.tallystick.api.endpoint.submission.RowFates.Fate;
 import io.tallystick.api.format.Json;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.Problem;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.settlement.Body;
@@ -24,7 +23,7 @@ import java.util.function.IntFunction;
  * barrier. If every row is found, the response is that of a retry; otherwise it is 504 with the
  * rows found.
  */
-public final class LostOutcome {
+final class LostOutcome {
   private static final int GATEWAY_TIMEOUT = 504;
   private static final long RETRY_AFTER_MS = 1_000;
 
@@ -124,10 +123,5 @@ public final class LostOutcome {
 
   static boolean isUnknown(Answer answer) {
     return answer instanceof Problem problem && problem.status() == GATEWAY_TIMEOUT;
-  }
-
-  public static boolean concerns(Throwable failure) {
-    return Problem.unwrap(failure) instanceof TallystickException e
-        && e.kind() == ErrorKind.OUTCOME_UNKNOWN;
   }
 }

@@ -158,7 +158,7 @@ public final class Submissions {
               if (failure == null) {
                 return answer(answered, body, form);
               }
-              if (!LostOutcome.concerns(failure)) {
+              if (!Problem.isOutcomeUnknown(failure)) {
                 return CompletableFuture.<Answer>completedStage(Problem.from(failure));
               }
               CompletionStage<Answer> found = lookUp(body, form.ids(), form.encode());
@@ -297,7 +297,7 @@ public final class Submissions {
         .thenApply(merged)
         .exceptionallyCompose(
             failure ->
-                LostOutcome.concerns(failure)
+                Problem.isOutcomeUnknown(failure)
                     ? lookUp(body, null, merged)
                     : CompletableFuture.completedStage(Problem.from(failure)))
         .thenCompose(

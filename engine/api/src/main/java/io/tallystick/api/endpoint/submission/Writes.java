@@ -16,6 +16,7 @@ import io.tallystick.api.http.ApiSettings;
 import io.tallystick.api.http.Bodies;
 import io.tallystick.api.http.ContentTypes;
 import io.tallystick.api.http.Parameters;
+import io.tallystick.api.http.Problem;
 import io.tallystick.api.http.Response;
 import io.tallystick.protocol.member.Roles;
 import io.tallystick.settlement.Body;
@@ -252,7 +253,8 @@ public final class Writes {
         .pass(request, body)
         .exceptionallyCompose(
             failure -> {
-              CompletionStage<Answer> found = LostOutcome.concerns(failure) ? lookUp.get() : null;
+              CompletionStage<Answer> found =
+                  Problem.isOutcomeUnknown(failure) ? lookUp.get() : null;
               return found == null ? CompletableFuture.failedStage(failure) : found;
             });
   }
