@@ -22,11 +22,11 @@ class RehearsalTest {
 
   /**
    * In seed 7 the server misses a value date that has a trade. In seed 136 a return is requested
-   * while a manual pay-in is also in suspense.
+   * while a manual pay-in is also in suspense. In seed 10520 every bank is in default at once.
    */
   @ParameterizedTest
   @Tag("ci")
-  @ValueSource(ints = {7, 136})
+  @ValueSource(ints = {7, 136, 10_520})
   void seedsThatFoundSomethingHold(int seed) throws IOException {
     Run.of(seed).requireAllChecks();
   }

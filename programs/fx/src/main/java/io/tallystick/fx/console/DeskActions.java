@@ -117,6 +117,10 @@ final class DeskActions {
 
   /** Adds the pay-in of one of some banks, which can then cover a defaulter. */
   void addProviderPayIn(Task task, List<String> banks, String currency) {
+    if (banks.isEmpty()) {
+      // Every bank is in default, so the dialog would have no provider to choose.
+      return;
+    }
     Action payIn =
         PayInTasks.payIn(
                 "Record a provider's " + currency, "a liquidity provider", fx("member", "pay-in"))
