@@ -70,34 +70,13 @@ public final class ApiServer {
       Cancellable measuring) {}
 
   /**
-   * Starts a server for a node with a replica.
+   * Starts a server for a node with a replica. It sends single transfers to the actor of the
+   * account that they debit.
    *
    * @param gate authenticates requests
    * @param registry receives the server's meters; {@code /metrics} shows its whole content
    * @return fails with {@code port_in_use} (UNAVAILABLE) if the address cannot be bound
    */
-  public static CompletionStage<ApiServer> start(
-      ActorSystem system,
-      ApiSettings settings,
-      Gate gate,
-      Intake intake,
-      Queries queries,
-      Members members,
-      PrometheusMeterRegistry registry) {
-    return start(
-        system,
-        settings,
-        gate,
-        intake,
-        queries,
-        members,
-        Accounts.without(intake),
-        PublicLog.OFF,
-        DiscardedTransfers.NONE,
-        registry);
-  }
-
-  /** Starts a server that sends single transfers to the actor of the account that they debit. */
   public static CompletionStage<ApiServer> start(
       ActorSystem system,
       ApiSettings settings,

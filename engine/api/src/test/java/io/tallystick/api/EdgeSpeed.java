@@ -5,14 +5,17 @@ import com.sun.management.OperatingSystemMXBean;
 import com.typesafe.config.ConfigFactory;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.tallystick.account.actor.Accounts;
 import io.tallystick.api.decode.BinaryTransfers;
 import io.tallystick.api.decode.DecodedRows;
 import io.tallystick.api.decode.RowDecoder;
 import io.tallystick.api.encode.BinaryResults;
 import io.tallystick.api.encode.OutcomeJson;
+import io.tallystick.api.endpoint.batch.PublicLog;
 import io.tallystick.api.http.ApiSettings;
 import io.tallystick.api.http.Gate;
 import io.tallystick.protocol.TransferRequest;
+import io.tallystick.settlement.DiscardedTransfers;
 import io.tallystick.settlement.Outcome;
 import io.tallystick.settlement.Views.LedgerRow;
 import java.io.IOException;
@@ -159,6 +162,9 @@ final class EdgeSpeed {
                 engine,
                 engine,
                 TestMembers.alone(),
+                Accounts.without(engine),
+                PublicLog.OFF,
+                DiscardedTransfers.NONE,
                 new PrometheusMeterRegistry(PrometheusConfig.DEFAULT))
             .toCompletableFuture()
             .get();

@@ -30,11 +30,6 @@ public final class PolledConnection implements AutoCloseable {
   /** Whether TLS must write before it can read. */
   private boolean isWriting;
 
-  /** Creates a connection without TLS. */
-  public PolledConnection(URI server, Selector selector, ByteBuffer in, Object owner) {
-    this(server, null, selector, in, owner);
-  }
-
   /**
    * Creates a connection to the server. Does not open it.
    *

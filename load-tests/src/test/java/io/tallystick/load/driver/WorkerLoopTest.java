@@ -130,7 +130,8 @@ final class WorkerLoopTest {
       connection("slow", 0, 30 * SECOND);
       Worker worker = workers.get(0);
       worker.begin(
-          new PolledConnection(server.url(), selector, ByteBuffer.allocateDirect(1 << 16), worker));
+          new PolledConnection(
+              server.url(), null, selector, ByteBuffer.allocateDirect(1 << 16), worker));
       for (long sentNanos : new long[] {startNanos, startNanos + 30 * SECOND}) {
         assertThat(worker.send(sentNanos)).isTrue();
         await().atMost(60, TimeUnit.SECONDS).until(() -> isAnswered(worker, selector));
@@ -155,7 +156,8 @@ final class WorkerLoopTest {
       WorkerStats measured = connection("rests", 0, 0, 0);
       Worker worker = workers.get(0);
       worker.begin(
-          new PolledConnection(server.url(), selector, ByteBuffer.allocateDirect(1 << 16), worker));
+          new PolledConnection(
+              server.url(), null, selector, ByteBuffer.allocateDirect(1 << 16), worker));
       for (int request = 0; request < 3; request++) {
         assertThat(worker.send(startNanos)).isTrue();
         await().atMost(60, TimeUnit.SECONDS).until(() -> isAnswered(worker, selector));

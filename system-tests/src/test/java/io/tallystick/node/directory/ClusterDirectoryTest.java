@@ -7,7 +7,6 @@ import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Join;
-import io.tallystick.cluster.membership.ClusterMembers;
 import io.tallystick.cluster.wire.TestSystems;
 import io.tallystick.node.directory.NodeCard.Role;
 import java.time.Duration;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -46,8 +46,11 @@ class ClusterDirectoryTest {
     Cluster cluster = Cluster.get(system);
     cluster.manager().tell(Join.create(Cluster.get(nodes.get(1)).selfMember().address()));
     directories.put(
-        node,
-        ClusterDirectory.start(system, SETTINGS, () -> cards.get(node), ClusterMembers.of(system)));
+        node, ClusterDirectory.start(system, SETTINGS, () -> cards.get(node), this::addresses));
+  }
+
+  private Set<Address> addresses() {
+    return nodes.values().stream().map(TestSystems::address).collect(Collectors.toSet());
   }
 
   @AfterEach

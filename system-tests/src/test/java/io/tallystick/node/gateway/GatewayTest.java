@@ -9,8 +9,10 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Adapter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.tallystick.account.actor.Accounts;
 import io.tallystick.api.ApiServer;
 import io.tallystick.api.client.ReplicaClient;
+import io.tallystick.api.endpoint.batch.PublicLog;
 import io.tallystick.api.http.ApiSettings;
 import io.tallystick.api.http.Gate;
 import io.tallystick.cluster.forward.ForwardSettings;
@@ -23,6 +25,7 @@ import io.tallystick.node.directory.DirectorySettings;
 import io.tallystick.node.directory.NodeCard;
 import io.tallystick.node.directory.NodeCard.Role;
 import io.tallystick.node.store.ReplicaUnderTest;
+import io.tallystick.settlement.DiscardedTransfers;
 import io.tallystick.settlement.Intake;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -91,6 +94,9 @@ class GatewayTest {
                 replica.pipelines().intake(),
                 replica.queries(),
                 replica.members(),
+                Accounts.without(replica.pipelines().intake()),
+                PublicLog.OFF,
+                DiscardedTransfers.NONE,
                 new PrometheusMeterRegistry(PrometheusConfig.DEFAULT)));
     replicaDirectory =
         directory(replicaSystem, () -> replicaCard, TestSystems.address(gatewaySystem));

@@ -42,11 +42,6 @@ public final class ConnectionOptions extends ConnectionOption {
       description = "Print this help.")
   boolean help;
 
-  /** Whether to print JSON. */
-  public boolean isJson() {
-    return json;
-  }
-
   /** The name for notes, if one was given. */
   public Optional<String> by() {
     return Optional.ofNullable(by);

@@ -32,10 +32,6 @@ public final class DemoClock implements InstantSource {
     source = InstantSource.offset(real, Duration.between(real.instant(), instant()));
   }
 
-  LocalDate today() {
-    return instant().atZone(zone).toLocalDate();
-  }
-
   @Override
   public Instant instant() {
     return source.instant();

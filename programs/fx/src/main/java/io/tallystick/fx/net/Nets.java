@@ -30,15 +30,6 @@ public final class Nets {
     out.paid = MinorUnits.add(out.paid, trade.paidAmount());
   }
 
-  /** Removes one side of a trade that has ended. */
-  public void remove(Trade trade) {
-    Sums in = sums(trade, trade.receivedCurrency());
-    in.received -= trade.receivedAmount();
-    Sums out = sums(trade, trade.paidCurrency());
-    out.paid -= trade.paidAmount();
-    Checks.that(in.received >= 0 && out.paid >= 0, "only what was added is taken out");
-  }
-
   /** All net positions, by member, currency and value date. */
   public List<Net> all() {
     return new TreeMap<>(sums)

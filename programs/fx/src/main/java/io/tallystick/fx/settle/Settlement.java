@@ -125,7 +125,6 @@ public final class Settlement {
     final Map<TradeId, Waiting> refused = new LinkedHashMap<>();
     Positions positions;
     Retries retries = new Retries(WHAT);
-    int bodies;
 
     Run(Positions positions, Function<LocalDate, Effort> efforts) {
       this.positions = positions;
@@ -139,7 +138,7 @@ public final class Settlement {
       refused.values().stream()
           .filter(one -> history.book().get(one.trade()).state() == TradeState.MATCHED)
           .forEach(waiting::add);
-      return new SettlementRun(settled, waiting, bodies);
+      return new SettlementRun(settled, waiting);
     }
 
     /** Goes through the open value dates once. Returns false if another pass is required. */
@@ -202,7 +201,6 @@ public final class Settlement {
       switch (result.kind()) {
         case DONE -> {
           settled.addAll(trades);
-          bodies++;
           retries = new Retries(WHAT);
         }
         case TURN_TAKEN -> retries.after(result);

@@ -8,11 +8,10 @@ import java.util.List;
  *
  * @param settled trades settled by this run, in order
  * @param waiting trades of open value dates that have to wait, in order of capture
- * @param bodies number of requests that moved money
  */
-public record SettlementRun(List<MatchedTrade> settled, List<Waiting> waiting, int bodies) {
+public record SettlementRun(List<MatchedTrade> settled, List<Waiting> waiting) {
   /** A run without any trades. */
-  public static final SettlementRun NOTHING = new SettlementRun(List.of(), List.of(), 0);
+  public static final SettlementRun NOTHING = new SettlementRun(List.of(), List.of());
 
   public SettlementRun {
     settled = List.copyOf(settled);

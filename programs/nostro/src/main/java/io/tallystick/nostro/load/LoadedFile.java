@@ -101,9 +101,4 @@ public final class LoadedFile {
   public int foreignAnswers() {
     return foreignAnswers;
   }
-
-  /** Number of new open items. */
-  public int open() {
-    return entries.getOrDefault(Purpose.OPEN, 0) + entries.getOrDefault(Purpose.PERHAPS_TYPED, 0);
-  }
 }

@@ -63,18 +63,6 @@ final class ClientMemory implements RecordVisitor {
     return bodies.values();
   }
 
-  SentBody body(long number) {
-    return bodies.get(number);
-  }
-
-  Iterable<SentRow> transfers() {
-    return transfers.values();
-  }
-
-  int transferIds() {
-    return transfers.size();
-  }
-
   @Override
   public void body(ClientBody body, long nanos, long rowsPosition) {
     bodies.put(body.number(), new SentBody(body, nanos));
