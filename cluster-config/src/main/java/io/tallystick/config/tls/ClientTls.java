@@ -35,24 +35,15 @@ public final class ClientTls {
    */
   public static SSLContext of(
       Optional<Path> folder, Optional<Path> certificate, Optional<Path> key) {
-    return context(
-        folder,
-        () ->
-            certificate.isPresent()
-                ? KeyStores.presenting(certificate.get(), key.orElseThrow())
-                : folder.isPresent() ? own(folder.get()) : new KeyManager[0]);
-  }
-
-  private interface Shown {
-    KeyManager[] read() throws IOException, GeneralSecurityException;
-  }
-
-  private static SSLContext context(Optional<Path> folder, Shown shown) {
     Optional<Path> authorities = folder.map(path -> path.resolve("ca.crt"));
     try {
       SSLContext context = SSLContext.getInstance("TLS");
       TrustManager[] trust = authorities.isPresent() ? KeyStores.trusting(authorities.get()) : null;
-      context.init(shown.read(), trust, null);
+      KeyManager[] keys =
+          certificate.isPresent()
+              ? KeyStores.presenting(certificate.get(), key.orElseThrow())
+              : folder.isPresent() ? own(folder.get()) : new KeyManager[0];
+      context.init(keys, trust, null);
       return context;
     } catch (IOException | GeneralSecurityException problem) {
       throw PemFiles.malformed(

@@ -105,7 +105,6 @@ public final class Amounts {
   }
 
   private static TallystickException refused(String code, String text, String rule) {
-    return TallystickException.field(
-        ErrorKind.INVALID, code, "amount", text, TallystickException.NO_ROW, rule);
+    return TallystickException.field(ErrorKind.INVALID, code, "amount", text, rule);
   }
 }

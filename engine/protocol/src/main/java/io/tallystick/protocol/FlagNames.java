@@ -35,12 +35,7 @@ final class FlagNames {
       }
     }
     throw TallystickException.field(
-        ErrorKind.INVALID,
-        "flag_unknown",
-        "flags",
-        name,
-        TallystickException.NO_ROW,
-        "one of " + known());
+        ErrorKind.INVALID, "flag_unknown", "flags", name, "one of " + known());
   }
 
   private String known() {

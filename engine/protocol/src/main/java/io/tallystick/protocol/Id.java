@@ -1,11 +1,10 @@
 package io.tallystick.protocol;
 
+import io.tallystick.base.Digests;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.base.TallystickException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
@@ -138,7 +137,6 @@ public record Id(long high, long low) {
           "id_reference",
           "id",
           text,
-          TallystickException.NO_ROW,
           "@scope/name can only refer to something that exists; it is not valid as a new id");
     }
     return ofForm(form, text, scope);
@@ -146,7 +144,7 @@ public record Id(long high, long low) {
 
   public static Id ofName(String scope, String name) {
     String hashed = "tallystick:" + scope + ":" + NameText.composed(name);
-    byte[] hash = sha256().digest(hashed.getBytes(StandardCharsets.UTF_8));
+    byte[] hash = Digests.sha256().digest(hashed.getBytes(StandardCharsets.UTF_8));
     return new Id(bigEndian(hash, 0), bigEndian(hash, 8));
   }
 
@@ -269,17 +267,7 @@ public record Id(long high, long low) {
     return Long.reverseBytes(LittleEndian.getLong(bytes, at));
   }
 
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, "sha256_missing", "this Java has no SHA-256", e);
-    }
-  }
-
   private static TallystickException malformed(String text, String rule) {
-    return TallystickException.field(
-        ErrorKind.INVALID, "id_malformed", "id", text, TallystickException.NO_ROW, rule);
+    return TallystickException.field(ErrorKind.INVALID, "id_malformed", "id", text, rule);
   }
 }

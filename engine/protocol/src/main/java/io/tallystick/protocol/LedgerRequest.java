@@ -140,7 +140,6 @@ public final class LedgerRequest {
           "ledger_code_malformed",
           "code",
           code,
-          TallystickException.NO_ROW,
           "a ledger's code is a capital letter followed by up to 15 of A-Z 0-9 . _ -");
     }
     java.util.Arrays.fill(b, at, at + BYTES, (byte) 0);

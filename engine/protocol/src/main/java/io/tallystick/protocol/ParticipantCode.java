@@ -54,12 +54,7 @@ public final class ParticipantCode {
 
   public static TallystickException malformed(String code) {
     return TallystickException.field(
-        ErrorKind.INVALID,
-        "participant_code_malformed",
-        "code",
-        code,
-        TallystickException.NO_ROW,
-        "1 to 32 of A-Z a-z 0-9 -");
+        ErrorKind.INVALID, "participant_code_malformed", "code", code, "1 to 32 of A-Z a-z 0-9 -");
   }
 
   /** One of the four 8-byte words of a code. */

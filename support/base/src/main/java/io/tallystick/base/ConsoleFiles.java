@@ -2,8 +2,6 @@ package io.tallystick.base;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
@@ -93,13 +91,9 @@ public final class ConsoleFiles {
   }
 
   private static PageFile file(String name, byte[] bytes) {
-    try {
-      byte[] digest = MessageDigest.getInstance("SHA-256").digest(bytes);
-      String tag = '"' + HexFormat.of().formatHex(digest, 0, 8) + '"';
-      return new PageFile(TYPES.get(name.substring(name.lastIndexOf('.') + 1)), tag, bytes);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has SHA-256", e);
-    }
+    byte[] digest = Digests.sha256().digest(bytes);
+    String tag = '"' + HexFormat.of().formatHex(digest, 0, 8) + '"';
+    return new PageFile(TYPES.get(name.substring(name.lastIndexOf('.') + 1)), tag, bytes);
   }
 
   private static String chartsVersion() {

@@ -265,7 +265,6 @@ final class FileImport<T> {
         e.code(),
         e.field(),
         e.value(),
-        TallystickException.NO_ROW,
         file
             + " "
             + place

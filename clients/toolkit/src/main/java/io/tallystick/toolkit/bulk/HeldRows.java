@@ -62,7 +62,6 @@ final class HeldRows {
           column + "_" + reason.code(),
           column,
           null,
-          TallystickException.NO_ROW,
           reason.words() + " (" + text + ")");
     }
   }

@@ -118,11 +118,6 @@ final class ImportLedgers implements LedgerSource {
 
   private static TallystickException refused(String currency, String reason) {
     return TallystickException.field(
-        ErrorKind.UNPROCESSABLE,
-        "ledger_unknown",
-        AccountColumns.CURRENCY,
-        currency,
-        TallystickException.NO_ROW,
-        reason);
+        ErrorKind.UNPROCESSABLE, "ledger_unknown", AccountColumns.CURRENCY, currency, reason);
   }
 }

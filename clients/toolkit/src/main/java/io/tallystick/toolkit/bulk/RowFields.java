@@ -80,13 +80,11 @@ final class RowFields {
     try {
       return conversion.get();
     } catch (TallystickException e) {
-      throw TallystickException.field(
-          e.kind(), e.code(), column, e.value(), TallystickException.NO_ROW, e.getMessage());
+      throw TallystickException.field(e.kind(), e.code(), column, e.value(), e.getMessage());
     }
   }
 
   static TallystickException invalid(String column, String value, String rule) {
-    return TallystickException.field(
-        ErrorKind.INVALID, column + "_invalid", column, value, TallystickException.NO_ROW, rule);
+    return TallystickException.field(ErrorKind.INVALID, column + "_invalid", column, value, rule);
   }
 }

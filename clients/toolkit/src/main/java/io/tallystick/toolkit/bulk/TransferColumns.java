@@ -246,7 +246,6 @@ final class TransferColumns {
           "amount_malformed",
           AMOUNT,
           row.raw(AMOUNT),
-          TallystickException.NO_ROW,
           "below zero: swap the debit and credit accounts, and remove the sign");
     }
     if (!text.isEmpty()) {

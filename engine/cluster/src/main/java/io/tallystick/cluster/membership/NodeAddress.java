@@ -60,8 +60,7 @@ public record NodeAddress(String host, int port) {
   }
 
   private static TallystickException malformed(String field, String text, String rule) {
-    return TallystickException.field(
-        ErrorKind.INVALID, "address_malformed", field, text, TallystickException.NO_ROW, rule);
+    return TallystickException.field(ErrorKind.INVALID, "address_malformed", field, text, rule);
   }
 
   private static boolean outside(int port) {

@@ -45,12 +45,7 @@ public final class Hash {
 
   private static TallystickException malformed(String hex) {
     return TallystickException.field(
-        ErrorKind.INVALID,
-        "hash_malformed",
-        "hash",
-        hex,
-        TallystickException.NO_ROW,
-        "a hash has 64 hex digits");
+        ErrorKind.INVALID, "hash_malformed", "hash", hex, "a hash has 64 hex digits");
   }
 
   public void copyTo(byte[] out, int offset) {

@@ -1,26 +1,17 @@
 package io.tallystick.protocol.hash;
 
 import io.tallystick.base.Checks;
+import io.tallystick.base.Digests;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import java.security.DigestException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /** SHA-256 (FIPS 180-4) with reused state and buffers. Not thread-safe. */
 public final class Sha256 {
   public static final int BYTES = 32;
 
-  private final MessageDigest digest;
-
-  public Sha256() {
-    try {
-      digest = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, "sha256_missing", "this Java runtime has no SHA-256", e);
-    }
-  }
+  private final MessageDigest digest = Digests.sha256();
 
   public void update(byte value) {
     digest.update(value);

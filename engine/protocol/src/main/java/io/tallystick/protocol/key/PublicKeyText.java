@@ -39,7 +39,6 @@ public final class PublicKeyText {
   }
 
   private static TallystickException malformed(String text, String field) {
-    return TallystickException.field(
-        ErrorKind.INVALID, "public_key_malformed", field, text, TallystickException.NO_ROW, RULE);
+    return TallystickException.field(ErrorKind.INVALID, "public_key_malformed", field, text, RULE);
   }
 }

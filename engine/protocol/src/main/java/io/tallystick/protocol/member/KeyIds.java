@@ -1,12 +1,10 @@
 package io.tallystick.protocol.member;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.base.Digests;
 import io.tallystick.protocol.Id;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * Derives the id of a key: the first 128 bits (big-endian) of SHA-256 over {@code tallystick:key:},
@@ -19,15 +17,10 @@ public final class KeyIds {
   private KeyIds() {}
 
   public static Id of(int type, byte[] publicKey) {
-    try {
-      MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-      sha256.update(("tallystick:key:" + type + ":").getBytes(StandardCharsets.US_ASCII));
-      ByteBuffer hash = ByteBuffer.wrap(sha256.digest(publicKey));
-      return new Id(hash.getLong(), hash.getLong());
-    } catch (NoSuchAlgorithmException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, "sha256_missing", "this Java has no SHA-256", e);
-    }
+    MessageDigest sha256 = Digests.sha256();
+    sha256.update(("tallystick:key:" + type + ":").getBytes(StandardCharsets.US_ASCII));
+    ByteBuffer hash = ByteBuffer.wrap(sha256.digest(publicKey));
+    return new Id(hash.getLong(), hash.getLong());
   }
 
   public static String text(Id id) {

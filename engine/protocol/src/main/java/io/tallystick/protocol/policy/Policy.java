@@ -186,11 +186,6 @@ public record Policy(
 
   private static TallystickException invalid(Object value, String field, String rule) {
     return TallystickException.field(
-        ErrorKind.INVALID,
-        "policy_invalid",
-        field,
-        value.toString(),
-        TallystickException.NO_ROW,
-        rule);
+        ErrorKind.INVALID, "policy_invalid", field, value.toString(), rule);
   }
 }

@@ -12,23 +12,13 @@ import io.tallystick.program.ledger.Settled;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
-import java.time.temporal.ChronoUnit;
 
-/** Writes payment orders for the settlement bank. A repeated pay-out writes the same file. */
-public final class PaymentFile {
-  private final Path folder;
-  private final Tables tables;
-
-  /**
-   * Payment files in a folder.
-   *
-   * @param tables with the banks' names and BICs
-   */
-  public PaymentFile(Path folder, Tables tables) {
-    this.folder = folder;
-    this.tables = tables;
-  }
-
+/**
+ * Writes payment orders for the settlement bank. A repeated pay-out writes the same file.
+ *
+ * @param tables with the banks' names and BICs
+ */
+public record PaymentFile(Path folder, Tables tables) {
   /** Writes the file of a settled pay-out. */
   public Path write(Payment payment, Settled paid) throws IOException {
     Order order =
@@ -37,7 +27,7 @@ public final class PaymentFile {
             payment.reference(),
             BigDecimal.valueOf(payment.amount(), Money.scale(payment.currency())),
             payment.currency(),
-            paid.time().truncatedTo(ChronoUnit.SECONDS),
+            paid.time(),
             party(MemberName.NETWORK),
             party(payment.member()));
     return Pacs009.write(folder, payment.member(), order);

@@ -5,16 +5,16 @@ import io.tallystick.cards.file.Kind;
 import io.tallystick.cards.file.RecordNote;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.ledger.Lookups;
 import io.tallystick.cards.presentment.FinishedFile;
 import io.tallystick.cards.table.Catalogue;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.Lookup;
 import io.tallystick.program.ledger.NumberedTransfers;
 import io.tallystick.program.ledger.Settled;
 import java.time.Instant;
-import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -45,13 +45,11 @@ final class DisputableSales {
     NumberedTransfers files = new NumberedTransfers(ledger, number -> ids.file(member, number));
     int first = Math.max(1, files.lastAt(fromNs).number());
     List<Integer> sequences = IntStream.rangeClosed(first, files.last().number()).boxed().toList();
-    Iterator<Lookup> ends =
-        ledger
-            .findAll(sequences.stream().map(one -> ids.fileFinished(member, one)).toList())
-            .iterator();
+    Map<Integer, Settled> ends =
+        Lookups.settled(ledger, sequences, one -> ids.fileFinished(member, one));
     long sum = 0;
     for (int sequence : sequences) {
-      Optional<Settled> end = ends.next().transfer();
+      Optional<Settled> end = Optional.ofNullable(ends.get(sequence));
       Optional<FinishedFile> file =
           end.flatMap(FinishedFile::of).filter(FinishedFile::hasAllTotals);
       if (file.isEmpty()) {

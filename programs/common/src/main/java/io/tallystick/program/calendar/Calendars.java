@@ -69,7 +69,6 @@ public final class Calendars {
         MISSING,
         "currency",
         currency,
-        TallystickException.NO_ROW,
         reason + ": state the value date instead of a tenor");
   }
 }

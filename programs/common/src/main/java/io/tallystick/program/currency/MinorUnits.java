@@ -61,7 +61,6 @@ public final class MinorUnits {
   }
 
   private static TallystickException refused(String code, String field, String text, String rule) {
-    return TallystickException.field(
-        ErrorKind.INVALID, code, field, text, TallystickException.NO_ROW, rule);
+    return TallystickException.field(ErrorKind.INVALID, code, field, text, rule);
   }
 }

@@ -1,8 +1,8 @@
 package io.tallystick.fx.report;
 
 import io.tallystick.fx.currency.Scales;
+import io.tallystick.program.cli.Money;
 import java.math.BigDecimal;
-import java.util.Locale;
 
 /** Formats amounts for people, with thousands separators and the ledger's decimal places. */
 public record Amounts(Scales scales) {
@@ -10,7 +10,7 @@ public record Amounts(Scales scales) {
 
   /** An amount of a currency. */
   public String of(long minor, String currency) {
-    return format(minor, scales.of(currency));
+    return Money.format(minor, scales.of(currency));
   }
 
   /** An amount for programs, without thousands separators. */
@@ -25,10 +25,6 @@ public record Amounts(Scales scales) {
 
   /** US cents as dollars, for totals across currencies. */
   public static String dollars(long cents) {
-    return format(cents, CENTS_PLACES);
-  }
-
-  private static String format(long minor, int places) {
-    return String.format(Locale.ROOT, "%,." + places + "f", BigDecimal.valueOf(minor, places));
+    return Money.format(cents, CENTS_PLACES);
   }
 }

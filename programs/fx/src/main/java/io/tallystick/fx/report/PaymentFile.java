@@ -9,13 +9,11 @@ import io.tallystick.program.ledger.Settled;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
-import java.time.Instant;
 
 /**
  * Writes the payment order of a pay-out for the nostro bank. The same pay-out yields the same file.
  */
 public record PaymentFile(Path folder, DeskRules rules) {
-  private static final long NANOS_PER_SECOND = 1_000_000_000;
   private static final Party DESK = new Party("", "The currency desk");
 
   /** Writes the order of a recorded pay-out. */
@@ -31,7 +29,7 @@ public record PaymentFile(Path folder, DeskRules rules) {
             payment.reference(),
             BigDecimal.valueOf(payment.amount(), rules.scales().of(currency)),
             currency,
-            Instant.ofEpochSecond(paid.timestampNs() / NANOS_PER_SECOND),
+            paid.time(),
             DESK,
             new Party("", name.isEmpty() ? payment.bank() : name)));
   }

@@ -1,0 +1,18 @@
+package io.tallystick.base;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+/** Creates digests that every Java runtime must provide. */
+public final class Digests {
+  private Digests() {}
+
+  public static MessageDigest sha256() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw TallystickException.of(
+          ErrorKind.INTERNAL, "sha256_missing", "this Java has no SHA-256", e);
+    }
+  }
+}
