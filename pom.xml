@@ -160,6 +160,7 @@
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-node</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cli</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-fx</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-nostro</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-simulation</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-persistence</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cluster-config</artifactId><version>${project.version}</version></dependency>
