@@ -148,6 +148,11 @@ final class Office {
     ended(server.connection, server.output);
   }
 
+  /** False if the server was killed in its last round. */
+  boolean isServing(Program program) {
+    return servers.containsKey(program);
+  }
+
   /** The tasks have threads of their own in production, so any order can occur. */
   private boolean round(Server server) {
     Collections.shuffle(server.tasks, world.random);

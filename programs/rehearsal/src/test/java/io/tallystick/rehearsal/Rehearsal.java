@@ -119,9 +119,12 @@ final class Rehearsal {
     world.passTo(day, time);
     servers.forEach(office::serve);
     if (time.equals(Scheme.DESK_CLOSES)) {
-      // The close waits for a round that has read the members' files.
+      // The close waits for a round that has read the members' files, so a kill postpones it.
+      boolean hasRead = office.isServing(Program.FX);
       office.serve(Program.FX);
-      auditor.noteClose();
+      if (hasRead && office.isServing(Program.FX)) {
+        auditor.noteClose();
+      }
     }
   }
 
