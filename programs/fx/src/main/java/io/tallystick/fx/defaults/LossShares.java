@@ -42,7 +42,7 @@ record LossShares(DefaultContext desk, PastTrades past) {
       throw refused("members_missing", "all members are suspended: reinstate one first");
     }
     Set<LocalDate> days = new TreeSet<>(desk.book().shortDays(bank));
-    days.addAll(new ReversedPayIns(desk, bank).shortDays());
+    days.addAll(new UnfundedDates(desk, bank).shortDays());
     Map<String, BigDecimal> weights = new TreeMap<>();
     for (LocalDate day : days) {
       past.bookOf(day)

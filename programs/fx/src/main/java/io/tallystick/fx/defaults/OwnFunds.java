@@ -155,7 +155,7 @@ record OwnFunds(
         refunded += Math.max(0, Math.min(change - ownPart, position));
       } else if (change > 0 ? INFLOWS.contains(row.code()) : row.code() != Code.LOSS_SHARE) {
         // A loss share is set off against the unfunded part of the balance first.
-        if (row.code() == Code.PAY_OUT && !row.note().startsWith(ReversedPayIns.TAKEN_BACK)) {
+        if (row.code() == Code.PAY_OUT && !row.note().startsWith(UnfundedDates.TAKEN_BACK)) {
           withdrawn += Math.min(own, -change);
         }
         own += change;

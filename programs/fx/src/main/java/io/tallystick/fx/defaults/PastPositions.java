@@ -48,8 +48,20 @@ record PastPositions(DefaultContext desk) {
     return positions;
   }
 
+  /** Minor units of a member's loss shares that were not collected yet. */
+  long shareDue(String member, String currency, long atNs) {
+    String account = Accounts.lossShare(member, currency);
+    return -desk.ledger().balances(List.of(account), atNs).get(account).net();
+  }
+
+  /** The position that the collection of those shares would have left. */
+  long afterShares(String member, String currency, long atNs) {
+    return of(member, currency, atNs) - shareDue(member, currency, atNs);
+  }
+
+  /** Whether a member was short of any currency, or lacked the money for a loss share. */
   boolean wasShort(String member, long atNs) {
-    return desk.currencies().stream().anyMatch(currency -> of(member, currency, atNs) < 0);
+    return desk.currencies().stream().anyMatch(currency -> afterShares(member, currency, atNs) < 0);
   }
 
   /** Whether any member was short of a currency, or owed a loss share in it. */

@@ -1,7 +1,7 @@
 package io.tallystick.fx.funding;
 
 import io.tallystick.client.UserData;
-import io.tallystick.fx.defaults.ReversedPayIns;
+import io.tallystick.fx.defaults.UnfundedDates;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.ledger.Ids;
@@ -104,7 +104,7 @@ public final class DeskMoney implements MemberMoney {
                 ids.of("taken-back/" + member + '/' + currency + '/' + reference),
                 Code.PAY_OUT,
                 Accounts.paidIn(member, currency, amount).back())
-            .with((ReversedPayIns.TAKEN_BACK + ' ' + text).strip()));
+            .with((UnfundedDates.TAKEN_BACK + ' ' + text).strip()));
     chain.addAll(beside(false, amount, nostro, "taken-back " + reference));
     return chain;
   }

@@ -339,6 +339,41 @@ class DefaultTest extends DeskCase {
     assertThat(position("A", "USD")).isEqualTo(12_100 - 5_400);
   }
 
+  /**
+   * B has 4,400 and owes a share of 3,600 on Monday. It trades with C on Friday and A on Monday.
+   */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # cents to C | cents to A | who bears B's loss
+          3300         | 1100       | A 900, C 2700
+          880          | 880        | A 480, C 480
+          770          | 1100       | A 1070
+          """)
+  void aDateCountsIfItsCloseLeftTooLittleForAShareThatWasDueLater(
+      long friday, long monday, String shares) {
+    captureFor(1, "B/4 buys EUR %d from C for USD %d".formatted(friday * 10 / 11, friday));
+    captureFor(4, "B/5 buys EUR %d from A for USD %d".formatted(monday * 10 / 11, monday));
+    payIn("A", "EUR", 1_000);
+    suspend();
+    desk.closeDay(THURSDAY);
+    openFriday();
+    shareLoss();
+    assertThat(desk.closeDay(FRIDAY).shorts()).isEmpty();
+    now = now.plus(Duration.ofDays(3));
+    desk.openDay(FRIDAY.plusDays(3));
+    assertThat(desk.closeDay(FRIDAY.plusDays(3)).shorts())
+        .containsExactly(new ShortBank("B", "USD", 3_600 + friday + monday - 4_400));
+
+    approved(() -> desk.defaults().suspend("B", ""));
+    approved(() -> desk.defaults().shareLoss("B", "USD", ""));
+    assertThat(desk.defaults().book().claims("B", "USD"))
+        .map(claim -> claim.member() + ' ' + claim.share())
+        .containsExactly(shares.split(", "));
+  }
+
   @Test
   void settledTradesOfEveryShortDayCount() {
     captureFor(1, "D/4 buys EUR 1000 from C for USD 1100");

@@ -20,10 +20,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the value dates that a bank funded with pay-ins which its settlement bank has reversed
- * since. A reversal counts unless a later close found the bank without a short position.
+ * Finds the value dates that a bank funded with money that it could not keep: a pay-in which its
+ * settlement bank has reversed since, or a balance which it owed as a loss share. Such a date
+ * counts unless a later close found the bank able to pay all that it owed.
  */
-public final class ReversedPayIns {
+public final class UnfundedDates {
   /** Begins the note of the debit that takes a pay-in back. */
   public static final String TAKEN_BACK = "taken back by the bank:";
 
@@ -46,7 +47,7 @@ public final class ReversedPayIns {
     }
   }
 
-  ReversedPayIns(DefaultContext desk, String bank) {
+  UnfundedDates(DefaultContext desk, String bank) {
     this.desk = desk;
     this.bank = bank;
     this.past = new PastPositions(desk);
@@ -57,7 +58,7 @@ public final class ReversedPayIns {
     }
   }
 
-  /** The value dates at whose close the bank would have been short without those pay-ins. */
+  /** The value dates at whose close the bank would have been short without that money. */
   List<LocalDate> shortDays() {
     long soundNs =
         closes(0)
@@ -67,20 +68,27 @@ public final class ReversedPayIns {
             .map(Close::atNs)
             .orElse(0L);
     List<Reversal> reversals = reversals(soundNs);
-    long firstNs = reversals.stream().mapToLong(Reversal::paidInNs).min().orElse(Long.MAX_VALUE);
+    long firstNs = reversals.stream().mapToLong(Reversal::paidInNs).reduce(soundNs, Math::min);
     return closes(firstNs)
-        .filter(close -> wouldBeShort(close, reversals))
+        .filter(
+            close -> lackedPayIn(close, reversals) || (close.atNs > soundNs && lackedShare(close)))
         .map(Close::valueDate)
         .toList();
   }
 
-  private boolean wouldBeShort(Close close, List<Reversal> reversals) {
+  private boolean lackedShare(Close close) {
+    return desk.currencies().stream()
+        .filter(currency -> past.shareDue(bank, currency, close.atNs) > 0)
+        .anyMatch(currency -> past.afterShares(bank, currency, close.atNs) < 0);
+  }
+
+  private boolean lackedPayIn(Close close, List<Reversal> reversals) {
     return reversals.stream()
         .filter(one -> one.funded(close))
         .collect(Collectors.toMap(Reversal::currency, Reversal::amount, Long::sum))
         .entrySet()
         .stream()
-        .anyMatch(sum -> past.of(bank, sum.getKey(), close.atNs) < sum.getValue());
+        .anyMatch(sum -> past.afterShares(bank, sum.getKey(), close.atNs) < sum.getValue());
   }
 
   /** The closes after a time; newest first, except that a held date comes when it was closed. */
