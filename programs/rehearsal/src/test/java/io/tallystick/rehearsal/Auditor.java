@@ -95,6 +95,10 @@ final class Auditor {
     return manualPayIns.contains(payment.name());
   }
 
+  boolean isEveryBankSuspended() {
+    return suspendedBanks.containsAll(Scheme.BANKS);
+  }
+
   boolean isSuspendedFromCards(String member) {
     return balances.getOrDefault("suspended:" + member, 0L) != 0;
   }
@@ -346,7 +350,7 @@ final class Auditor {
     boolean hasDealt =
         settled.stream().anyMatch(trade -> trade.isBetween(loss.defaulter, loss.member));
     Check.NO_BYSTANDER_LOSES.that(
-        hasDealt || share <= total / (Scheme.BANKS.size() - exempt.size()) + 1,
+        hasDealt || share <= total / Math.max(1, Scheme.BANKS.size() - exempt.size()) + 1,
         "%s, more than an equal share, without a trade with it",
         what);
     for (Trade trade : settled) {

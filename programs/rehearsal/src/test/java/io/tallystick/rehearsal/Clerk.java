@@ -116,10 +116,17 @@ final class Clerk {
           when(givesUpOn(dialog, dialog.argument(0)), complete(dialog));
       case "member draw" -> when(givesUpOn(dialog, dialog.argument(0)), dialog);
       case "member suspend" -> when(world.fault(20), complete(dialog));
-      case "default reinstate" -> when(!world.isCalm() || isNoLossAhead(), complete(dialog));
+      case "default reinstate" -> when(mayReinstate(dialog.argument(0)), complete(dialog));
       case "default cover" -> cover(dialog);
       default -> Optional.of(complete(dialog));
     };
+  }
+
+  /** While every bank is suspended, nobody can share a loss. */
+  private boolean mayReinstate(String member) {
+    return !world.isCalm()
+        || isNoLossAhead()
+        || (auditor.isEveryBankSuspended() && !payers.neverPays(Program.FX, member));
   }
 
   /**
