@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,9 +42,10 @@ public final class UnfundedDates {
   /** The first close of a value date, whether or not a short bank kept the date open. */
   private record Close(LocalDate valueDate, long atNs) {}
 
-  private record Reversal(String currency, long amount, long paidInNs, long reversedNs) {
+  /** The pay-in funded the closes between the two times. */
+  private record Reversal(String currency, long amount, long sinceNs, long reversedNs) {
     boolean funded(Close close) {
-      return paidInNs < close.atNs && close.atNs < reversedNs;
+      return sinceNs < close.atNs && close.atNs < reversedNs;
     }
   }
 
@@ -60,15 +62,9 @@ public final class UnfundedDates {
 
   /** The value dates at whose close the bank would have been short without that money. */
   List<LocalDate> shortDays() {
-    long soundNs =
-        closes(0)
-            .filter(close -> !desk.book().held().contains(close.valueDate))
-            .filter(close -> !past.wasShort(bank, close.atNs))
-            .findFirst()
-            .map(Close::atNs)
-            .orElse(0L);
+    long soundNs = lastCloseNs(atNs -> !past.wasShort(bank, atNs));
     List<Reversal> reversals = reversals(soundNs);
-    long firstNs = reversals.stream().mapToLong(Reversal::paidInNs).reduce(soundNs, Math::min);
+    long firstNs = reversals.stream().mapToLong(Reversal::sinceNs).reduce(soundNs, Math::min);
     return closes(firstNs)
         .filter(
             close -> lackedPayIn(close, reversals) || (close.atNs > soundNs && lackedShare(close)))
@@ -125,10 +121,28 @@ public final class UnfundedDates {
         .filter(row -> row.movement().credit().equals(taken.debit()))
         .filter(row -> row.movement().amount() == taken.amount())
         .min(Comparator.comparingLong(row -> Math.abs(row.timestampNs() - reportedNs)))
-        .map(
-            payIn ->
-                new Reversal(
-                    taken.ledger(), taken.amount(), payIn.timestampNs(), debit.timestampNs()));
+        .map(this::fundedSinceNs)
+        .map(sinceNs -> new Reversal(taken.ledger(), taken.amount(), sinceNs, debit.timestampNs()));
+  }
+
+  /** A late pay-in also funded the earlier closes whose short position it repaid. */
+  private long fundedSinceNs(Settled payIn) {
+    String currency = payIn.movement().ledger();
+    long paidInNs = payIn.timestampNs();
+    LongPredicate wasSound = atNs -> past.afterShares(bank, currency, atNs) >= 0;
+    return wasSound.test(paidInNs - 1)
+        ? paidInNs
+        : lastCloseNs(atNs -> atNs < paidInNs && wasSound.test(atNs));
+  }
+
+  /** Of the closes that keep no date open; 0 if none qualifies. */
+  private long lastCloseNs(LongPredicate qualifies) {
+    return closes(0)
+        .filter(close -> !desk.book().held().contains(close.valueDate))
+        .mapToLong(Close::atNs)
+        .filter(qualifies)
+        .findFirst()
+        .orElse(0);
   }
 
   private Stream<Settled> find(int code, long fromNs, long toNs) {

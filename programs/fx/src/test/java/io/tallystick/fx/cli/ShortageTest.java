@@ -157,6 +157,32 @@ class ShortageTest extends BankedDesk {
         .contains("shares in HKD: " + shares);
   }
 
+  /** D pays for its trade with P in time, and for the later ones only after their closes. */
+  @ParameterizedTest
+  @CsvSource({"A, A 6000.00", "A B, A 6000.00 B 6000.00"})
+  void aReversedLatePayInFallsOnTheClosesWhoseShortPositionItRepaid(String sellers, String shares)
+      throws IOException {
+    payIn("D", "HKD", 6000);
+    long unpaid = -6000;
+    for (String seller : ("P " + sellers).split(" ", -1)) {
+      trade("D", seller, 1000);
+      payIn(seller, "SGD", 1000);
+      close();
+      ledger.pass(Duration.ofDays(1));
+      unpaid += 6000;
+    }
+    String late = payIn("D", "HKD", unpaid);
+    close();
+    assertThat(desk().defaults().book().defaulters()).isEmpty();
+    entry("HKD", "RC", unpaid, late);
+    approved("default suspend D");
+
+    ok("default share-loss D HKD");
+    assertThat(ledger.awaitingApproval())
+        .extracting(WaitingRow::note)
+        .contains("shares in HKD: " + shares);
+  }
+
   @Test
   void noMemberBearsMoreThanTheApproverSaw() throws IOException {
     closeWithDShort();
