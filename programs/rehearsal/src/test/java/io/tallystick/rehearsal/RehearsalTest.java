@@ -27,7 +27,17 @@ class RehearsalTest {
   @ParameterizedTest
   @Tag("ci")
   @ValueSource(
-      ints = {7, 136, 10_520, 378_295_963, 378_296_173, 378_296_241, 940_565_258, 940_565_588})
+      ints = {
+        7,
+        136,
+        10_520,
+        378_295_963,
+        378_296_173,
+        378_296_241,
+        940_565_258,
+        940_565_588,
+        940_565_892
+      })
   void seedsThatFoundSomethingHold(int seed) throws IOException {
     Run.of(seed).requireAllChecks();
   }

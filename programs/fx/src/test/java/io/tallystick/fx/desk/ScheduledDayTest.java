@@ -441,6 +441,28 @@ class ScheduledDayTest extends DeskCase implements DayEvents {
     assertThat(folder.resolve("reports/2026-11-12.html")).exists();
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3, 4, 5})
+  void aServerThatIsKilledUntilTheNextCloseWritesEveryOrder(int requests) throws IOException {
+    capture(TRADE);
+    fund();
+    at("05:00");
+    at("17:00");
+    ledger.loseAnswerAfter(requests);
+    assertThatThrownBy(() -> at("17:00:03")).isInstanceOf(InMemoryLedger.AnswerLostException.class);
+
+    start();
+    now = now.plus(Duration.ofDays(1)).minusSeconds(3);
+    desk.closeDay(Samples.VALUE_DATE);
+    round();
+    now = now.plusSeconds(3);
+    assertThat(round()).contains("closed, 0 failed");
+    now = Instant.ofEpochSecond(0, ledger.newestNs()).plusSeconds(61);
+    round();
+    assertThat(List.of(balance("A", "EUR"), balance("B", "USD"))).containsOnly(0L);
+    assertThat(folder.resolve("payments").toFile().list()).hasSize(2);
+  }
+
   @Override
   public void opened(LocalDate valueDate) {
     events.add("opened " + valueDate);

@@ -121,6 +121,7 @@ final class DayPayOuts {
           .filter(desk::isPaidOut)
           .forEach(payments::add);
     }
+    payments.addAll(rounds.unwrittenBefore(next.valueDate()));
     unfinished = payments;
     requested.clear();
     round = next;

@@ -8,6 +8,7 @@ import io.tallystick.fx.report.LongBalance;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
 import io.tallystick.nostro.orderbook.OrderRequests;
 import io.tallystick.program.forgotten.ForgottenPayOuts;
 import io.tallystick.program.forgotten.PayOutTerms;
@@ -15,8 +16,10 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -26,6 +29,8 @@ import java.util.stream.Stream;
  * owed, so money that arrives for later value dates stays. Not thread-safe.
  */
 record PayOutRounds(DayContext day, DayRecords records) {
+  /** The rounds of earlier value dates in which a server looks for orders that nobody wrote. */
+  private static final int RECENT_ROUNDS = 5;
 
   /** The pay-outs that are fixed for a round and its follow-ups. */
   List<Payment> payments(Round round) {
@@ -44,6 +49,22 @@ record PayOutRounds(DayContext day, DayRecords records) {
       }
     }
     return payments;
+  }
+
+  /**
+   * The pay-outs of earlier value dates whose server ended between the booking and the file. Orders
+   * through a nostro account are left out, since an unwritten one is a task of the operators.
+   */
+  List<Payment> unwrittenBefore(LocalDate valueDate) {
+    NavigableSet<LocalDate> dates = new TreeSet<>(day.desk().closedDays());
+    dates.addAll(day.desk().defaults().book().held());
+    return dates.headSet(valueDate, false).descendingSet().stream()
+        .flatMap(date -> Stream.of(new Round(date, true), new Round(date, false)))
+        .filter(round -> records.fixed(round).isPresent())
+        .limit(RECENT_ROUNDS)
+        .flatMap(round -> payments(round).stream())
+        .filter(one -> !records.isEnded(one) && day.desk().isPaidOut(one) && order(one).isEmpty())
+        .toList();
   }
 
   private List<Round> fixed(Round round) {
@@ -112,10 +133,12 @@ record PayOutRounds(DayContext day, DayRecords records) {
 
   private boolean isMade(Payment payment) {
     return day.desk().isPaidOut(payment)
-        && OrderBook.of(day.program().money(day.ledger()))
-            .find(PaymentOrder.payOut(payment.bank(), payment.currency(), payment.reference()))
-            .filter(order -> order.state().isMoneyBack())
-            .isEmpty();
+        && order(payment).filter(order -> order.state().isMoneyBack()).isEmpty();
+  }
+
+  private Optional<Placed> order(Payment payment) {
+    return OrderBook.of(day.program().money(day.ledger()))
+        .find(PaymentOrder.payOut(payment.bank(), payment.currency(), payment.reference()));
   }
 
   private static void add(List<LongBalance> balances, Payable of, long amount) {
