@@ -122,7 +122,7 @@ final class Clerk {
     };
   }
 
-  /** While every bank is suspended, nobody can share a loss. */
+  /** The desk shares no loss while every bank is suspended. */
   private boolean mayReinstate(String member) {
     return !world.isCalm()
         || isNoLossAhead()

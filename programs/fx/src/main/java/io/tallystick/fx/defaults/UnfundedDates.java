@@ -74,8 +74,11 @@ public final class UnfundedDates {
 
   private boolean lackedShare(Close close) {
     return desk.currencies().stream()
-        .filter(currency -> past.shareDue(bank, currency, close.atNs) > 0)
-        .anyMatch(currency -> past.afterShares(bank, currency, close.atNs) < 0);
+        .anyMatch(
+            currency -> {
+              long share = past.shareDue(bank, currency, close.atNs);
+              return share > 0 && past.of(bank, currency, close.atNs) < share;
+            });
   }
 
   private boolean lackedPayIn(Close close, List<Reversal> reversals) {

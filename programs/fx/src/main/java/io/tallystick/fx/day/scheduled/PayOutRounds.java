@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * owed, so money that arrives for later value dates stays. Not thread-safe.
  */
 record PayOutRounds(DayContext day, DayRecords records) {
-  /** The rounds of earlier value dates in which a server looks for orders that nobody wrote. */
+  /** How many rounds of earlier value dates a server searches for unwritten orders. */
   private static final int RECENT_ROUNDS = 5;
 
   /** The pay-outs that are fixed for a round and its follow-ups. */
