@@ -22,10 +22,11 @@ public record ProcessNote(long pid, Instant started) {
 
   /** The process, if it is still running. */
   public Optional<ProcessHandle> running() {
+    // isAlive comes last, since a zombie that is reaped meanwhile has no state left to read.
     return ProcessHandle.of(pid)
-        .filter(ProcessHandle::isAlive)
         .filter(process -> sameStart(process.info()))
-        .filter(process -> !isDefunct(pid));
+        .filter(process -> !isDefunct(pid))
+        .filter(ProcessHandle::isAlive);
   }
 
   private boolean sameStart(ProcessHandle.Info info) {
@@ -35,8 +36,8 @@ public record ProcessNote(long pid, Instant started) {
   }
 
   /**
-   * Whether the process is a zombie. In a container whose first process never reaps its children,
-   * it would otherwise count as running for ever.
+   * Whether the process is a zombie (Z), or is being reaped (X). In a container whose first process
+   * never reaps its children, a zombie would otherwise count as running for ever.
    */
   private static boolean isDefunct(long pid) {
     Path stat = Path.of("/proc", Long.toString(pid), "stat");
@@ -46,7 +47,7 @@ public record ProcessNote(long pid, Instant started) {
     try {
       String line = Files.readString(stat, StandardCharsets.ISO_8859_1);
       int state = line.lastIndexOf(')') + 2;
-      return state < line.length() && line.charAt(state) == 'Z';
+      return state < line.length() && "ZX".indexOf(line.charAt(state)) >= 0;
     } catch (IOException gone) {
       return true;
     }
