@@ -15,12 +15,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -54,6 +57,9 @@ final class ClusterMembershipTest {
 
     private volatile Optional<Address> leader = Optional.empty();
 
+    /** Which peers follow it while it leads, by their numbers; by default all. */
+    private volatile UnaryOperator<Optional<Set<Integer>>> following = UnaryOperator.identity();
+
     Node(String host, int port) {
       system =
           ActorSystem.create(
@@ -85,6 +91,8 @@ final class ClusterMembershipTest {
     void join(List<NodeAddress> peers) {
       SortedMap<Integer, NodeAddress> addresses = new TreeMap<>();
       peers.forEach(peer -> addresses.put(addresses.size() + 1, peer));
+      Set<Integer> others = new TreeSet<>(addresses.keySet());
+      others.removeIf(node -> addresses.get(node).equals(inPeers));
       ClusterMembership.join(
           system,
           addresses,
@@ -96,6 +104,7 @@ final class ClusterMembershipTest {
             looks.incrementAndGet();
             return leader;
           },
+          () -> following.apply(Optional.of(others)),
           downed::countDown,
           LOOK_INTERVAL);
     }
@@ -160,6 +169,32 @@ final class ClusterMembershipTest {
   private void giveUpTheSecond() {
     Cluster.get(first.system).manager().tell(new Down(second.address));
     Awaitility.await().atMost(PATIENCE).until(() -> first.members() == 1);
+  }
+
+  /** The old nodes would host its accounts, and settle its transfers in their own epoch. */
+  @Test
+  void aRecoveredNodeStaysOutOfTheClusterOfNodesThatDoNotFollowIt() {
+    joinBoth();
+    Node recovered = start(IPV4, 0);
+    recovered.leader = Optional.of(recovered.address);
+    recovered.following = all -> Optional.of(Set.of());
+    recovered.join(first, second, recovered);
+    Awaitility.await().atMost(PATIENCE).until(recovered::isUp);
+    assertThat(recovered.members()).isEqualTo(1);
+    assertThat(first.members()).isEqualTo(2);
+  }
+
+  @Test
+  void aNewLeaderWaitsForItsFollowersAndThenJoinsTheirCluster() {
+    joinBoth();
+    Node elected = start(IPV4, 0);
+    elected.leader = Optional.of(elected.address);
+    elected.following = all -> Optional.empty();
+    elected.join(first, second, elected);
+    elected.awaitLooks();
+    assertThat(elected.members()).isZero();
+    elected.following = UnaryOperator.identity();
+    Awaitility.await().atMost(PATIENCE).until(() -> elected.isUp() && elected.members() == 3);
   }
 
   @Test

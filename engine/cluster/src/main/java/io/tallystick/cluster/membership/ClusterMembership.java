@@ -24,17 +24,23 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The node's membership in the Akka cluster, which determines where the actors of guarded accounts
- * run. Raft membership is independent of it. A node joins only after a confirmed read barrier, so
- * that a node without contact to the majority cannot form its own cluster. If no peer is in a
- * cluster, only Raft's leader forms one; the others join the leader.
+ * The node's membership in the Akka cluster, which determines where the actors of accounts run.
+ * Raft membership is independent of it. A node joins only after a confirmed read barrier, so that a
+ * node without contact to the majority cannot form its own cluster. If no peer is in a cluster,
+ * only Raft's leader forms one; the others join the leader.
+ *
+ * <p>An account's actor settles in the history of the node that hosts it. So a leader joins only
+ * nodes that follow it: after a recovery, the other peers may still run in the epoch that has
+ * ended.
  *
  * <p>Two separate clusters would never merge, so a node in the wrong one leaves it and restarts in
  * the other. A node is in the wrong cluster if
@@ -69,8 +75,9 @@ public final class ClusterMembership {
 
   private final ActorContext<Object> context;
   private final Cluster cluster;
-  private final List<Address> peers;
+  private final SortedMap<Integer, Address> peers = new TreeMap<>();
   private final Supplier<Optional<Address>> leader;
+  private final Supplier<Optional<Set<Integer>>> following;
   private final Duration lookInterval;
   private final JoinDeadline joinDeadline;
 
@@ -87,16 +94,16 @@ public final class ClusterMembership {
       ActorContext<Object> context,
       SortedMap<Integer, NodeAddress> peers,
       Supplier<Optional<Address>> leader,
+      Supplier<Optional<Set<Integer>>> following,
       Duration lookInterval) {
     this.context = context;
     this.cluster = Cluster.get(context.getSystem());
-    this.peers =
-        peers.values().stream()
-            .map(at -> AkkaAddresses.of(context.getSystem().name(), at.host(), at.port()))
-            // Akka refuses a whole list of seed nodes if it cannot use one of them.
-            .filter(AkkaAddresses::isUsable)
-            .toList();
+    String name = context.getSystem().name();
+    peers.forEach((node, at) -> this.peers.put(node, AkkaAddresses.of(name, at.host(), at.port())));
+    // Akka refuses a whole list of seed nodes if it cannot use one of them.
+    this.peers.values().removeIf(address -> !AkkaAddresses.isUsable(address));
     this.leader = leader;
+    this.following = following;
     this.lookInterval = lookInterval;
     this.joinDeadline = new JoinDeadline(turn());
   }
@@ -107,6 +114,7 @@ public final class ClusterMembership {
    * @param ordered queries the order; repeated until it succeeds, since a node outside the cluster
    *     would make guarded accounts unavailable to its callers, and a leader outside to everyone
    * @param leader the leader's address, as far as this node knows
+   * @param following the nodes that follow this one; empty unless a majority does
    * @param downed called if the cluster removes this node while it runs
    */
   public static void join(
@@ -114,6 +122,7 @@ public final class ClusterMembership {
       SortedMap<Integer, NodeAddress> peers,
       Supplier<? extends CompletionStage<?>> ordered,
       Supplier<Optional<Address>> leader,
+      Supplier<Optional<Set<Integer>>> following,
       Runnable downed,
       Duration lookInterval) {
     Behavior<Object> watching =
@@ -121,7 +130,7 @@ public final class ClusterMembership {
             context ->
                 Behaviors.withTimers(
                     timers ->
-                        new ClusterMembership(context, peers, leader, lookInterval)
+                        new ClusterMembership(context, peers, leader, following, lookInterval)
                             .watching(timers, ordered, downed)));
     system.systemActorOf(watching, NAME, Props.empty()).tell(Step.BEGIN);
   }
@@ -224,7 +233,7 @@ public final class ClusterMembership {
     }
     Member self = cluster.selfMember();
     UniqueAddress incarnation = new UniqueAddress(self.address(), self.uniqueAddress().longUid());
-    for (Address peer : peers) {
+    for (Address peer : peers.values()) {
       if (!peer.equals(self.address())) {
         Adapter.toClassic(context.getSystem())
             .actorSelection(peer + "/system/" + NAME)
@@ -249,12 +258,16 @@ public final class ClusterMembership {
     if (isInside() || asked.equals(Optional.of(leads))) {
       return;
     }
-    asked = Optional.of(leads);
     List<Address> seeds = new ArrayList<>(List.of(leads));
     if (leads.equals(cluster.selfMember().address())) {
+      Optional<Set<Integer>> nodes = following.get();
+      if (nodes.isEmpty()) {
+        return;
+      }
       // The first node in the list forms a cluster if none of the others is in one.
-      peers.stream().filter(peer -> !peer.equals(leads)).forEach(seeds::add);
+      nodes.get().stream().filter(peers::containsKey).map(peers::get).forEach(seeds::add);
     }
+    asked = Optional.of(leads);
     cluster.manager().tell(new JoinSeedNodes(seeds));
   }
 
@@ -286,7 +299,7 @@ public final class ClusterMembership {
 
   /** Nodes with the same reason restart one after the other. */
   private int turn() {
-    return peers.indexOf(cluster.selfMember().address());
+    return List.copyOf(peers.values()).indexOf(cluster.selfMember().address());
   }
 
   private boolean isInside() {

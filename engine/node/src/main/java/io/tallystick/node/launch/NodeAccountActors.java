@@ -81,6 +81,7 @@ final class NodeAccountActors {
           place.peers().addresses(),
           () -> started.thenCompose(over -> pipelines.appliedBarrier()),
           OrderedSide.of(Adapter.toClassic(system)).orElseThrow()::leader,
+          () -> ordering.status().followingNodes(),
           downed,
           ClusterMembership.LOOK_INTERVAL);
       NodeMeters.bind(registry, Cluster.get(system));
