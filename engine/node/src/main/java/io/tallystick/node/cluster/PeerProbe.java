@@ -27,8 +27,11 @@ import java.util.stream.Stream;
  * nodes would take it for a member, and form a new group with it.
  */
 public final class PeerProbe {
-  /** How long a node may take to respond, ms. It includes the handshake with a new process. */
-  private static final long WAIT_MS = 15_000;
+  /**
+   * How long a node may take to respond, ms. It outlasts Akka's timeout of 20 s for a handshake
+   * that the node began with this address while no process was listening.
+   */
+  private static final long WAIT_MS = 30_000;
 
   /** Once a leader has responded, a node that is still silent decides little. */
   private static final long WAIT_AFTER_LEADER_MS = 3_000;
