@@ -33,6 +33,7 @@ import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.cli.Attempts;
+import io.tallystick.program.file.OrderNotWritten;
 import io.tallystick.program.forgotten.ForgottenPayOuts;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.memory.InMemoryLedger;
@@ -460,6 +461,29 @@ class ScheduledDayTest extends DeskCase implements DayEvents {
     now = Instant.ofEpochSecond(0, ledger.newestNs()).plusSeconds(61);
     round();
     assertThat(List.of(balance("A", "EUR"), balance("B", "USD"))).containsOnly(0L);
+    assertThat(folder.resolve("payments").toFile().list()).hasSize(2);
+  }
+
+  @Test
+  void aPayOutWhoseFileCannotBeWrittenRaisesOneAlarmAndIsWrittenLater() throws IOException {
+    capture(TRADE);
+    fund();
+    at("05:00");
+    at("17:00");
+    Path obstacle = Files.writeString(folder.resolve("payments"), "");
+    assertThatThrownBy(() -> at("17:00:03")).isInstanceOf(OrderNotWritten.class);
+    assertThat(events)
+        .filteredOn(event -> event.startsWith("pay_out_refused"))
+        .singleElement()
+        .asString()
+        .contains("day-2026-11-12-A of EUR 100.00 waits for its file");
+
+    now = Instant.ofEpochSecond(0, ledger.newestNs()).plusSeconds(61);
+    assertThatThrownBy(this::round).isInstanceOf(OrderNotWritten.class);
+    assertThat(events).noneMatch(event -> event.startsWith("pay_out_refused"));
+
+    Files.delete(obstacle);
+    round();
     assertThat(folder.resolve("payments").toFile().list()).hasSize(2);
   }
 

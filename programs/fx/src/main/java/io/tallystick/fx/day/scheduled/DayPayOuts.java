@@ -13,6 +13,7 @@ import io.tallystick.nostro.desk.PayOuts;
 import io.tallystick.nostro.desk.PayOuts.Paid;
 import io.tallystick.nostro.load.BankFolder;
 import io.tallystick.program.cli.Failures;
+import io.tallystick.program.file.OrderNotWritten;
 import io.tallystick.program.forgotten.Due;
 import io.tallystick.program.inbox.Retries;
 import io.tallystick.program.ledger.PaymentOutcome;
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +54,9 @@ final class DayPayOuts {
   private final DeskPayOuts payOuts;
   private final Retries<Payment> retries;
   private final Map<Payment, Instant> requested = new HashMap<>();
+
+  /** The pay-outs of whose missing file the operators have been told. */
+  private final Set<Payment> unwritten = new HashSet<>();
 
   /** Of no value date until the first has begun. */
   private Round round = new Round(LocalDate.MIN, false);
@@ -124,6 +129,7 @@ final class DayPayOuts {
     payments.addAll(rounds.unwrittenBefore(next.valueDate()));
     unfinished = payments;
     requested.clear();
+    unwritten.clear();
     round = next;
   }
 
@@ -156,6 +162,19 @@ final class DayPayOuts {
       } else if (pay(payment)) {
         end(payment);
       }
+    } catch (OrderNotWritten e) {
+      if (unwritten.add(payment)) {
+        day.events()
+            .alarm(
+                "pay_out_refused",
+                "pay-out %s of %s waits for its file, which cannot be written: %s"
+                    .formatted(
+                        payment.reference(),
+                        day.balances().text(payment.currency(), payment.amount()),
+                        Failures.ofFile(e.getCause())));
+      }
+      // Further pay-outs would be booked without their files too.
+      throw e;
     } catch (TallystickException e) {
       if (Failures.isOutage(e)) {
         throw e;
