@@ -16,6 +16,7 @@ import io.tallystick.system.FreePorts;
 import io.tallystick.system.Keyspace;
 import io.tallystick.system.Ran;
 import io.tallystick.system.SharedCassandra;
+import io.tallystick.system.SignedBanks;
 import io.tallystick.system.TestCluster;
 import io.tallystick.system.TestNode;
 import java.io.IOException;
@@ -326,6 +327,11 @@ class ClusterRecoveryTest {
 
     for (int node : List.of(2, 3)) {
       assertThat(group.node(node).awaitStop()).isEqualTo(NodeExit.OTHER_HISTORY);
+    }
+    // Embedded nodes still listen, as a process does for the seconds that its stop takes.
+    for (int node : List.of(2, 3)) {
+      assertThat(group.node(node).post("/v1/transfers", SignedBanks.transfer("t-9", "a", "b")))
+          .satisfies(refused -> assertThat(refused.statusCode()).as(refused.body()).isEqualTo(503));
     }
     Payments.pay(recovered, 4, 4);
     assertThat(Payments.settled(recovered)).containsExactly("t-1", "t-2", "t-4");

@@ -136,19 +136,8 @@ public final class Pipelines implements AutoCloseable {
   }
 
   private Void stopTaking(Throwable problem) {
-    parts
-        .admission()
-        .set(
-            Admission.Watcher.RECOVERY,
-            TallystickException.retry(
-                ErrorKind.UNAVAILABLE,
-                "node_failed",
-                "the node has failed and is stopping",
-                5_000));
+    RuntimeException unavailable = parts.admission().fail();
     stages.flight.failAll("the node failed", true);
-    RuntimeException unavailable =
-        TallystickException.retry(
-            ErrorKind.UNAVAILABLE, "node_failed", "the node has failed and is stopping", 5_000);
     leading.completeExceptionally(problem);
     stages.appliedIndex.fail(unavailable);
     stages.sealedIndex.fail(unavailable);

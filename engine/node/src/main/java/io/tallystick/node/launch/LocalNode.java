@@ -83,7 +83,7 @@ public final class LocalNode implements RunningNode {
     this.wallNanos = wallNanos;
     this.progress = progress;
     this.folder = new NodeFolder(options.data());
-    this.end = new NodeEnd(folder);
+    this.end = new NodeEnd(folder, admission);
   }
 
   /** Starts a node; if a part fails, stops those already started. */
@@ -327,7 +327,13 @@ public final class LocalNode implements RunningNode {
         cluster.serveGateways(parts.system(), parts.ordering(), opened.queries());
       }
       cluster.serves(url.toString());
-      teardown.add("lead", cluster::resign);
+      teardown.add(
+          "lead",
+          () -> {
+            if (!end.hasOtherHistory()) {
+              cluster.resign();
+            }
+          });
     }
   }
 

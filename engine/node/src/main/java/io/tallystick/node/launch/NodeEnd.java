@@ -11,6 +11,7 @@ import io.tallystick.ordering.members.RemovalNotice;
 import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.journal.HistoryVerdict;
+import io.tallystick.pipeline.ingress.Admission;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -25,12 +26,14 @@ final class NodeEnd implements NodeCluster.Ends {
   static final int CATCH_UP = -1;
 
   private final NodeFolder folder;
+  private final Admission admission;
   private final RemovalNotice removal = new RemovalNotice();
   private final AtomicReference<Throwable> failure = new AtomicReference<>();
   private final CompletableFuture<Integer> code = new CompletableFuture<>();
 
-  NodeEnd(NodeFolder folder) {
+  NodeEnd(NodeFolder folder, Admission admission) {
     this.folder = folder;
+    this.admission = admission;
   }
 
   /** Waits for the first reason to stop; returns its code. */
@@ -48,6 +51,8 @@ final class NodeEnd implements NodeCluster.Ends {
 
   /** An essential part of the node failed. */
   void failed(Throwable problem) {
+    // First, since a stop takes seconds, and whatever settles in an ended epoch is lost.
+    admission.fail();
     fenceIfEnded(problem);
     failure.compareAndSet(null, problem);
     if (problem instanceof TallystickException known && known.kind() == ErrorKind.DAMAGED) {
@@ -74,6 +79,14 @@ final class NodeEnd implements NodeCluster.Ends {
             unwritable.getMessage());
       }
     }
+  }
+
+  /**
+   * Whether this node's history has been replaced, or has a rival. The node must then not hand over
+   * the lead: a successor that has yet to learn of it would settle with this node's vote.
+   */
+  boolean hasOtherHistory() {
+    return code.getNow(NodeExit.STOPPED) == NodeExit.OTHER_HISTORY;
   }
 
   /** Throws what has already made the node fail, so that its start does not report success. */

@@ -1,5 +1,6 @@
 package io.tallystick.pipeline.ingress;
 
+import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -27,6 +28,15 @@ public final class Admission {
           changed[watcher.ordinal()] = reason;
           return changed;
         });
+  }
+
+  /** Refuses all further bodies, because the node has failed. Returns the refusal. */
+  public TallystickException fail() {
+    TallystickException failed =
+        TallystickException.retry(
+            ErrorKind.UNAVAILABLE, "node_failed", "the node has failed and is stopping", 5_000);
+    set(Watcher.RECOVERY, failed);
+    return failed;
   }
 
   /** The first reason to refuse; null if there is none. */
