@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -66,7 +68,8 @@ public final class WholeFile {
 
   /**
    * Writes a file or replaces it atomically. On failure an existing file is unchanged and no
-   * unfinished one is left.
+   * unfinished one is left. The failure never names the unfinished file: that name is random, and a
+   * server logs a failure again whenever its message changes.
    */
   public static void write(Path file, Content content) throws IOException {
     WholeFile whole = new WholeFile(file);
@@ -77,18 +80,32 @@ public final class WholeFile {
       }
       whole.finish();
       isFinished = true;
-    } catch (FileSystemException named) {
-      throw named;
+    } catch (FileSystemException e) {
+      throw whole.unfinished.toString().equals(e.getFile()) ? named(file, e) : e;
     } catch (IOException e) {
       // Errors such as a full disk do not name the file.
-      FileSystemException named = new FileSystemException(file.toString(), null, e.getMessage());
-      named.initCause(e);
-      throw named;
+      throw named(file, e);
     } finally {
-      if (!isFinished) {
+      if (!isFinished && Files.exists(whole.unfinished)) {
         whole.drop();
       }
     }
+  }
+
+  /** Keeps the two types by which callers tell a wrong path from a failing disk. */
+  private static FileSystemException named(Path file, IOException cause) {
+    FileSystemException named;
+    if (cause instanceof AccessDeniedException) {
+      named = new AccessDeniedException(file.toString());
+    } else if (cause instanceof NoSuchFileException) {
+      named = new NoSuchFileException(file.toString());
+    } else {
+      String reason =
+          cause instanceof FileSystemException known ? known.getReason() : cause.getMessage();
+      named = new FileSystemException(file.toString(), null, reason);
+    }
+    named.initCause(cause);
+    return named;
   }
 
   /** Starts the file; call it once. Closing the stream forces its content to disk. */

@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
@@ -50,6 +52,29 @@ class WholeFileTest {
         .withMessage(file + ": No space left on device");
     assertThat(file).hasContent("before");
     assertThat(names(folder)).containsExactly("day.csv");
+  }
+
+  @Test
+  void aFailureNamesTheFileOrItsObstacleAndNeverTheUnfinishedFile() throws IOException {
+    Path obstacle = Files.writeString(folder.resolve("payments"), "");
+    Path taken = Files.createDirectory(folder.resolve("day.csv"));
+    Path removed = folder.resolve("removed/day.csv");
+
+    assertThatIOException()
+        .isThrownBy(() -> WholeFile.write(obstacle.resolve("order.xml"), out -> out.write(1)))
+        .isInstanceOf(FileAlreadyExistsException.class)
+        .withMessage(obstacle.toString());
+    assertThatIOException()
+        .isThrownBy(() -> WholeFile.write(taken, out -> out.write(1)))
+        .withMessage(taken + ": Is a directory");
+    assertThatIOException()
+        .isThrownBy(
+            () ->
+                WholeFile.write(
+                    removed, out -> Files.move(removed.getParent(), folder.resolve("moved"))))
+        .isInstanceOf(NoSuchFileException.class)
+        .withMessage(removed.toString());
+    assertThat(names(folder)).containsExactlyInAnyOrder("payments", "day.csv", "moved");
   }
 
   /** Writes to /dev/full fail as on a full disk. */
