@@ -14,6 +14,7 @@ import io.tallystick.fx.defaults.Payable;
 import io.tallystick.fx.defaults.book.Order;
 import io.tallystick.fx.funding.Payment;
 import io.tallystick.fx.funding.bank.DeskBank;
+import io.tallystick.fx.funding.bank.DeskPayOuts;
 import io.tallystick.fx.funding.bank.OpenDesk;
 import io.tallystick.fx.ledger.Ids;
 import io.tallystick.fx.load.DeskTables;
@@ -26,6 +27,7 @@ import io.tallystick.fx.trade.Terms;
 import io.tallystick.fx.trade.Tolerance;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeState;
+import io.tallystick.nostro.desk.OrderFolder;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.orderbook.ForgottenDecisions;
@@ -485,6 +487,56 @@ class ScheduledDayTest extends DeskCase implements DayEvents {
     Files.delete(obstacle);
     round();
     assertThat(folder.resolve("payments").toFile().list()).hasSize(2);
+  }
+
+  @Test
+  void aRestartedServerNamesEveryBookedPayOutThatLacksItsFile() throws IOException {
+    capture(TRADE);
+    fund();
+    at("05:00");
+    at("17:00");
+    Files.writeString(folder.resolve("payments"), "");
+    assertThatThrownBy(() -> at("17:00:03")).isInstanceOf(OrderNotWritten.class);
+    now = Instant.ofEpochSecond(0, ledger.newestNs()).plusSeconds(10);
+    assertThatThrownBy(this::round).isInstanceOf(OrderNotWritten.class);
+    assertThat(List.of(balance("A", "EUR"), balance("B", "USD"))).containsOnly(0L);
+
+    start();
+    now = Instant.ofEpochSecond(0, ledger.newestNs()).plusSeconds(61);
+    assertThatThrownBy(this::round).isInstanceOf(OrderNotWritten.class);
+
+    assertThat(events)
+        .filteredOn(event -> event.startsWith("pay_out_refused"))
+        .satisfiesExactly(
+            first -> assertThat(first).contains("day-2026-11-12-A of EUR 100.00 waits"),
+            second -> assertThat(second).contains("day-2026-11-12-B of USD 110.00 waits"));
+  }
+
+  @Test
+  void aManualPayOutWhoseFileCannotBeWrittenRaisesOneAlarm() throws IOException {
+    fund();
+    Path obstacle = Files.writeString(folder.resolve("payments"), "");
+    DeskPayOuts manual =
+        new DeskPayOuts(
+            ledger,
+            opened,
+            new DeskBank(opened),
+            OrderFolder.ofServer(folder, rules.calendars()),
+            obstacle);
+    Payment payment = new Payment("A", "USD", 1_000, "out-1", /* byHand= */ true, "");
+    assertThatThrownBy(() -> manual.payAtOnce(payment)).isInstanceOf(OrderNotWritten.class);
+
+    assertThatThrownBy(day::finishPayOuts).isInstanceOf(OrderNotWritten.class);
+    assertThatThrownBy(day::finishPayOuts).isInstanceOf(OrderNotWritten.class);
+
+    assertThat(events)
+        .singleElement()
+        .asString()
+        .startsWith("pay_out_refused")
+        .contains("out-1 of USD 10.00 waits for its file", obstacle + ": a file has this name");
+    Files.delete(obstacle);
+    day.finishPayOuts();
+    assertThat(obstacle.toFile().list()).hasSize(1);
   }
 
   @Override

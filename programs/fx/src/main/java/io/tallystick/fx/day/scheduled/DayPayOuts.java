@@ -7,6 +7,7 @@ import io.tallystick.fx.defaults.Shortfall;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.funding.Payment;
 import io.tallystick.fx.funding.PaymentResult;
+import io.tallystick.fx.funding.bank.AnnouncedPayOuts;
 import io.tallystick.fx.funding.bank.DeskPayOuts;
 import io.tallystick.nostro.desk.OrderFolder;
 import io.tallystick.nostro.desk.PayOuts;
@@ -107,7 +108,14 @@ final class DayPayOuts {
 
   /** Writes the orders of manual pay-outs whose command ended after the booking. */
   void finishManual() throws IOException {
-    payOuts.finish(day.events()::ordered);
+    try {
+      payOuts.finish(day.events()::ordered);
+    } catch (OrderNotWritten e) {
+      AnnouncedPayOuts.beside(day.folders().payments())
+          .withoutOrder(desk)
+          .forEach(payment -> alarmUnwritten(payment, e));
+      throw e;
+    }
   }
 
   private void begin(Round next) {
@@ -163,16 +171,11 @@ final class DayPayOuts {
         end(payment);
       }
     } catch (OrderNotWritten e) {
-      if (unwritten.add(payment)) {
-        day.events()
-            .alarm(
-                "pay_out_refused",
-                "pay-out %s of %s waits for its file, which cannot be written: %s"
-                    .formatted(
-                        payment.reference(),
-                        day.balances().text(payment.currency(), payment.amount()),
-                        Failures.ofFile(e.getCause())));
-      }
+      alarmUnwritten(payment, e);
+      unfinished.stream()
+          .filter(other -> !unwritten.contains(other))
+          .filter(other -> desk.isPaidOut(other) && !records.isEnded(other))
+          .forEach(other -> alarmUnwritten(other, e));
       // Further pay-outs would be booked without their files too.
       throw e;
     } catch (TallystickException e) {
@@ -181,19 +184,28 @@ final class DayPayOuts {
       }
       if (retries.failed(payment, e.code())
           && !(e.code().equals(FUNDS_NEEDED) && desk.isPaidOut(payment))) {
-        day.events()
-            .alarm(
-                "pay_out_refused",
-                "pay-out %s of %s is not made: %s"
-                    .formatted(
-                        payment.reference(),
-                        day.balances().text(payment.currency(), payment.amount()),
-                        Failures.line(e)));
+        alarm(payment, "is not made: " + Failures.line(e));
       }
       if (Set.of("order_withdrawn", Treasury.REFERENCE_USED).contains(e.code())) {
         end(payment);
       }
     }
+  }
+
+  private void alarmUnwritten(Payment payment, OrderNotWritten failure) {
+    if (unwritten.add(payment)) {
+      alarm(
+          payment,
+          "waits for its file, which cannot be written: " + Failures.ofFile(failure.getCause()));
+    }
+  }
+
+  private void alarm(Payment payment, String problem) {
+    String amount = day.balances().text(payment.currency(), payment.amount());
+    day.events()
+        .alarm(
+            "pay_out_refused",
+            "pay-out %s of %s %s".formatted(payment.reference(), amount, problem));
   }
 
   /** Returns whether nothing is left to do. */
