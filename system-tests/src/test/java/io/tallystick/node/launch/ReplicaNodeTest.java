@@ -15,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A replica that has to restart within its process, and is stopped in the meantime. */
 @Tag("ci")
@@ -104,5 +106,24 @@ class ReplicaNodeTest {
             });
     first.stopped.complete(NodeEnd.CATCH_UP);
     assertThat(run(node).get(PATIENCE_S, TimeUnit.SECONDS)).isEqualTo(NodeExit.DAMAGED);
+  }
+
+  /** A supervisor restarts a node after 16, but not after 11 or 13. */
+  @ParameterizedTest
+  @CsvSource({
+    "UNAVAILABLE, not_ready,           16",
+    "DAMAGED,     segments_damaged,    11",
+    "CONFLICT,    history_newer_epoch, 13"
+  })
+  void aDownedNodeThatCannotRejoinSaysWhetherToStartItAgain(ErrorKind kind, String code, int exit)
+      throws Exception {
+    ReplicaNode node =
+        new ReplicaNode(
+            first,
+            behind -> {
+              throw TallystickException.of(kind, code, "the start is refused");
+            });
+    first.stopped.complete(NodeExit.DOWNED);
+    assertThat(run(node).get(PATIENCE_S, TimeUnit.SECONDS)).isEqualTo(exit);
   }
 }

@@ -125,7 +125,7 @@ final class ReplicaNode implements RunningNode {
         return NodeExit.STOPPED;
       }
       LOG.error("the node cannot be restarted within its process", problem);
-      return behind ? NodeExit.of(problem) : NodeExit.DOWNED;
+      return behind ? NodeExit.of(problem) : NodeExit.ofRefusedStart(problem, NodeExit.DOWNED);
     }
   }
 
