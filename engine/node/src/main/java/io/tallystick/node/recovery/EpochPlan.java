@@ -200,9 +200,9 @@ final class EpochPlan {
     }
     return List.of(
         start
-            + " Have callers resend what they sent after "
+            + " Have callers resend every request that had no answer by "
             + Instant.ofEpochSecond(0, kept.timeNs())
-            + ", and repeat the revocations, policies and blocks made since.",
+            + ", and every later one. Repeat the revocations, policies and blocks made since.",
         "For cards and fx: bank import the statements from that day on, and resolve all that bank"
             + " reconcile lists.",
         "Run ./tallystick pay-out resume, and let order files go to the banks again.");
