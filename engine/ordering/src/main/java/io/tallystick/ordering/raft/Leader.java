@@ -23,6 +23,7 @@ final class Leader {
   private final Map<ReplicaId, Progress> followers = new TreeMap<>();
 
   private final Replication replication;
+  private final CommitWatch commits;
   private final ReadRounds reads = new ReadRounds();
 
   /**
@@ -51,13 +52,15 @@ final class Leader {
 
   private long transferDeadlineNanos;
 
-  Leader(ReplicaState state) {
+  Leader(ReplicaState state, CommitWatch commits) {
+    this.commits = commits;
     this.state = state;
     this.replication = new Replication(state);
     this.firstIndex = state.log.lastIndex() + 1;
   }
 
   void start() {
+    commits.termBegins(state.nowNanos);
     membershipChanged();
     state.append(LogEntry.noOp(firstIndex, state.term()));
     quorumCheckDueNanos = state.nowNanos + state.settings.electionTimeoutMinMs() * NANOS_PER_MS;
@@ -109,14 +112,25 @@ final class Leader {
     followers.forEach(replication::send);
   }
 
-  /**
-   * Returns false if a majority was silent for a whole election timeout, or this replica's disk
-   * hangs.
-   */
+  /** Whether this leader settles nothing, although another one could. Call it at every tick. */
+  boolean isStuck() {
+    boolean waits =
+        state.durability.durableIndex() > state.commit()
+            && state.members.latest().majority(this::isFresh);
+    return ownDiskHangs() || commits.givesUp(waits, storedByMajority(), state.nowNanos);
+  }
+
+  /** Whether a follower has responded within the shortest election timeout. */
+  private boolean isFresh(ReplicaId id) {
+    Progress follower = followers.get(id);
+    return follower != null
+        && follower.everHeard
+        && state.nowNanos - follower.heardNanos
+            < state.settings.electionTimeoutMinMs() * NANOS_PER_MS;
+  }
+
+  /** Returns false if a majority was silent for a whole election timeout. */
   boolean tick() {
-    if (ownDiskHangs()) {
-      return false;
-    }
     if (state.nowNanos - quorumCheckDueNanos >= 0) {
       quorumCheckDueNanos = state.nowNanos + state.settings.electionTimeoutMinMs() * NANOS_PER_MS;
       if (!state.members.latest().majority(id -> id.equals(state.self) || isActive(id))) {
@@ -197,19 +211,22 @@ final class Leader {
     return true;
   }
 
+  private long storedByMajority() {
+    return state
+        .members
+        .latest()
+        .majorityValue(
+            id -> {
+              Progress follower = followers.get(id);
+              return id.equals(state.self)
+                  ? state.durability.durableIndex()
+                  : follower == null ? 0 : follower.match;
+            });
+  }
+
   /** Commits what a majority has stored, if it ends with an entry of this term (thesis, 3.6.2). */
   void advanceCommit() {
-    long held =
-        state
-            .members
-            .latest()
-            .majorityValue(
-                id -> {
-                  Progress follower = followers.get(id);
-                  return id.equals(state.self)
-                      ? state.durability.durableIndex()
-                      : follower == null ? 0 : follower.match;
-                });
+    long held = storedByMajority();
     if (held <= state.commit() || state.log.term(held) != state.term()) {
       return;
     }
@@ -288,7 +305,7 @@ final class Leader {
 
   List<FollowerStatus> status() {
     List<FollowerStatus> all = new ArrayList<>(followers.size());
-    long fresh = state.nowNanos - state.settings.electionTimeoutMinMs() * NANOS_PER_MS;
+
     followers.forEach(
         (id, follower) ->
             all.add(
@@ -296,7 +313,7 @@ final class Leader {
                     id,
                     state.members.latest().isVoter(id),
                     follower.match,
-                    follower.everHeard && follower.heardNanos - fresh > 0,
+                    isFresh(id),
                     follower.mode == Progress.Mode.SNAPSHOT)));
     return all;
   }

@@ -22,6 +22,7 @@ public final class RaftCore {
   private final Elections elections;
   private final Follower follower;
   private final DriverWork work;
+  private final CommitWatch commits;
 
   /** The leader's part; null unless this replica leads. */
   private Leader leading;
@@ -52,6 +53,7 @@ public final class RaftCore {
             self, settings, new RaftLog(log), new MembershipLog(memberships), stored, random);
     this.elections = new Elections(state);
     this.follower = new Follower(state);
+    this.commits = new CommitWatch(settings);
     this.work = new DriverWork(state);
   }
 
@@ -69,7 +71,10 @@ public final class RaftCore {
     Checks.that(nowNanos - state.nowNanos >= 0, "time does not run backwards");
     state.nowNanos = nowNanos;
     if (leading != null) {
-      if (!leading.tick()) {
+      if (leading.isStuck()) {
+        follow(state.term(), null);
+        state.sitOutElection();
+      } else if (!leading.tick()) {
         follow(state.term(), null);
       }
     } else if (state.electionDue()) {
@@ -199,7 +204,7 @@ public final class RaftCore {
   private void lead() {
     state.role = Role.LEADER;
     state.leader = state.self;
-    leading = new Leader(state);
+    leading = new Leader(state, commits);
     leading.start();
   }
 

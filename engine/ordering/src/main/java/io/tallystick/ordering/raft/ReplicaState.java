@@ -154,6 +154,13 @@ final class ReplicaState {
     electionDeadlineNanos = nowNanos + random.nextLong(min, max + 1);
   }
 
+  /**
+   * Leaves the next election to the others, which this replica's longer log would otherwise win.
+   */
+  void sitOutElection() {
+    electionDeadlineNanos += 2L * settings.electionTimeoutMaxMs() * NANOS_PER_MS;
+  }
+
   boolean electionDue() {
     return nowNanos - electionDeadlineNanos >= 0;
   }

@@ -23,6 +23,7 @@ class RaftPartitionTest {
   private final Map<ReplicaId, TestReplica> group = new TreeMap<>();
   private final Set<ReplicaId> cutOff = new HashSet<>();
   private final Set<ReplicaId> hungDisks = new HashSet<>();
+  private final Set<ReplicaId> losesItsEntries = new HashSet<>();
 
   RaftPartitionTest() {
     for (ReplicaId id : List.of(A, B, C)) {
@@ -45,7 +46,10 @@ class RaftPartitionTest {
       }
       for (RaftMessage message : messages) {
         TestReplica to = group.get(message.to());
-        if (to != null && cutOff.contains(message.from()) == cutOff.contains(message.to())) {
+        boolean lost = message.bulk() && losesItsEntries.contains(message.from());
+        if (to != null
+            && !lost
+            && cutOff.contains(message.from()) == cutOff.contains(message.to())) {
           to.step(message);
         }
       }
@@ -162,6 +166,41 @@ class RaftPartitionTest {
     pass(HEARTBEAT_MS);
     assertThat(leader()).isSameAs(group.get(A));
     assertThat(group.get(A).committedTo).isGreaterThan(index);
+  }
+
+  @Test
+  void aLeaderWhoseEntriesAreLostStepsDownAndLetsAnotherSettle() {
+    losesItsEntries.add(A);
+    long index = group.get(A).propose(10);
+    pass(CommitWatch.TIMEOUTS * ELECTION_MAX_MS - HEARTBEAT_MS);
+    assertThat(leader()).isSameAs(group.get(A));
+
+    pass(2 * HEARTBEAT_MS + ELECTION_MAX_MS);
+    assertThat(leader()).isNotSameAs(group.get(A));
+    assertThat(leader().committedTo).isGreaterThanOrEqualTo(index);
+  }
+
+  @Test
+  void aLeaderWhoseEntriesAreLostStaysIfNoOtherCouldBeElected() {
+    losesItsEntries.add(A);
+    cutOff.add(C);
+    long term = group.get(A).core.term();
+    group.get(A).propose(10);
+    pass(20 * ELECTION_MAX_MS);
+    assertThat(leader().core.term()).isEqualTo(term);
+  }
+
+  @Test
+  void aLeaderStaysWhileItsEntriesAreOnlySlow() {
+    long term = group.get(A).core.term();
+    for (int i = 0; i < 5; i++) {
+      losesItsEntries.add(A);
+      group.get(A).propose(10);
+      pass(CommitWatch.TIMEOUTS * ELECTION_MAX_MS - 3 * HEARTBEAT_MS);
+      losesItsEntries.clear();
+      pass(HEARTBEAT_MS);
+    }
+    assertThat(leader().core.term()).isEqualTo(term);
   }
 
   @Test
