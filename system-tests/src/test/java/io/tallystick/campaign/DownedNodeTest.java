@@ -48,6 +48,7 @@ final class DownedNodeTest {
   private static final long MS_MAX = 180_000;
   private static final int ACCOUNTS = 60;
   private static final String DOWNED = "considered this one lost";
+  private static final String REMOVING = "from the Akka cluster";
 
   private static LinkMesh links;
   private static NodeGroup group;
@@ -91,7 +92,7 @@ final class DownedNodeTest {
   @Test
   @Order(1)
   void aLeaderLostJustAfterAnotherCameBackDoesNotTakeTheThirdNodeWithIt() {
-    // If both sides are equally large, the one with the lowest address survives.
+
     int leader = 1;
     int back = 3;
     group.handOver(leader);
@@ -101,12 +102,10 @@ final class DownedNodeTest {
     assertThat(group.awaitHealthy(MS_MAX)).as(group::describe).isTrue();
     group.process(leader).kill();
     // Until then, node 2 may count the killed leader as the second member.
-    await("node 2 removes it", () -> logged(2).contains("is downing"));
+    await("the new leader removes it", () -> (logged(2) + logged(back)).contains(REMOVING));
     await("the others are one cluster", () -> gaveUpTheLost(2) && gaveUpTheLost(back));
     assertThat(logged(2)).doesNotContain(DOWNED);
-    // It restarts only if the leader had not told node 2 of it.
-    assertThat(logged(back).contains(DOWNED))
-        .isEqualTo(logged(back).contains("never became a full member"));
+    assertThat(logged(back)).doesNotContain(DOWNED);
   }
 
   @Test
@@ -117,7 +116,7 @@ final class DownedNodeTest {
     assertThat(logged(leader)).contains("now leads");
     for (int left : List.of(leader % 3 + 1, (leader + 1) % 3 + 1)) {
       await("node " + left + " sees it leave", () -> gaveUpTheLost(left));
-      assertThat(logged(left)).doesNotContain("is downing");
+      assertThat(logged(left)).doesNotContain(REMOVING);
     }
   }
 

@@ -26,6 +26,7 @@ import io.tallystick.api.http.Connections;
 import io.tallystick.api.http.Gate;
 import io.tallystick.api.http.Listener;
 import io.tallystick.api.http.Polling;
+import io.tallystick.api.http.PortBinder;
 import io.tallystick.api.http.RequestHandler;
 import io.tallystick.api.http.Router;
 import io.tallystick.base.ErrorKind;
@@ -80,6 +81,7 @@ public final class ApiServer {
   public static CompletionStage<ApiServer> start(
       ActorSystem system,
       ApiSettings settings,
+      PortBinder port,
       Gate gate,
       Intake intake,
       Queries queries,
@@ -96,7 +98,7 @@ public final class ApiServer {
     Router router =
         Routes.ofReplica(context, queries, streams, members, log, activity, discarded, registry);
     Served served = new Served(edge, queries, router, streams.streams(), activity::begin);
-    return bind(threads, served, registry);
+    return bind(port, threads, served, registry);
   }
 
   /**
@@ -120,7 +122,11 @@ public final class ApiServer {
     ReplicaProxy proxy = new ReplicaProxy(edge, replicas, client);
     EdgeContext context = EdgeContext.of(edge, intake, lookups);
     Router router = Routes.ofGateway(context, proxy, registry);
-    return bind(client.threads(), Served.idle(edge, lookups, router, proxy.streams()), registry);
+    return bind(
+        Listener::bind,
+        client.threads(),
+        Served.idle(edge, lookups, router, proxy.streams()),
+        registry);
   }
 
   /**
@@ -145,7 +151,11 @@ public final class ApiServer {
     Router router =
         Routes.ofRelay(
             proxy, new NodeReads(node, PublicLog.OFF, registry, edge.aside()), settings.console());
-    return bind(client.threads(), Served.idle(edge, node, router, proxy.streams()), registry);
+    return bind(
+        Listener::bind,
+        client.threads(),
+        Served.idle(edge, node, router, proxy.streams()),
+        registry);
   }
 
   private static Edge edge(
@@ -172,12 +182,13 @@ public final class ApiServer {
   }
 
   private static CompletionStage<ApiServer> bind(
-      EventLoopGroup threads, Served served, PrometheusMeterRegistry registry) {
+      PortBinder binder, EventLoopGroup threads, Served served, PrometheusMeterRegistry registry) {
     Edge edge = served.edge();
     ApiSettings settings = edge.settings();
     ApiSettings.Binding where = settings.binding();
     CompletableFuture<Parts> parts = new CompletableFuture<>();
-    return Listener.bind(
+    return binder
+        .bind(
             threads,
             where.host(),
             where.port(),

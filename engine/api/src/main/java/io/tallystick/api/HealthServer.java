@@ -1,13 +1,12 @@
 package io.tallystick.api;
 
-import akka.actor.ActorSystem;
-import akka.stream.Materializer;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tallystick.api.endpoint.node.MetricsText;
 import io.tallystick.api.format.Json;
 import io.tallystick.api.http.BriefConnections;
 import io.tallystick.api.http.ContentTypes;
 import io.tallystick.api.http.Listener;
+import io.tallystick.api.http.PortBinder;
 import io.tallystick.api.http.Response;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
@@ -26,8 +25,9 @@ public final class HealthServer {
    * Limits for connections. Probes time out before their connections do: on a busy machine either
    * side may get no CPU time for a second or two.
    */
-  private static final BriefConnections.Bounds BOUNDS =
-      new BriefConnections.Bounds(64, 5_000, 30_000);
+  static final BriefConnections.Bounds BOUNDS = new BriefConnections.Bounds(64, 5_000, 30_000);
+
+  static final String LIVE = "/health/live";
 
   private final Listener listener;
 
@@ -44,17 +44,16 @@ public final class HealthServer {
    * @return fails with {@code port_in_use} (UNAVAILABLE) if the address cannot be bound
    */
   public static CompletionStage<HealthServer> start(
-      ActorSystem system,
+      PortBinder binder,
       String host,
       int port,
       Supplier<Optional<String>> notReadyBecause,
       PrometheusMeterRegistry registry) {
     BriefConnections connections =
         new BriefConnections(
-            path -> answer(path, notReadyBecause, registry),
-            Materializer.matFromSystem(system),
-            BOUNDS);
-    return Listener.bind(Listener.newThread("health"), host, port, bound -> connections)
+            path -> answer(path, notReadyBecause, registry), Optional.empty(), BOUNDS);
+    return binder
+        .bind(Listener.newThread("health"), host, port, bound -> connections)
         .handle(
             (listener, failure) -> {
               if (failure != null) {
@@ -68,10 +67,10 @@ public final class HealthServer {
             });
   }
 
-  private static Response answer(
+  static Response answer(
       String path, Supplier<Optional<String>> notReadyBecause, PrometheusMeterRegistry registry) {
     return switch (path) {
-      case "/health/live" -> status(200, "live", Optional.empty());
+      case LIVE -> live();
       case "/health/ready" -> {
         Optional<String> because = notReadyBecause.get();
         yield because.isEmpty() ? status(200, "ready", because) : status(503, "not_ready", because);
@@ -79,6 +78,10 @@ public final class HealthServer {
       case "/metrics" -> MetricsText.withoutParticipants(registry);
       default -> status(404, "not_found", Optional.empty());
     };
+  }
+
+  static Response live() {
+    return status(200, "live", Optional.empty());
   }
 
   private static Response status(int code, String status, Optional<String> because) {

@@ -14,6 +14,7 @@ import io.tallystick.api.encode.OutcomeJson;
 import io.tallystick.api.endpoint.batch.PublicLog;
 import io.tallystick.api.http.ApiSettings;
 import io.tallystick.api.http.Gate;
+import io.tallystick.api.http.Listener;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.settlement.DiscardedTransfers;
 import io.tallystick.settlement.Outcome;
@@ -158,6 +159,7 @@ final class EdgeSpeed {
         ApiServer.start(
                 system,
                 ApiSettings.development(0),
+                Listener::bind,
                 Gate.OPEN,
                 engine,
                 engine,

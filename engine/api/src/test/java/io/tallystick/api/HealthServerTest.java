@@ -4,10 +4,9 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import akka.actor.ActorSystem;
-import com.typesafe.config.ConfigFactory;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.tallystick.api.http.Listener;
 import io.tallystick.base.TallystickException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -35,22 +34,18 @@ final class HealthServerTest {
   private final AtomicReference<String> notReady = new AtomicReference<>();
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-  private ActorSystem system;
+
   private HealthServer server;
 
   @BeforeEach
   void start() {
-    system =
-        ActorSystem.create(
-            "health-test",
-            ConfigFactory.parseString("akka.loglevel=OFF, akka.stdout-loglevel=OFF")
-                .withFallback(ConfigFactory.load()));
+
     server = at(0);
   }
 
   private HealthServer at(int port) {
     return HealthServer.start(
-            system, "127.0.0.1", port, () -> Optional.ofNullable(notReady.get()), registry)
+            Listener::bind, "127.0.0.1", port, () -> Optional.ofNullable(notReady.get()), registry)
         .toCompletableFuture()
         .join();
   }
@@ -58,8 +53,6 @@ final class HealthServerTest {
   @AfterEach
   void stop() throws Exception {
     server.stop().toCompletableFuture().get(20, TimeUnit.SECONDS);
-    system.terminate();
-    system.getWhenTerminated().toCompletableFuture().get(20, TimeUnit.SECONDS);
   }
 
   private String ask(String path) throws Exception {

@@ -9,6 +9,7 @@ import io.tallystick.account.actor.Accounts;
 import io.tallystick.api.format.Json;
 import io.tallystick.api.http.ApiSettings;
 import io.tallystick.api.http.Gate;
+import io.tallystick.api.http.Listener;
 import io.tallystick.settlement.DiscardedTransfers;
 import java.io.IOException;
 import java.net.Socket;
@@ -64,6 +65,7 @@ public final class ServerUnderTest implements AutoCloseable {
           ApiServer.start(
                   system,
                   settings,
+                  Listener::bind,
                   gate.apply(engine),
                   engine,
                   engine,

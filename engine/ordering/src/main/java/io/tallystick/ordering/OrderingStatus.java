@@ -1,13 +1,9 @@
 package io.tallystick.ordering;
 
-import static java.util.stream.Collectors.toSet;
-
 import io.tallystick.ordering.raft.FollowerStatus;
 import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.ordering.raft.Role;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 
 /**
  * A recent status of a replica.
@@ -34,21 +30,4 @@ public record OrderingStatus(
   /** The status before the log is open. */
   public static final OrderingStatus OPENING =
       new OrderingStatus(Role.FOLLOWER, 0, null, 0, 0, 0, 1, 0, List.of());
-
-  /**
-   * The nodes that have confirmed this leader's log, and so share its history.
-   *
-   * @return empty unless this replica leads, and their voters are a majority together with it
-   */
-  public Optional<Set<Integer>> followingNodes() {
-    List<FollowerStatus> following =
-        followers.stream().filter(follower -> follower.matchIndex() > 0).toList();
-    return role == Role.LEADER && 2 * voters(following) >= voters(followers)
-        ? Optional.of(following.stream().map(one -> one.replica().node()).collect(toSet()))
-        : Optional.empty();
-  }
-
-  private static long voters(List<FollowerStatus> followers) {
-    return followers.stream().filter(FollowerStatus::voter).count();
-  }
 }

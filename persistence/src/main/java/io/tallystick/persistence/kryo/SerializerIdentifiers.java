@@ -40,6 +40,9 @@ public final class SerializerIdentifiers {
   /** Transfers of ordinary accounts; the class is the engine's {@code BundleSerializer}. */
   public static final int TRANSFER_BUNDLE = 1_861_015;
 
+  /** A node's view of the Akka cluster; the class is the engine's {@code ClusterViewSerializer}. */
+  public static final int CLUSTER_VIEW = 1_861_016;
+
   /** Messages between nodes; the class is the engine's {@code MemberMessageSerializer}. */
   public static final int MEMBER_MESSAGE = 1_861_005;
 

@@ -13,6 +13,7 @@ import io.tallystick.account.Debtor;
 import io.tallystick.account.MemoryJournal;
 import io.tallystick.account.TestLedger;
 import io.tallystick.account.actor.AccountSettings;
+import io.tallystick.cluster.lanes.Connectivity;
 import io.tallystick.cluster.wire.OwnAddress;
 import io.tallystick.cluster.wire.WireErrors;
 import io.tallystick.ledger.guard.GuardView;
@@ -33,7 +34,7 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 
 /** An actor system with real remoting and sharding, whose engine is a {@link TestLedger}. */
-final class ActorNode implements AccountEngine {
+final class ActorNode implements AccountEngine, Connectivity {
   static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private static final String SETTINGS =
@@ -67,6 +68,8 @@ final class ActorNode implements AccountEngine {
   final AccountActorStats stats = new AccountActorStats();
   final TestLedger.Node engine;
   volatile int format = GroupFormat.NEWEST;
+  volatile boolean forwards = true;
+  volatile Set<Address> silent = Set.of();
   ShardedAccounts actors;
 
   ActorNode(TestLedger ledger) {
@@ -78,7 +81,8 @@ final class ActorNode implements AccountEngine {
   }
 
   void startActors(AccountSettings settings, ShardingSettings sharding) {
-    actors = new ShardedAccounts(system, this, new MemoryJournal(), settings, sharding, stats);
+    actors =
+        new ShardedAccounts(system, this, new MemoryJournal(), settings, sharding, this, stats);
   }
 
   void join(ActorNode oldest) {
@@ -109,6 +113,21 @@ final class ActorNode implements AccountEngine {
   void crash() {
     system.terminate();
     system.getWhenTerminated().toCompletableFuture().orTimeout(1, TimeUnit.MINUTES).join();
+  }
+
+  @Override
+  public boolean reaches(Address node) {
+    return !silent.contains(node);
+  }
+
+  @Override
+  public boolean reachesLeader() {
+    return forwards;
+  }
+
+  @Override
+  public boolean reachesAll() {
+    return silent.isEmpty();
   }
 
   @Override

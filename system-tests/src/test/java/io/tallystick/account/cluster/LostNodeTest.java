@@ -16,6 +16,7 @@ import io.tallystick.account.TestLedger;
 import io.tallystick.account.actor.AccountSettings;
 import io.tallystick.account.actor.Accounts;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cluster.lanes.Connectivity;
 import io.tallystick.cluster.wire.OwnAddress;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferResult;
@@ -87,6 +88,7 @@ class LostNodeTest {
                 journal,
                 AccountSettings.defaults(),
                 new ShardingSettings(true, 5_000),
+                Connectivity.UNBROKEN,
                 new AccountActorStats())
             .accounts());
     Awaitility.await()

@@ -18,6 +18,7 @@ import io.tallystick.account.actor.AccountSettings;
 import io.tallystick.account.actor.Accounts;
 import io.tallystick.account.chain.Chain;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cluster.lanes.Connectivity;
 import io.tallystick.cluster.wire.OwnAddress;
 import io.tallystick.ledger.member.ParticipantView;
 import io.tallystick.participant.SampleMembers;
@@ -73,6 +74,7 @@ class ShardedAccountsTest {
                   journal,
                   AccountSettings.defaults(),
                   new ShardingSettings(true, 5_000),
+                  Connectivity.UNBROKEN,
                   stats.get(i))
               .accounts());
     }

@@ -25,6 +25,7 @@ import io.tallystick.protocol.Id;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -142,6 +143,25 @@ class ShardedTransfersTest {
 
   private List<Integer> held() {
     return nodes.stream().map(node -> node.engine.held()).toList();
+  }
+
+  @Test
+  void theActorsOfANodeThatCannotForwardOrCannotBeReachedAreBypassed() {
+    start(2);
+    ActorNode caller = nodes.get(0);
+    ActorNode host = nodes.get(1);
+    Callable<Boolean> bypassesHost =
+        () -> {
+          long before = host.stats.passed();
+          return payFromEveryAccount(caller) && host.stats.passed() == before;
+        };
+
+    host.forwards = false;
+    await(bypassesHost);
+    host.forwards = true;
+    await(() -> !bypassesHost.call());
+    caller.silent = Set.of(host.address());
+    await(bypassesHost);
   }
 
   @Test

@@ -9,21 +9,21 @@ import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Down;
 import com.typesafe.config.ConfigFactory;
+import io.tallystick.cluster.membership.RaftView.Follower;
 import io.tallystick.cluster.wire.OwnAddress;
+import io.tallystick.ordering.transport.AkkaAddresses;
 import io.tallystick.system.FreePorts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("cluster")
 final class ClusterMembershipTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
-  private static final Duration LOOK_INTERVAL = Duration.ofMillis(250);
+  private static final Duration TICK = Duration.ofMillis(50);
 
   private static final String IPV4 = "127.0.0.1";
   private static final String IPV6 = "::1";
@@ -57,8 +57,8 @@ final class ClusterMembershipTest {
 
     private volatile Optional<Address> leader = Optional.empty();
 
-    /** Which peers follow it while it leads, by their numbers; by default all. */
-    private volatile UnaryOperator<Optional<Set<Integer>>> following = UnaryOperator.identity();
+    /** Its view of a peer while it leads; by default a voter that responds. */
+    private volatile Function<Address, Follower> follower = peer -> voter(peer, true);
 
     Node(String host, int port) {
       system =
@@ -89,24 +89,35 @@ final class ClusterMembershipTest {
     }
 
     void join(List<NodeAddress> peers) {
-      SortedMap<Integer, NodeAddress> addresses = new TreeMap<>();
-      peers.forEach(peer -> addresses.put(addresses.size() + 1, peer));
-      Set<Integer> others = new TreeSet<>(addresses.keySet());
-      others.removeIf(node -> addresses.get(node).equals(inPeers));
-      ClusterMembership.join(
+      Set<Address> addresses =
+          peers.stream()
+              .map(peer -> AkkaAddresses.of("tallystick", peer.host(), peer.port()))
+              .collect(Collectors.toSet());
+      ClusterMembership.start(
           system,
-          addresses,
-          () ->
-              refusals.getAndDecrement() > 0
-                  ? CompletableFuture.failedStage(new IllegalStateException("no leader"))
-                  : CompletableFuture.completedStage(null),
-          () -> {
-            looks.incrementAndGet();
-            return leader;
-          },
-          () -> following.apply(Optional.of(others)),
-          downed::countDown,
-          LOOK_INTERVAL);
+          new ClusterMembership.Parts(
+              () -> addresses,
+              () -> raft(addresses),
+              peer -> true,
+              () ->
+                  refusals.getAndDecrement() > 0
+                      ? CompletableFuture.failedStage(new IllegalStateException("no leader"))
+                      : CompletableFuture.completedStage(null),
+              downed::countDown),
+          new ClusterMembership.Timing(TICK, 8));
+    }
+
+    private RaftView raft(Set<Address> peers) {
+      looks.incrementAndGet();
+      Optional<Address> known = leader;
+      return new RaftView(
+          known,
+          known.equals(Optional.of(address))
+              ? peers.stream()
+                  .filter(peer -> !peer.equals(address) && AkkaAddresses.isUsable(peer))
+                  .map(follower)
+                  .toList()
+              : List.of());
     }
 
     boolean isUp() {
@@ -123,7 +134,7 @@ final class ClusterMembershipTest {
 
     void awaitLooks() {
       int before = looks.get();
-      Awaitility.await().atMost(PATIENCE).until(() -> looks.get() > before + 12);
+      Awaitility.await().atMost(PATIENCE).until(() -> looks.get() > before + 100);
     }
 
     boolean givesItselfUp() throws InterruptedException {
@@ -133,6 +144,10 @@ final class ClusterMembershipTest {
     boolean goesOn() {
       return downed.getCount() == 1;
     }
+  }
+
+  private static Follower voter(Address peer, boolean responds) {
+    return new Follower(Optional.of(peer), true, responds);
   }
 
   private Node start(String host, int port) {
@@ -177,7 +192,7 @@ final class ClusterMembershipTest {
     joinBoth();
     Node recovered = start(IPV4, 0);
     recovered.leader = Optional.of(recovered.address);
-    recovered.following = all -> Optional.of(Set.of());
+    recovered.follower = peer -> new Follower(Optional.of(peer), false, false);
     recovered.join(first, second, recovered);
     Awaitility.await().atMost(PATIENCE).until(recovered::isUp);
     assertThat(recovered.members()).isEqualTo(1);
@@ -189,11 +204,11 @@ final class ClusterMembershipTest {
     joinBoth();
     Node elected = start(IPV4, 0);
     elected.leader = Optional.of(elected.address);
-    elected.following = all -> Optional.empty();
+    elected.follower = peer -> voter(peer, false);
     elected.join(first, second, elected);
     elected.awaitLooks();
     assertThat(elected.members()).isZero();
-    elected.following = UnaryOperator.identity();
+    elected.follower = peer -> voter(peer, true);
     Awaitility.await().atMost(PATIENCE).until(() -> elected.isUp() && elected.members() == 3);
   }
 
@@ -259,8 +274,8 @@ final class ClusterMembershipTest {
     second.system.getWhenTerminated().toCompletableFuture().get(20, TimeUnit.SECONDS);
     Cluster.get(first.system).manager().tell(new Down(second.address));
     third.leader = Optional.of(first.address);
-    // It can become a full member if the message was delivered within these milliseconds.
-    Awaitility.await().atMost(PATIENCE).until(() -> third.isUp() || !third.goesOn());
+    Awaitility.await().atMost(PATIENCE).until(third::isUp);
+    assertThat(third.goesOn()).isTrue();
   }
 
   @ParameterizedTest
@@ -288,10 +303,10 @@ final class ClusterMembershipTest {
   }
 
   @Test
-  void whoGaveUpOthersAndKnowsNoLeaderGivesItselfUp() throws Exception {
+  void aMemberThatIsCutOffFromTheLeaderRestarts() throws Exception {
     joinBoth();
     led(Optional.empty());
-    giveUpTheSecond();
+    second.system.terminate();
     assertThat(first.givesItselfUp()).isTrue();
   }
 

@@ -15,6 +15,7 @@ import io.tallystick.api.client.ReplicaClient;
 import io.tallystick.api.endpoint.batch.PublicLog;
 import io.tallystick.api.http.ApiSettings;
 import io.tallystick.api.http.Gate;
+import io.tallystick.api.http.Listener;
 import io.tallystick.cluster.forward.ForwardSettings;
 import io.tallystick.cluster.forward.ForwardedIntake;
 import io.tallystick.cluster.forward.OrderingLeader;
@@ -90,6 +91,7 @@ class GatewayTest {
             ApiServer.start(
                 Adapter.toClassic(replicaSystem),
                 ApiSettings.development(0),
+                Listener::bind,
                 Gate.OPEN,
                 replica.pipelines().intake(),
                 replica.queries(),

@@ -68,7 +68,8 @@ class ReplicaNodeTest {
               starting.countDown();
               NodeFutures.await(new CompletableFuture<Void>(), Integer.MAX_VALUE, "a leader");
               throw new AssertionError("never");
-            });
+            },
+            () -> {});
     FutureTask<Integer> code = run(node);
     first.stopped.complete(NodeEnd.CATCH_UP);
     assertThat(starting.await(PATIENCE_S, TimeUnit.SECONDS)).isTrue();
@@ -87,7 +88,8 @@ class ReplicaNodeTest {
               assertThat(behind).isFalse();
               starting.countDown();
               return second;
-            });
+            },
+            () -> {});
     FutureTask<Integer> code = run(node);
     first.stopped.complete(NodeExit.DOWNED);
     assertThat(starting.await(PATIENCE_S, TimeUnit.SECONDS)).isTrue();
@@ -103,7 +105,8 @@ class ReplicaNodeTest {
             first,
             behind -> {
               throw TallystickException.of(ErrorKind.DAMAGED, "segments_damaged", "as it happens");
-            });
+            },
+            () -> {});
     first.stopped.complete(NodeEnd.CATCH_UP);
     assertThat(run(node).get(PATIENCE_S, TimeUnit.SECONDS)).isEqualTo(NodeExit.DAMAGED);
   }
@@ -122,7 +125,8 @@ class ReplicaNodeTest {
             first,
             behind -> {
               throw TallystickException.of(kind, code, "the start is refused");
-            });
+            },
+            () -> {});
     first.stopped.complete(NodeExit.DOWNED);
     assertThat(run(node).get(PATIENCE_S, TimeUnit.SECONDS)).isEqualTo(exit);
   }

@@ -11,6 +11,7 @@ import io.tallystick.account.AccountCommand;
 import io.tallystick.account.cluster.ShardWatch.Message;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cluster.lanes.Connectivity;
 import io.tallystick.protocol.Id;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -57,9 +58,10 @@ final class GuardedRouter extends AbstractBehavior<Message> {
       ActorContext<Message> context,
       AccountShards shards,
       ActorRef<ShardingEnvelope<AccountCommand>> region,
-      PendingReplies replies) {
+      PendingReplies replies,
+      Connectivity connectivity) {
     super(context);
-    this.watch = new ShardWatch(context, shards, region, replies);
+    this.watch = new ShardWatch(context, shards, region, replies, connectivity);
     this.shards = shards;
     this.region = region;
     this.replies = replies;
@@ -69,13 +71,14 @@ final class GuardedRouter extends AbstractBehavior<Message> {
   static Behavior<Message> create(
       AccountShards shards,
       ActorRef<ShardingEnvelope<AccountCommand>> region,
-      PendingReplies replies) {
+      PendingReplies replies,
+      Connectivity connectivity) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers -> {
                   timers.startTimerWithFixedDelay(Tick.NOW, ShardWatch.TICK);
-                  return new GuardedRouter(context, shards, region, replies);
+                  return new GuardedRouter(context, shards, region, replies, connectivity);
                 }));
   }
 
@@ -90,7 +93,7 @@ final class GuardedRouter extends AbstractBehavior<Message> {
   }
 
   private Behavior<Message> onDeliver(Deliver delivery) {
-    if (watch.hasLeft()) {
+    if (watch.hasLeft() || watch.isKeptOut()) {
       delivery.refuse();
       return this;
     }

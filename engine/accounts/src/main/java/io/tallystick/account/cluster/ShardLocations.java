@@ -106,11 +106,13 @@ final class ShardLocations {
     return round;
   }
 
-  /** A node is unreachable: everything must be queried again. */
-  void unreachable(Address node, long nowNanos) {
-    if (unreachable.add(node)) {
+  /** A node is unreachable: everything must be queried again. Returns whether that is new. */
+  boolean unreachable(Address node, long nowNanos) {
+    boolean isNew = unreachable.add(node);
+    if (isNew) {
       begin(nowNanos);
     }
+    return isNew;
   }
 
   /** A node is reachable again. */

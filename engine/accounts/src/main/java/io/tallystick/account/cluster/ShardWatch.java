@@ -7,13 +7,15 @@ import akka.cluster.ClusterEvent.ClusterDomainEvent;
 import akka.cluster.ClusterEvent.MemberEvent;
 import akka.cluster.ClusterEvent.MemberRemoved;
 import akka.cluster.ClusterEvent.MemberUp;
-import akka.cluster.ClusterEvent.ReachableMember;
-import akka.cluster.ClusterEvent.UnreachableMember;
+import akka.cluster.ClusterEvent.ReachabilityEvent;
+import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.sharding.typed.ShardingEnvelope;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Subscribe;
+import akka.remote.FailureDetectorRegistry;
 import io.tallystick.account.AccountCommand;
+import io.tallystick.cluster.lanes.Connectivity;
 import java.time.Duration;
 
 /**
@@ -36,6 +38,8 @@ final class ShardWatch {
   private final ActorRef<ShardingEnvelope<AccountCommand>> region;
   private final PendingReplies replies;
   private final ShardLocations locations;
+  private final Connectivity connectivity;
+  private final FailureDetectorRegistry<Address> heartbeats;
   private boolean joined;
 
   /** Subscribes the actor to the cluster's events. */
@@ -43,7 +47,10 @@ final class ShardWatch {
       ActorContext<Message> context,
       AccountShards shards,
       ActorRef<ShardingEnvelope<AccountCommand>> region,
-      PendingReplies replies) {
+      PendingReplies replies,
+      Connectivity connectivity) {
+    this.connectivity = connectivity;
+    this.heartbeats = akka.cluster.Cluster.get(context.getSystem()).failureDetector();
     this.cluster = Cluster.get(context.getSystem());
     this.self = context.getSelf().narrow();
     this.shards = shards;
@@ -67,6 +74,11 @@ final class ShardWatch {
     return joined && !isUp();
   }
 
+  /** Whether a broken link may keep this node out of the cluster for as long as it lasts. */
+  boolean isKeptOut() {
+    return !joined && !connectivity.reachesAll();
+  }
+
   private boolean isUp() {
     return cluster.selfMember().status().equals(MemberStatus.up());
   }
@@ -85,14 +97,13 @@ final class ShardWatch {
   boolean onChanged(Changed changed) {
     long now = System.nanoTime();
     long before = locations.round();
-    if (changed.event instanceof UnreachableMember gone) {
-      Address node = gone.member().address();
-      locations.unreachable(node, now);
-      replies.lost(node);
-    } else if (changed.event instanceof ReachableMember back) {
-      locations.reachable(back.member().address(), now);
+    if (changed.event instanceof ReachabilityEvent) {
+      checkLinks(now);
     } else if (changed.event instanceof MemberRemoved removed) {
       locations.removed(removed.member().address(), now);
+      if (removed.previousStatus().equals(MemberStatus.down())) {
+        replies.lost(removed.member().address());
+      }
     } else if (changed.event instanceof MemberUp up
         && up.member().address().equals(cluster.selfMember().address())) {
       joined = true;
@@ -103,12 +114,31 @@ final class ShardWatch {
     return locations.round() != before;
   }
 
+  /**
+   * Akka calls a member unreachable if any node cannot reach it, but only this node's links matter
+   * here.
+   */
+  private void checkLinks(long nowNanos) {
+    var state = cluster.state();
+    for (Member member : state.getMembers()) {
+      Address node = member.address();
+      boolean missesHeartbeats =
+          state.getUnreachable().contains(member) && !heartbeats.isAvailable(node);
+      if (connectivity.reaches(node) && !missesHeartbeats) {
+        locations.reachable(node, nowNanos);
+      } else if (locations.unreachable(node, nowNanos)) {
+        replies.lost(node);
+      }
+    }
+  }
+
   /** Queries all shards in advance, so that each is assigned to a node known here. */
   void askAll() {
     if (!isUp()) {
       return;
     }
     long now = System.nanoTime();
+    checkLinks(now);
     for (int shard = 0; shard < shards.count(); shard++) {
       if (locations.ask(shard, now)) {
         ShardQuery where =

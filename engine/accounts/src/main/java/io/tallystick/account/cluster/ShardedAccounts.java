@@ -23,6 +23,7 @@ import io.tallystick.account.actor.NodeAccounts;
 import io.tallystick.account.guard.ApprovedChains;
 import io.tallystick.account.guard.GuardedAccount;
 import io.tallystick.account.journal.EntityJournal;
+import io.tallystick.cluster.lanes.Connectivity;
 import io.tallystick.protocol.Id;
 import java.time.Duration;
 import java.util.Map;
@@ -48,6 +49,7 @@ public final class ShardedAccounts implements AutoCloseable {
 
   private final ActorSystem<?> system;
   private final AccountShards shards;
+  private final Connectivity connectivity;
   private final CompletableFuture<ActorRef<ShardWatch.Message>> transfers =
       new CompletableFuture<>();
   private final NodeAccounts accounts;
@@ -59,7 +61,9 @@ public final class ShardedAccounts implements AutoCloseable {
       EntityJournal journal,
       AccountSettings settings,
       ShardingSettings sharding,
+      Connectivity connectivity,
       AccountActorStats stats) {
+    this.connectivity = connectivity;
     this.system = system;
     this.shards = new AccountShards(shardingConfig().getInt("number-of-shards"));
     CompletableFuture<ApprovedChains> approved = new CompletableFuture<>();
@@ -110,7 +114,7 @@ public final class ShardedAccounts implements AutoCloseable {
                 entity.withAllocationStrategy(
                     new ReachableAllocation(CompletableFuture::completedFuture)));
     return system.systemActorOf(
-        GuardedRouter.create(shards, region, replies), "guarded-door", Props.empty());
+        GuardedRouter.create(shards, region, replies, connectivity), "guarded-door", Props.empty());
   }
 
   private ActorRef<ShardWatch.Message> startOrdinary(
@@ -142,7 +146,8 @@ public final class ShardedAccounts implements AutoCloseable {
     PendingReplies replies = new PendingReplies(system, ShardedTransfers.REPLIES);
     return system.systemActorOf(
         ShardedTransfers.create(
-            new ShardedTransfers.Parts(engine, shards, region, replies, sharding, stats)),
+            new ShardedTransfers.Parts(
+                engine, shards, region, replies, sharding, connectivity, stats)),
         ShardedTransfers.NAME,
         Props.empty());
   }

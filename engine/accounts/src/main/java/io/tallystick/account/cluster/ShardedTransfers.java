@@ -26,6 +26,7 @@ import io.tallystick.account.cluster.TransferBundle.Moving;
 import io.tallystick.account.cluster.TransferBundle.Transfer;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cluster.lanes.Connectivity;
 import io.tallystick.cluster.wire.Bundler;
 import io.tallystick.cluster.wire.WireErrors;
 import io.tallystick.ordering.members.GroupFormat;
@@ -47,8 +48,8 @@ import java.util.function.Consumer;
  *
  * <p>These actors have no authority, so a transfer never waits for one. This node submits it itself
  * unless all nodes are upgraded, the shard has responded and is not moving, and the shard's node is
- * neither silent nor stopping. A transfer that was sent is never submitted here: its caller gets
- * the actor's response, or {@link Accounts#SENT_TO_ACTOR}.
+ * neither silent, stopping nor cut off from the leader. A transfer that was sent is never submitted
+ * here: its caller gets the actor's response, or {@link Accounts#SENT_TO_ACTOR}.
  */
 final class ShardedTransfers extends AbstractBehavior<Message> {
   /** The same on every node, like {@link #REPLIES}. */
@@ -93,6 +94,7 @@ final class ShardedTransfers extends AbstractBehavior<Message> {
       ActorRef<ShardingEnvelope<AccountCommand>> region,
       PendingReplies replies,
       ShardingSettings settings,
+      Connectivity connectivity,
       AccountActorStats stats) {}
 
   private final Parts parts;
@@ -115,7 +117,8 @@ final class ShardedTransfers extends AbstractBehavior<Message> {
   private ShardedTransfers(ActorContext<Message> context, Parts parts) {
     super(context);
     this.parts = parts;
-    this.watch = new ShardWatch(context, parts.shards, parts.region, parts.replies);
+    this.watch =
+        new ShardWatch(context, parts.shards, parts.region, parts.replies, parts.connectivity);
     this.cluster = Cluster.get(context.getSystem());
     this.address = cluster.selfMember().address();
     this.resolver = ActorRefResolver.get(context.getSystem());
@@ -263,7 +266,7 @@ final class ShardedTransfers extends AbstractBehavior<Message> {
   private void onTick() {
     ticks++;
     // Akka stops the region of a node that has left.
-    accepts = !leaving && !watch.hasLeft();
+    accepts = !leaving && !watch.hasLeft() && parts.connectivity.reachesLeader();
     peers.forEach(
         (node, peer) -> {
           if (peer.fallsSilent()) {

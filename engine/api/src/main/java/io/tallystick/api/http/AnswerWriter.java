@@ -33,7 +33,7 @@ final class AnswerWriter {
   private final DateField date = new DateField();
 
   /**
-   * @param materializer runs streamed responses
+   * @param materializer runs streamed responses; null if there are none
    */
   AnswerWriter(Materializer materializer) {
     this.materializer = materializer;

@@ -1,6 +1,5 @@
 package io.tallystick.api.http;
 
-import akka.stream.Materializer;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -12,11 +11,15 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
 
 /**
  * Connections for a single request each, as sent by probes and scrapers. Requests need no Host
@@ -24,7 +27,8 @@ import java.util.function.Function;
  */
 public final class BriefConnections extends ChannelInitializer<SocketChannel> {
   private final Function<String, Response> answers;
-  private final AnswerWriter writer;
+  private final AnswerWriter writer = new AnswerWriter(null);
+  private final Optional<Supplier<SSLEngine>> tls;
   private final Bounds bounds;
   private final AtomicInteger open = new AtomicInteger();
 
@@ -38,13 +42,13 @@ public final class BriefConnections extends ChannelInitializer<SocketChannel> {
   public record Bounds(int openMax, long askWithinMs, long readWithinMs) {}
 
   /**
-   * @param answers returns the response for a path; runs on the connection's thread and must not
-   *     fail
+   * @param answers returns the response for a path; runs on the connection's thread and must
+   *     neither fail nor stream
    */
   public BriefConnections(
-      Function<String, Response> answers, Materializer materializer, Bounds bounds) {
+      Function<String, Response> answers, Optional<Supplier<SSLEngine>> tls, Bounds bounds) {
     this.answers = answers;
-    this.writer = new AnswerWriter(materializer);
+    this.tls = tls;
     this.bounds = bounds;
   }
 
@@ -61,6 +65,7 @@ public final class BriefConnections extends ChannelInitializer<SocketChannel> {
               open.decrementAndGet();
               listener.config().setAutoRead(true);
             });
+    tls.ifPresent(engines -> connection.pipeline().addLast(new SslHandler(engines.get())));
     connection.pipeline().addLast(new HttpServerCodec(Connections.DECODER), new OneRequest());
   }
 

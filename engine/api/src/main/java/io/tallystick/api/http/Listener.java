@@ -1,21 +1,20 @@
 package io.tallystick.api.http;
 
 import io.netty.bootstrap.ServerBootstrap;
-import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
-import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 
 /** A bound port and the threads that serve its connections. */
@@ -23,8 +22,6 @@ public final class Listener {
   /** Maximum number of bytes per read, so that a bulk body arrives in few parts. */
   static final int READ_BYTES_MAX = 256 << 10;
 
-  private static final int READ_BYTES_MIN = 512;
-  private static final int READ_BYTES_FIRST = 2_048;
   private static final int BACKLOG = 1_024;
 
   /** Maximum number of I/O threads; long tasks run on other threads. */
@@ -35,7 +32,15 @@ public final class Listener {
   private final Channel channel;
   private final EventLoopGroup threads;
 
-  private Listener(Channel channel, EventLoopGroup threads) {
+  private final Acceptor acceptor;
+
+  /** Returns a borrowed port to its owner; empty if this listener owns the port. */
+  private final Optional<Runnable> giveBack;
+
+  private Listener(
+      Channel channel, EventLoopGroup threads, Acceptor acceptor, Optional<Runnable> giveBack) {
+    this.acceptor = acceptor;
+    this.giveBack = giveBack;
     this.channel = channel;
     this.threads = threads;
   }
@@ -66,7 +71,12 @@ public final class Listener {
    */
   public static CompletionStage<Listener> bind(
       EventLoopGroup threads, String host, int port, IntFunction<ChannelHandler> serving) {
-    AtomicReference<ChannelHandler> connections = new AtomicReference<>();
+    return bindPaused(threads, host, port).thenApply(listener -> listener.serve(serving));
+  }
+
+  /** Binds a port, but accepts nothing yet. */
+  static CompletionStage<Listener> bindPaused(EventLoopGroup threads, String host, int port) {
+    Acceptor acceptor = new Acceptor();
     ChannelFuture bound =
         new ServerBootstrap()
             .group(threads)
@@ -74,33 +84,40 @@ public final class Listener {
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
             .option(ChannelOption.SO_REUSEADDR, true)
             .option(ChannelOption.AUTO_READ, false)
-            .childOption(ChannelOption.TCP_NODELAY, true)
-            .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-            .childOption(
-                ChannelOption.RCVBUF_ALLOCATOR,
-                new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_FIRST, READ_BYTES_MAX))
-            .childHandler(
-                new ChannelInitializer<>() {
-                  @Override
-                  protected void initChannel(Channel connection) {
-                    connection.pipeline().addLast(connections.get());
-                  }
-                })
+            .handler(acceptor)
+            // Netty requires one, but the acceptor takes every connection first.
+            .childHandler(new ChannelInboundHandlerAdapter())
             .bind(host, port);
     CompletableFuture<Listener> listener = new CompletableFuture<>();
     bound.addListener(
         done -> {
-          Listener made = new Listener(bound.channel(), threads);
+          Listener made = new Listener(bound.channel(), threads, acceptor, Optional.empty());
           if (!done.isSuccess()) {
             made.end();
             listener.completeExceptionally(done.cause());
             return;
           }
-          connections.set(serving.apply(made.address().getPort()));
-          bound.channel().config().setAutoRead(true);
+
           listener.complete(made);
         });
     return listener;
+  }
+
+  private Listener serve(IntFunction<ChannelHandler> serving) {
+    acceptor.passTo(threads, serving.apply(address().getPort()));
+    channel.config().setAutoRead(true);
+    return this;
+  }
+
+  /**
+   * Lends this port to a server with its own threads.
+   *
+   * @param afterwards serves new connections once that server has called {@link #unbind}
+   */
+  Listener lend(
+      EventLoopGroup borrower, IntFunction<ChannelHandler> serving, ChannelHandler afterwards) {
+    return new Listener(channel, borrower, acceptor, Optional.of(() -> serve(port -> afterwards)))
+        .serve(serving);
   }
 
   public InetSocketAddress address() {
@@ -109,6 +126,10 @@ public final class Listener {
 
   /** Accepts no further connections; open ones continue. */
   public CompletionStage<Void> unbind() {
+    if (giveBack.isPresent()) {
+      giveBack.get().run();
+      return CompletableFuture.completedFuture(null);
+    }
     if (!channel.isOpen()) {
       // Its thread may have ended, and then the callback would never run.
       return CompletableFuture.completedFuture(null);

@@ -152,7 +152,7 @@ final class Forwarder extends AbstractBehavior<ForwarderCommand> {
   }
 
   private Behavior<ForwarderCommand> look() {
-    fail(outstanding.giveUp(System.nanoTime(), leaders.leader()));
+    fail(outstanding.giveUp(System.nanoTime(), leaders));
     return restIfIdle();
   }
 

@@ -40,6 +40,7 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
   private final AtomicInteger bodies = new AtomicInteger();
   private final AtomicLong bytes = new AtomicLong();
   private final AtomicLong sent = new AtomicLong();
+  private final AtomicLong confirmed = new AtomicLong();
 
   /** The last leader that could not read names and notes of transfers; null for none. */
   private volatile Leader olderLeader;
@@ -114,7 +115,10 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
     if (leader != null && leader.here()) {
       return local.submit(body, deadlineNanos);
     }
-    Address address = leader == null ? null : addresses.addressOf(leader.node());
+    Address address =
+        leader == null || !leaders.reaches(leader.node())
+            ? null
+            : addresses.addressOf(leader.node());
     TallystickException refusal = refusal(address, deadlineNanos);
     if (refusal != null) {
       return CompletableFuture.failedFuture(refusal);
@@ -171,7 +175,14 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
     }
     CompletableFuture<Outcome> reply = new CompletableFuture<>();
     // Released before the caller is notified, so that its next request finds room.
-    CompletionStage<Outcome> answered = reply.whenComplete((outcome, failure) -> release(size));
+    CompletionStage<Outcome> answered =
+        reply.whenComplete(
+            (outcome, failure) -> {
+              release(size);
+              if (failure == null) {
+                confirmed.incrementAndGet();
+              }
+            });
     sent.incrementAndGet();
     forwarder.tell(new ForwarderCommand.Send(body, deadlineNanos, leader, address, reply));
     if (closed) {
@@ -211,6 +222,11 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
     return sent.get();
   }
 
+  /** Number of forwarded bodies whose outcome a leader has returned. */
+  public long bodiesConfirmed() {
+    return confirmed.get();
+  }
+
   /** Why bodies cannot be forwarded now; empty if they can, or if this node leads. */
   public Optional<String> notReadyBecause() {
     if (closed) {
@@ -218,7 +234,12 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
     }
     Leader leader = leaders.leader();
     boolean known = leader != null && (leader.here() || addresses.addressOf(leader.node()) != null);
-    return known ? Optional.empty() : Optional.of("the leader is unknown");
+    if (!known) {
+      return Optional.of("the leader is unknown");
+    }
+    return leader.here() || leaders.reaches(leader.node())
+        ? Optional.empty()
+        : Optional.of("the leader is unreachable");
   }
 
   /** Stops forwarding; bodies without a response fail with OUTCOME_UNKNOWN. */

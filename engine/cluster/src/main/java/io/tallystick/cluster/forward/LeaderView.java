@@ -6,6 +6,11 @@ public interface LeaderView {
   /** The newest known leader; null if unknown. */
   Leader leader();
 
+  /** Whether bodies reach a node and its responses come back, as far as this node knows. */
+  default boolean reaches(int node) {
+    return true;
+  }
+
   /**
    * The leader of a term.
    *

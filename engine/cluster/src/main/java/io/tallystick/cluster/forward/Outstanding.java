@@ -88,18 +88,19 @@ final class Outstanding {
   }
 
   /**
-   * Removes and returns bodies past their deadline, and those sent to a leader that was replaced
-   * some time ago.
-   *
-   * @param leader the newest known leader; null if unknown, in which case no leader counts as
-   *     replaced
+   * Removes and returns bodies past their deadline, and those sent to a leader that is unreachable
+   * or was replaced some time ago. While the leader is unknown, none counts as replaced.
    */
-  List<GivenUp> giveUp(long nowNanos, Leader leader) {
+  List<GivenUp> giveUp(long nowNanos, LeaderView leaders) {
+    Leader leader = leaders.leader();
     List<GivenUp> lost = new ArrayList<>();
     Iterator<Waiting> all = waiting.values().iterator();
     while (all.hasNext()) {
       Waiting asked = all.next();
-      String why = reason(asked, nowNanos, leader);
+      String why =
+          leaders.reaches(asked.sentTo.node())
+              ? reason(asked, nowNanos, leader)
+              : "the leader is unreachable";
       if (why != null) {
         all.remove();
         lost.add(new GivenUp(asked.reply, ForwardErrors.unknown(why)));

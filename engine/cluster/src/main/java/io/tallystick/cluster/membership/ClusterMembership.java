@@ -5,326 +5,349 @@ import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
+import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
-import akka.cluster.ClusterEvent.MemberRemoved;
-import akka.cluster.Member;
+import akka.cluster.Cluster;
+import akka.cluster.InternalClusterAction;
 import akka.cluster.MemberStatus;
-import akka.cluster.typed.Cluster;
-import akka.cluster.typed.Down;
-import akka.cluster.typed.JoinSeedNodes;
 import akka.cluster.typed.SelfRemoved;
 import akka.cluster.typed.SelfUp;
 import akka.cluster.typed.Subscribe;
 import akka.remote.UniqueAddress;
+import io.tallystick.cluster.membership.ClusterView.Status;
 import io.tallystick.ordering.transport.AkkaAddresses;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * The node's membership in the Akka cluster, which determines where the actors of accounts run.
- * Raft membership is independent of it. A node joins only after a confirmed read barrier, so that a
- * node without contact to the majority cannot form its own cluster. If no peer is in a cluster,
- * only Raft's leader forms one; the others join the leader.
+ * The node's membership in the Akka cluster, which determines where the actors of accounts run. A
+ * node votes and serves without it. Raft decides: its leader's cluster is the right one ({@link
+ * JoinTargets}), and its leader removes members ({@link Removals}). A leader that is no full member
+ * yet acts through a follower that is.
  *
- * <p>An account's actor settles in the history of the node that hosts it. So a leader joins only
- * nodes that follow it: after a recovery, the other peers may still run in the epoch that has
- * ended.
- *
- * <p>Two separate clusters would never merge, so a node in the wrong one leaves it and restarts in
- * the other. A node is in the wrong cluster if
+ * <p>Only a new actor system can join again, so a member restarts if
  *
  * <ul>
- *   <li>it removed other members and has not known a leader since: both sides have removed each
- *       other;
- *   <li>its leader is in another cluster, because leadership changed while one was being formed;
- *   <li>the node that admitted it was lost before it informed the others, which ignore messages
- *       from unknown nodes.
+ *   <li>it learns that it was removed;
+ *   <li>its leader is in another cluster, since two clusters never merge;
+ *   <li>it has been cut off from the leader for long, since nodes of 0.6 remove it without notice.
  * </ul>
+ *
+ * <p>Every request to another node is a {@link UniqueAddress}, whose meaning depends on the actor
+ * that receives it. A node of 0.6 thus ignores the requests that it does not know.
  */
 public final class ClusterMembership {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterMembership.class);
 
-  /** How often a node in a cluster checks whether it is the right one. */
-  public static final Duration LOOK_INTERVAL = Duration.ofSeconds(20);
-
-  /** Number of checks without a leader, after removing others, before a node restarts. */
-  private static final int LOOKS_WITHOUT_LEADER_MAX = 2;
-
-  /**
-   * Number of checks that find the leader in another cluster before the first peer restarts. Each
-   * further peer waits one check longer, so that they do not all restart at once.
-   */
-  private static final int LOOKS_APART_MAX = 2;
-
-  /** Actor that exists while this node is in a cluster, which other nodes can detect. */
-  private static final String IN_CLUSTER = "in-cluster";
-
+  /** Receives the new run of a node that is outside the cluster. */
   private static final String NAME = "cluster-membership";
 
-  private final ActorContext<Object> context;
-  private final Cluster cluster;
-  private final SortedMap<Integer, Address> peers = new TreeMap<>();
-  private final Supplier<Optional<Address>> leader;
-  private final Supplier<Optional<Set<Integer>>> following;
-  private final Duration lookInterval;
-  private final JoinDeadline joinDeadline;
+  /** Receives the run that asks for this node's view. */
+  private static final String VIEWS = "views";
 
-  /** The node asked for admission; empty before. */
-  private Optional<Address> asked = Optional.empty();
+  /** Receives a run that must leave the cluster, which may be this node's. */
+  private static final String REMOVALS = "removals";
 
-  /** Whether others were removed, and the number of checks since then without a leader. */
-  private boolean gaveUpOthers;
+  /** Exists while this node is a full member; nodes of 0.6 check it on their leader. */
+  private static final String IN_CLUSTER = "in-cluster";
 
-  private int looksWithoutLeader;
-  private int looksApart;
+  private static final int VIEW_VALID_TICKS = 4;
+  private static final int CUT_OFF_TICKS_MAX = 80;
 
-  private ClusterMembership(
-      ActorContext<Object> context,
-      SortedMap<Integer, NodeAddress> peers,
-      Supplier<Optional<Address>> leader,
-      Supplier<Optional<Set<Integer>>> following,
-      Duration lookInterval) {
-    this.context = context;
-    this.cluster = Cluster.get(context.getSystem());
-    String name = context.getSystem().name();
-    peers.forEach((node, at) -> this.peers.put(node, AkkaAddresses.of(name, at.host(), at.port())));
-    // Akka refuses a whole list of seed nodes if it cannot use one of them.
-    this.peers.values().removeIf(address -> !AkkaAddresses.isUsable(address));
-    this.leader = leader;
-    this.following = following;
-    this.lookInterval = lookInterval;
-    this.joinDeadline = new JoinDeadline(turn());
+  /** For the first peer. Each further one waits as long again, so that they restart in turn. */
+  private static final int APART_TICKS_MAX = 30;
+
+  /**
+   * @param tick the interval of all checks
+   * @param brokenTicksMin ticks for which Akka must report a link as broken before it counts
+   */
+  public record Timing(Duration tick, int brokenTicksMin) {
+    private static final long TICK_MS = 500;
+
+    /**
+     * With the two seconds that Akka takes to notice, a silent node is removed five seconds after
+     * the election timeout.
+     */
+    public static Timing of(long electionTimeoutMs) {
+      return new Timing(
+          Duration.ofMillis(TICK_MS),
+          Math.toIntExact(electionTimeoutMs / TICK_MS) + Removals.GRACE_TICKS);
+    }
   }
 
   /**
-   * Joins once the order has responded.
-   *
-   * @param ordered queries the order; repeated until it succeeds, since a node outside the cluster
-   *     would make guarded accounts unavailable to its callers, and a leader outside to everyone
-   * @param leader the leader's address, as far as this node knows
-   * @param following the nodes that follow this one; empty unless a majority does
-   * @param downed called if the cluster removes this node while it runs
+   * @param reaches whether all lanes to a node respond
+   * @param ordered completes once the node has started and a majority has confirmed a read barrier;
+   *     called until it succeeds. The node joins only then
+   * @param downed called if this node is removed while it runs
    */
-  public static void join(
-      ActorSystem<?> system,
-      SortedMap<Integer, NodeAddress> peers,
+  public record Parts(
+      ClusterMembers peers,
+      Supplier<RaftView> raft,
+      Predicate<Address> reaches,
       Supplier<? extends CompletionStage<?>> ordered,
-      Supplier<Optional<Address>> leader,
-      Supplier<Optional<Set<Integer>>> following,
-      Runnable downed,
-      Duration lookInterval) {
-    Behavior<Object> watching =
+      Runnable downed) {}
+
+  private enum Step {
+    TICK,
+    ASK_ORDER,
+    ORDER_SILENT,
+    ORDERED
+  }
+
+  private record ViewWanted(UniqueAddress by) {}
+
+  private record Remove(UniqueAddress run) {}
+
+  private record Received(ClusterView view, long atTick) {}
+
+  private final ActorContext<Object> context;
+  private final TimerScheduler<Object> timers;
+  private final Parts parts;
+  private final Timing timing;
+  private final Cluster cluster;
+  private final UniqueAddress self;
+  private final Removals removals;
+  private final JoinTargets joinTargets;
+  private final RemovedRuns removed = new RemovedRuns();
+  private final Map<Address, Received> views = new HashMap<>();
+  private List<Address> asked = List.of();
+  private boolean mayJoin;
+  private long ticks;
+  private int cutOffTicks;
+  private int apartTicks;
+
+  private ClusterMembership(
+      ActorContext<Object> context, TimerScheduler<Object> timers, Parts parts, Timing timing) {
+    this.context = context;
+    this.timers = timers;
+    this.parts = parts;
+    this.timing = timing;
+    this.cluster = Cluster.get(context.getSystem());
+    this.self = ClusterView.run(cluster.selfUniqueAddress());
+    this.removals = new Removals(timing.brokenTicksMin());
+    this.joinTargets = new JoinTargets(self.address(), parts.reaches());
+  }
+
+  /** Call it early in a node's start: the others then remove its previous run at once. */
+  public static void start(ActorSystem<?> system, Parts parts, Timing timing) {
+    Behavior<Object> membership =
         Behaviors.setup(
             context ->
                 Behaviors.withTimers(
-                    timers ->
-                        new ClusterMembership(context, peers, leader, following, lookInterval)
-                            .watching(timers, ordered, downed)));
-    system.systemActorOf(watching, NAME, Props.empty()).tell(Step.BEGIN);
+                    timers -> new ClusterMembership(context, timers, parts, timing).begin()));
+    system.systemActorOf(
+        Behaviors.supervise(membership).onFailure(SupervisorStrategy.resume()),
+        NAME,
+        Props.empty());
   }
 
-  private enum Step {
-    BEGIN,
-    /** The order did not respond. */
-    WAIT,
-    JOIN,
-    TRY,
-    LOOK,
-    /** The leader is in another cluster. */
-    APART,
-    /** The leader is not in a cluster, or does not respond. */
-    LEADER_OUTSIDE
-  }
-
-  private Behavior<Object> watching(
-      TimerScheduler<Object> timers,
-      Supplier<? extends CompletionStage<?>> ordered,
-      Runnable downed) {
-    cluster.subscriptions().tell(new Subscribe<>(context.getSelf().narrow(), SelfUp.class));
-    cluster.subscriptions().tell(new Subscribe<>(context.getSelf().narrow(), SelfRemoved.class));
-    cluster.subscriptions().tell(new Subscribe<>(context.getSelf().narrow(), MemberRemoved.class));
+  private Behavior<Object> begin() {
+    var subscriptions = akka.cluster.typed.Cluster.get(context.getSystem()).subscriptions();
+    subscriptions.tell(new Subscribe<>(context.getSelf().narrow(), SelfUp.class));
+    subscriptions.tell(new Subscribe<>(context.getSelf().narrow(), SelfRemoved.class));
+    receive(VIEWS, ViewWanted::new);
+    receive(REMOVALS, Remove::new);
+    timers.startTimerWithFixedDelay(Step.TICK, Duration.ZERO, timing.tick());
+    step(Step.ASK_ORDER);
     return Behaviors.receive(Object.class)
-        .onMessageEquals(
-            Step.BEGIN,
-            () -> {
-              context.pipeToSelf(
-                  ordered.get(), (over, problem) -> problem == null ? Step.JOIN : Step.WAIT);
-              return Behaviors.same();
-            })
-        .onMessageEquals(
-            Step.WAIT,
-            () -> {
-              LOG.info(
-                  "the order has not responded to this node yet; it will join the cluster"
-                      + " afterwards");
-              timers.startSingleTimer(
-                  Step.BEGIN, lookInterval.dividedBy(JoinDeadline.TICKS_PER_LOOK));
-              return Behaviors.same();
-            })
-        .onMessageEquals(
-            Step.JOIN,
-            () -> {
-              timers.startTimerWithFixedDelay(
-                  Step.TRY, Duration.ZERO, lookInterval.dividedBy(JoinDeadline.TICKS_PER_LOOK));
-              timers.startTimerWithFixedDelay(Step.LOOK, lookInterval);
-              return Behaviors.same();
-            })
-        .onMessage(Step.class, this::step)
-        .onMessage(UniqueAddress.class, this::downPredecessor)
+        .onMessage(Step.class, step -> after(() -> step(step)))
+        .onMessage(UniqueAddress.class, run -> after(() -> removePredecessor(run)))
+        .onMessage(Remove.class, remove -> after(() -> remove(remove.run())))
         .onMessage(
-            SelfUp.class,
-            up -> {
-              context.spawn(Behaviors.ignore(), IN_CLUSTER);
-              timers.cancel(Step.TRY);
-              return Behaviors.same();
-            })
+            ViewWanted.class,
+            wanted -> after(() -> send(wanted.by().address(), NAME, ClusterView.of(cluster))))
         .onMessage(
-            MemberRemoved.class,
-            removed -> {
-              gaveUpOthers |= removed.previousStatus().equals(MemberStatus.down());
-              return Behaviors.same();
-            })
-        .onMessage(
-            SelfRemoved.class,
-            removed -> {
-              if (removed.previousStatus().equals(MemberStatus.down())) {
-                downed.run();
-              }
-              return Behaviors.same();
-            })
+            ClusterView.class,
+            view -> after(() -> views.put(view.viewer().address(), new Received(view, ticks))))
+        .onMessage(SelfUp.class, up -> after(() -> context.spawn(Behaviors.ignore(), IN_CLUSTER)))
+        .onMessage(SelfRemoved.class, this::ended)
         .build();
   }
 
-  private Behavior<Object> step(Step step) {
+  private void receive(String child, Function<UniqueAddress, Object> meaning) {
+    var parent = context.getSelf();
+    context.spawn(
+        Behaviors.<UniqueAddress>receiveMessage(
+            run -> after(() -> parent.tell(meaning.apply(run)))),
+        child);
+  }
+
+  private static <T> Behavior<T> after(Runnable handler) {
+    handler.run();
+    return Behaviors.same();
+  }
+
+  private Behavior<Object> ended(SelfRemoved event) {
+    if (event.previousStatus().equals(MemberStatus.down())) {
+      parts.downed().run();
+    }
+    return Behaviors.stopped();
+  }
+
+  private void step(Step step) {
     switch (step) {
-      case TRY -> {
-        announceIncarnation();
-        leader.get().ifPresent(this::ask);
-        joining();
-      }
-      case LOOK -> look();
-      case APART -> apart();
-      default -> looksApart = 0;
-    }
-    return Behaviors.same();
-  }
-
-  /**
-   * Tells every peer which incarnation has this address now. Akka downs the previous one only on
-   * the node that is asked for admission. If that node crashes first, the split-brain resolver
-   * finds two unreachable members, one of which has observed the other, and downs the whole
-   * cluster.
-   */
-  private void announceIncarnation() {
-    if (isInside()) {
-      return;
-    }
-    Member self = cluster.selfMember();
-    UniqueAddress incarnation = new UniqueAddress(self.address(), self.uniqueAddress().longUid());
-    for (Address peer : peers.values()) {
-      if (!peer.equals(self.address())) {
-        Adapter.toClassic(context.getSystem())
-            .actorSelection(peer + "/system/" + NAME)
-            .tell(incarnation, ActorRef.noSender());
-      }
+      case TICK -> tick();
+      case ASK_ORDER ->
+          context.pipeToSelf(
+              parts.ordered().get(),
+              (index, problem) -> problem == null ? Step.ORDERED : Step.ORDER_SILENT);
+      case ORDER_SILENT -> timers.startSingleTimer(Step.ASK_ORDER, timing.tick());
+      case ORDERED -> mayJoin = true;
     }
   }
 
-  private Behavior<Object> downPredecessor(UniqueAddress restarted) {
-    for (Member member : cluster.state().getMembers()) {
-      if (member.address().equals(restarted.address())
-          && member.uniqueAddress().longUid() != restarted.uid()
-          && !member.status().equals(MemberStatus.down())) {
-        cluster.manager().tell(new Down(member.address()));
-      }
+  private void tick() {
+    ticks++;
+    RaftView raft = parts.raft().get();
+    ClusterView own = ClusterView.of(cluster);
+    Optional<ClusterView> deciding = decidingView(raft, own);
+    ClusterView acting = raft.isLedBy(self.address()) ? deciding.orElse(own) : own;
+    removals
+        .tick(self.address(), raft, acting)
+        .ifPresent(
+            removal -> {
+              LOG.warn(
+                  "removing {} from the Akka cluster: {}",
+                  removal.run().address(),
+                  removal.reason());
+              send(acting.viewer().address(), NAME + "/" + REMOVALS, removal.run());
+            });
+    if (own.has(self)) {
+      notifyRemoved(own);
+      checkCutOff(raft, own);
+      checkApart(own, deciding);
+    } else {
+      peers().stream()
+          .filter(peer -> !peer.equals(self.address()))
+          .forEach(peer -> send(peer, NAME, self));
+      join(joinTargets.tick(raft, deciding));
     }
-    return Behaviors.same();
+  }
+
+  /** The view of the right cluster, if it is known. Also requests it for the next tick. */
+  private Optional<ClusterView> decidingView(RaftView raft, ClusterView own) {
+    boolean leads = raft.isLedBy(self.address());
+    if (leads && own.viewerIs(Status.UP)) {
+      return Optional.of(own);
+    }
+    List<Address> sources = leads ? raft.responding() : raft.leader().stream().toList();
+    sources.forEach(source -> send(source, NAME + "/" + VIEWS, self));
+    views.values().removeIf(received -> ticks - received.atTick() > VIEW_VALID_TICKS);
+    return sources.stream()
+        .filter(views::containsKey)
+        .map(source -> views.get(source).view())
+        .filter(view -> !leads || view.viewerIs(Status.UP))
+        .findFirst();
   }
 
   /** Akka repeats the last request until it gets a response. */
-  private void ask(Address leads) {
-    if (isInside() || asked.equals(Optional.of(leads))) {
+  private void join(List<Address> seeds) {
+    if (mayJoin && !seeds.isEmpty() && !seeds.equals(asked)) {
+      asked = seeds;
+      cluster.joinSeedNodes(seeds);
+    }
+  }
+
+  /** A new run at a member's address proves that the member has ended, so this takes no leader. */
+  private void removePredecessor(UniqueAddress restarted) {
+    if (tombstones().contains(restarted)) {
       return;
     }
-    List<Address> seeds = new ArrayList<>(List.of(leads));
-    if (leads.equals(cluster.selfMember().address())) {
-      Optional<Set<Integer>> nodes = following.get();
-      if (nodes.isEmpty()) {
-        return;
-      }
-      // The first node in the list forms a cluster if none of the others is in one.
-      nodes.get().stream().filter(peers::containsKey).map(peers::get).forEach(seeds::add);
-    }
-    asked = Optional.of(leads);
-    cluster.manager().tell(new JoinSeedNodes(seeds));
-  }
-
-  private void look() {
-    Optional<Address> leads = leader.get();
-    gaveUpOthers &= leads.isEmpty();
-    looksWithoutLeader = gaveUpOthers ? looksWithoutLeader + 1 : 0;
-    if (looksWithoutLeader == LOOKS_WITHOUT_LEADER_MAX) {
-      giveUp("removed other nodes and has not known a leader since");
-    }
-    if (!isInside() || leads.isEmpty() || isMember(leads.get())) {
-      looksApart = 0;
-    } else {
-      context.pipeToSelf(
-          Adapter.toClassic(context.getSystem())
-              .actorSelection(leads.get() + "/system/" + NAME + "/" + IN_CLUSTER)
-              .resolveOne(lookInterval.dividedBy(2)),
-          (there, problem) -> problem == null ? Step.APART : Step.LEADER_OUTSIDE);
-    }
-  }
-
-  private void joining() {
-    MemberStatus status = cluster.selfMember().status();
-    boolean joins = status.equals(MemberStatus.joining()) || status.equals(MemberStatus.weaklyUp());
-    if (joinDeadline.passes(joins, !cluster.state().getUnreachable().isEmpty())) {
-      giveUp("was admitted but never became a full member");
-    }
-  }
-
-  /** Nodes with the same reason restart one after the other. */
-  private int turn() {
-    return List.copyOf(peers.values()).indexOf(cluster.selfMember().address());
-  }
-
-  private boolean isInside() {
-    // Nodes that never joined have the status Removed.
-    return !cluster.selfMember().status().equals(MemberStatus.removed());
-  }
-
-  private boolean isMember(Address node) {
-    for (Member member : cluster.state().getMembers()) {
-      if (member.address().equals(node)) {
-        return true;
+    for (UniqueAddress member : ClusterView.of(cluster).live()) {
+      if (member.address().equals(restarted.address()) && !member.equals(restarted)) {
+        cluster.down(member.address());
       }
     }
-    return false;
   }
 
-  private void apart() {
-    looksApart++;
-    if (looksApart == LOOKS_APART_MAX + turn()) {
-      giveUp("is in a different cluster than its leader");
+  /** Akka downs by address, which a later run may have by now. */
+  private void remove(UniqueAddress run) {
+    ClusterView own = ClusterView.of(cluster);
+    if (own.live().contains(run)) {
+      cluster.down(run.address());
+    } else if (run.equals(self) && own.members().isEmpty()) {
+      // It was admitted and removed, but never got the admission.
+      parts.downed().run();
     }
   }
 
-  private void giveUp(String reason) {
-    LOG.warn("this node {}: it is in the wrong cluster", reason);
-    cluster.manager().tell(new Down(cluster.selfMember().address()));
+  private void notifyRemoved(ClusterView own) {
+    List<Address> peers = peers();
+    for (UniqueAddress run : removed.update(tombstones(), own)) {
+      if (peers.contains(run.address())) {
+        send(run.address(), NAME + "/" + REMOVALS, run);
+      }
+    }
+  }
+
+  private Set<UniqueAddress> tombstones() {
+    return CollectionConverters.asJava(cluster.state().memberTombstones()).stream()
+        .map(ClusterView::run)
+        .collect(Collectors.toSet());
+  }
+
+  private void checkCutOff(RaftView raft, ClusterView own) {
+    cutOffTicks = raft.leader().isEmpty() && !own.brokenLinks().isEmpty() ? cutOffTicks + 1 : 0;
+    if (cutOffTicks == CUT_OFF_TICKS_MAX) {
+      leave("is cut off from the leader");
+    }
+  }
+
+  private void checkApart(ClusterView own, Optional<ClusterView> deciding) {
+    Optional<ClusterView> without =
+        deciding.filter(view -> view.viewerIs(Status.UP) && !view.has(self));
+    apartTicks = without.isPresent() ? apartTicks + 1 : 0;
+    if (apartTicks <= VIEW_VALID_TICKS) {
+      return;
+    }
+    UniqueAddress member = without.orElseThrow().viewer();
+    if (own.viewerIs(Status.JOINING) && own.has(member)) {
+      // The node that admitted this one was lost before it informed the others, which ignore
+      // unknown nodes. Akka's public API refuses a second join.
+      send(
+          member.address(),
+          "cluster/core/daemon",
+          new InternalClusterAction.Join(
+              cluster.selfUniqueAddress(), cluster.selfRoles(), cluster.selfMember().appVersion()));
+    } else if (apartTicks == APART_TICKS_MAX * (1 + Math.max(0, peers().indexOf(self.address())))) {
+      leave("is in a different Akka cluster than its leader");
+    }
+  }
+
+  private void leave(String reason) {
+    LOG.warn("this node {}", reason);
+    remove(self);
+  }
+
+  /** In the same order on all nodes. */
+  private List<Address> peers() {
+    return parts.peers().others().stream()
+        .filter(AkkaAddresses::isUsable)
+        .sorted(Comparator.comparing(Address::toString))
+        .toList();
+  }
+
+  /** Only an actor selection passes the quarantine of a removed run. */
+  private void send(Address node, String actor, Object message) {
+    Adapter.toClassic(context.getSystem())
+        .actorSelection(node + "/system/" + actor)
+        .tell(message, ActorRef.noSender());
   }
 }

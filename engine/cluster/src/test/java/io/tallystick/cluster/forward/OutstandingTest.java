@@ -25,7 +25,25 @@ class OutstandingTest {
   }
 
   private List<Outstanding.GivenUp> at(long ms, Leader leader) {
-    return outstanding.giveUp(ms * MS, leader);
+    return outstanding.giveUp(ms * MS, () -> leader);
+  }
+
+  @Test
+  void theOutcomeIsUnknownAsSoonAsTheLeaderIsUnreachable() {
+    sent(10_000);
+    LeaderView cutOff =
+        new LeaderView() {
+          @Override
+          public Leader leader() {
+            return OLD;
+          }
+
+          @Override
+          public boolean reaches(int node) {
+            return node != OLD.node();
+          }
+        };
+    assertUnknown(outstanding.giveUp(MS, cutOff).get(0).reason());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.tallystick.node.cluster;
 
+import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -11,7 +12,10 @@ import io.tallystick.cluster.forward.ForwardSettings;
 import io.tallystick.cluster.forward.ForwardedIntake;
 import io.tallystick.cluster.forward.ForwardingIntake;
 import io.tallystick.cluster.forward.OrderingLeader;
+import io.tallystick.cluster.lanes.Connectivity;
 import io.tallystick.cluster.lookup.LookupServer;
+import io.tallystick.cluster.membership.ClusterMembership;
+import io.tallystick.cluster.membership.RaftView;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.NodeFutures;
 import io.tallystick.node.NodeOptions;
@@ -50,8 +54,8 @@ import io.tallystick.settlement.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -81,6 +85,8 @@ public final class NodeCluster implements AutoCloseable {
   private final Formation formation;
   private final EpochWatch epochs;
   private final MemberAnnouncer announcer;
+  private final NodeLinks links;
+  private final CompletableFuture<Pipelines> started = new CompletableFuture<>();
   private Agreement agreement;
   private ForwardingIntake intake;
   private ReplicaFile replica;
@@ -92,7 +98,7 @@ public final class NodeCluster implements AutoCloseable {
       ActorSystem<?> system,
       NodeOptions.Place place,
       NodeFolder folder,
-      String group,
+      NodeSettings settings,
       Optional<GroupIdentity> known,
       Ends ends) {
     this.ends = ends;
@@ -106,7 +112,7 @@ public final class NodeCluster implements AutoCloseable {
     this.service = new ReplicaService(replica.replica(), format, this::learnAddress, ends::removed);
     // Before the first response: empty nodes would form a new group with one that seems empty.
     known.ifPresent(this::found);
-    this.link = new MemberLink(system, place.node(), group, directory, service);
+    this.link = new MemberLink(system, place.node(), settings.group().name(), directory, service);
     this.formation =
         new Formation(link, replica(), place, new PeerReach(system.settings().config()));
     this.epochs = new EpochWatch(service, place.peers().addresses().size());
@@ -120,11 +126,42 @@ public final class NodeCluster implements AutoCloseable {
             directory,
             formats,
             DeparturesFile.open(folder));
+    this.links = new NodeLinks(system, place.node(), settings, directory, this::status);
+    parts.add("links", links);
+    ClusterMembership.start(
+        system,
+        new ClusterMembership.Parts(
+            this::addresses,
+            () -> RaftView.of(status(), directory),
+            links::isConfirmed,
+            () -> started.thenCompose(Pipelines::appliedBarrier),
+            ends::downed),
+        ClusterMembership.Timing.of(settings.log().electionTimeoutMaxMs()));
+  }
+
+  private OrderingStatus status() {
+    return order == null ? OrderingStatus.OPENING : order.status();
+  }
+
+  private Set<Address> addresses() {
+    return Set.copyOf(directory.all().values());
+  }
+
+  /** Joins the Akka cluster as soon as possible. Call it once the node can host account actors. */
+  public void join(Pipelines pipelines) {
+    started.complete(pipelines);
+  }
+
+  public Connectivity connectivity() {
+    return links;
   }
 
   /** Receives the reasons for which a replica must leave the group. */
   public interface Ends {
     void removed();
+
+    /** It was removed from the Akka cluster, which only a new actor system can join. */
+    void downed();
 
     /** Its batches differ from those of a majority, or its epoch has ended. */
     void differs(TallystickException how);
@@ -142,10 +179,10 @@ public final class NodeCluster implements AutoCloseable {
       ActorSystem<?> system,
       NodeOptions.Place place,
       NodeFolder folder,
-      String group,
+      NodeSettings settings,
       Optional<GroupIdentity> known,
       Ends ends) {
-    return new NodeCluster(system, place, folder, group, known, ends);
+    return new NodeCluster(system, place, folder, settings, known, ends);
   }
 
   private void learnAddress(int node, String address) {
@@ -171,27 +208,8 @@ public final class NodeCluster implements AutoCloseable {
     return service.journalReach();
   }
 
-  /**
-   * Sends signed checkpoints to the other ledger nodes, once all of them understand such messages.
-   */
   public LogLink logLink() {
-    return new LogLink() {
-      @Override
-      public void send(byte[] checkpoint) {
-        if (format.current() >= GroupFormat.ANNOTATED) {
-          MemberMessage message = new MemberMessage.LogCheckpoint(place.node(), checkpoint);
-          order.membership().all().stream()
-              .map(ReplicaId::node)
-              .filter(node -> node != place.node())
-              .forEach(node -> link.tell(node, message));
-        }
-      }
-
-      @Override
-      public void onReceived(Consumer<byte[]> receiver) {
-        service.onCheckpoint(receiver);
-      }
-    };
+    return new MemberLogLink(place.node(), link, service, format, () -> order.membership());
   }
 
   /** Announces this node's HTTP address. */
@@ -291,12 +309,7 @@ public final class NodeCluster implements AutoCloseable {
         members().contains(replica())
             || MembershipManager.belongs(replica(), ordering.membership(), ordering.status());
     service.ordered(ordering);
-    OrderedSide.begin(
-        orderings.system(),
-        ordering::readBarrier,
-        () ->
-            Optional.ofNullable(ordering.status().leader())
-                .map(leader -> directory.addressOf(leader.node())));
+
     return ordering;
   }
 
@@ -381,7 +394,7 @@ public final class NodeCluster implements AutoCloseable {
             ends::differs);
     parts.add("agreement", agreement);
     ForwardSettings forward = NodeForwarding.of(system, settings);
-    OrderingLeader leader = new OrderingLeader(ordering, history());
+    OrderingLeader leader = new OrderingLeader(ordering, history(), links::carriesBodiesTo);
     parts.add(
         "forwarded bodies",
         ForwardedIntake.start(
@@ -395,6 +408,7 @@ public final class NodeCluster implements AutoCloseable {
             directory,
             () -> format.allows(GroupFormat.SALTED));
     parts.add("forwarding", intake);
+    links.opened(ordering::membership, intake);
     return intake;
   }
 
@@ -408,9 +422,10 @@ public final class NodeCluster implements AutoCloseable {
     };
   }
 
-  /** Adds meters for the agreement of replicas and for forwarded bodies. */
+  /** Adds meters for the agreement of replicas, forwarded bodies and lanes. */
   public void meters(MeterRegistry registry) {
     ForwardMeters.bind(registry, intake);
+    links.meters(registry);
     Gauge.builder("tallystick.agreed.height", agreement, Agreement::agreedHeight)
         .description("Highest batch known to be identical on a majority of nodes")
         .register(registry);
@@ -419,13 +434,14 @@ public final class NodeCluster implements AutoCloseable {
   /** Responds to nodes without a replica, and announces this node to them. */
   public void serveGateways(ActorSystem<?> system, Ordering ordering, Lookups lookups) {
     parts.add("look-ups", LookupServer.start(system, identity.name(), history(), lookups));
-    parts.add(
-        "directory",
+    ClusterDirectory nodes =
         ClusterDirectory.start(
             system,
             DirectorySettings.defaults(identity.name()),
             () -> card(ordering),
-            () -> Set.copyOf(directory.all().values())));
+            this::addresses);
+    parts.add("directory", nodes);
+    links.alsoProbe(nodes::addresses);
   }
 
   private NodeCard card(Ordering ordering) {

@@ -8,7 +8,9 @@ import io.tallystick.cluster.membership.ClusterMembers;
 import io.tallystick.ordering.transport.PeerAddresses;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * All nodes of the cluster, with the roles and HTTP addresses that they announced. Thread-safe;
@@ -55,6 +57,11 @@ public final class ClusterDirectory implements PeerAddresses, AutoCloseable {
   /** All known nodes by number, including this one. */
   public List<DirectoryEntry> entries() {
     return shown.entries;
+  }
+
+  /** The addresses of all known nodes, including this one. */
+  public Set<Address> addresses() {
+    return shown.entries.stream().map(DirectoryEntry::address).collect(Collectors.toSet());
   }
 
   /** Whether the node was heard from recently. */

@@ -2,6 +2,7 @@ package io.tallystick.node.launch;
 
 import akka.actor.typed.ActorSystem;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.tallystick.api.http.Listener;
 import io.tallystick.node.NodeExit;
 import io.tallystick.node.RunningNode;
 import io.tallystick.node.Teardown;
@@ -42,7 +43,7 @@ final class EdgeNode implements RunningNode {
   void serve(
       ActorSystem<Void> system, NodeHttp http, ServedEdge edge, PrometheusMeterRegistry registry) {
     teardown.add("http", () -> NodeHttp.closed(system, edge.stop(), "HTTP to stop"));
-    http.serveHealth(system, edge.state(), registry, teardown);
+    http.serveHealth(system, Listener::bind, edge.state(), registry, teardown);
     url = http.url(edge.address().getPort());
   }
 

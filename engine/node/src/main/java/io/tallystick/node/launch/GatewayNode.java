@@ -5,6 +5,8 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tallystick.api.client.ReplicaClient;
 import io.tallystick.api.http.ApiSettings;
+import io.tallystick.cluster.lanes.Lanes;
+import io.tallystick.cluster.membership.ClusterMembers;
 import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.config.tls.PeerTls;
@@ -22,6 +24,8 @@ import java.net.URI;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,6 +59,18 @@ final class GatewayNode {
             () -> card(place.node(), node.url()),
             () -> Set.copyOf(peers.all().values()));
     node.stopLater("directory", directory);
+    ClusterMembers probed =
+        () ->
+            Stream.concat(peers.all().values().stream(), directory.addresses().stream())
+                .collect(Collectors.toSet());
+    node.stopLater(
+        "lanes",
+        new Lanes(
+            system,
+            settings.group().name(),
+            settings.log().electionTimeoutMaxMs(),
+            probed,
+            peer -> 0));
     NodeHttp http = new NodeHttp(options, settings);
     ApiSettings api = http.settings();
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);

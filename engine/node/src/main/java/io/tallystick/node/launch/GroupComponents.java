@@ -1,6 +1,7 @@
 package io.tallystick.node.launch;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.tallystick.cluster.lanes.Connectivity;
 import io.tallystick.node.publiclog.LogLink;
 import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.ordering.raft.ReplicaId;
@@ -15,4 +16,5 @@ record GroupComponents(
     Intake intake,
     Members members,
     LogLink log,
+    Connectivity connectivity,
     Consumer<MeterRegistry> meters) {}

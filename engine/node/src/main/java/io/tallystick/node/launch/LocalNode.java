@@ -3,6 +3,7 @@ package io.tallystick.node.launch;
 import akka.actor.typed.ActorSystem;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cluster.lanes.Connectivity;
 import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.NodeFutures;
@@ -38,7 +39,6 @@ import io.tallystick.pipeline.ingress.Admission;
 import io.tallystick.settlement.Intake;
 import java.net.URI;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -61,7 +61,6 @@ public final class LocalNode implements RunningNode {
   /** The only holder of the running parts, so that a restart has the memory of the stopped ones. */
   private final Teardown teardown = new Teardown();
 
-  private final CompletableFuture<Void> started = new CompletableFuture<>();
   private final Admission admission = new Admission();
   private final NodeOptions options;
   private final NodeConfiguration configuration;
@@ -70,13 +69,16 @@ public final class LocalNode implements RunningNode {
   private final LongSupplier wallNanos;
   private final StartProgress progress;
   private final NodeEnd end;
+  private final NodeProcess process;
   private URI url;
 
   private LocalNode(
       NodeOptions options,
       NodeConfiguration configuration,
       LongSupplier wallNanos,
-      StartProgress progress) {
+      StartProgress progress,
+      NodeProcess process) {
+    this.process = process;
     this.options = options;
     this.configuration = configuration;
     this.settings = configuration.settings();
@@ -102,7 +104,17 @@ public final class LocalNode implements RunningNode {
       LongSupplier wallNanos,
       StartProgress progress,
       boolean behind) {
-    LocalNode node = new LocalNode(options, configuration, wallNanos, progress);
+    return start(options, configuration, wallNanos, progress, behind, NodeProcess.SINGLE_RUN);
+  }
+
+  static LocalNode start(
+      NodeOptions options,
+      NodeConfiguration configuration,
+      LongSupplier wallNanos,
+      StartProgress progress,
+      boolean behind,
+      NodeProcess process) {
+    LocalNode node = new LocalNode(options, configuration, wallNanos, progress, process);
     try {
       node.run(behind);
       return node;
@@ -164,7 +176,9 @@ public final class LocalNode implements RunningNode {
         new ReplicaParts(
             system, identity, store, ordering, pipelines, components, journal, cassandra, archive));
     end.requireNoFailure();
-    started.complete(null);
+    if (cluster != null) {
+      cluster.join(pipelines);
+    }
   }
 
   private void requireSameHistory(NodeCassandra cassandra, GroupIdentity identity) {
@@ -183,8 +197,7 @@ public final class LocalNode implements RunningNode {
   }
 
   private NodeCluster cluster(ActorSystem<Void> system, Optional<GroupIdentity> known) {
-    NodeCluster cluster =
-        NodeCluster.start(system, options.place(), folder, settings.group().name(), known, end);
+    NodeCluster cluster = NodeCluster.start(system, options.place(), folder, settings, known, end);
     teardown.add("cluster", cluster);
     return cluster;
   }
@@ -206,6 +219,7 @@ public final class LocalNode implements RunningNode {
               : pipelines.intake(),
           NodeMembers.alone(ordering),
           LogLink.NONE,
+          Connectivity.UNBROKEN,
           registry -> {});
     }
     Intake intake = cluster.open(system, settings, ordering, pipelines, store);
@@ -217,6 +231,7 @@ public final class LocalNode implements RunningNode {
         intake,
         cluster.membersOf(ordering, pipelines),
         cluster.logLink(),
+        cluster.connectivity(),
         cluster::meters);
   }
 
@@ -317,8 +332,7 @@ public final class LocalNode implements RunningNode {
 
   private void serve(NodeCluster cluster, ReplicaParts parts) {
     ReplicaApi api = new ReplicaApi(options, settings, folder, parts, teardown);
-    ReplicaApi.Opened opened =
-        api.open(admission, publicLog(parts.identity()), started, end::downed);
+    ReplicaApi.Opened opened = api.open(admission, publicLog(parts.identity()), process);
     url = opened.url();
     if (cluster != null) {
       // A node that verifies signatures does not trust gateways; it receives their requests over

@@ -1,7 +1,6 @@
 package io.tallystick.node.launch;
 
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.javadsl.Adapter;
 import akka.cluster.typed.Cluster;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tallystick.account.AccountActorStats;
@@ -13,11 +12,10 @@ import io.tallystick.account.cluster.ShardedAccounts;
 import io.tallystick.account.cluster.ShardingSettings;
 import io.tallystick.account.guard.GuardSettings;
 import io.tallystick.account.journal.EntityJournal;
-import io.tallystick.cluster.membership.ClusterMembership;
+import io.tallystick.cluster.lanes.Connectivity;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.NodeOptions;
 import io.tallystick.node.Teardown;
-import io.tallystick.node.cluster.OrderedSide;
 import io.tallystick.node.journal.WaitingWatch;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.raft.Role;
@@ -26,7 +24,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Starts a node's account actors. In a cluster, also joins the Akka cluster. */
+/** Starts a node's account actors. */
 final class NodeAccountActors {
   private final ActorSystem<?> system;
   private final NodeOptions.Place place;
@@ -53,19 +51,11 @@ final class NodeAccountActors {
     NodeMeters.bind(registry, stats);
   }
 
-  /**
-   * Starts the actors.
-   *
-   * @param started completes when the node has started. Only then does it join the others: if they
-   *     removed it, it would lose its actor system, which the start requires
-   * @param downed called if the other nodes consider this one lost
-   */
   Accounts open(
       Ordering ordering,
       AccountEngine engine,
       Pipelines pipelines,
-      CompletionStage<?> started,
-      Runnable downed,
+      Connectivity connectivity,
       Teardown teardown) {
     BooleanSupplier leads = () -> ordering.status().role() == Role.LEADER;
     new PolicyWarmUp(system, pipelines::anyGuardedAccount, policies, PolicyWarmUp.LOOK_INTERVAL)
@@ -76,17 +66,10 @@ final class NodeAccountActors {
     if (place.isAlone()) {
       accounts = NodeAccounts.alone(system, engine, policies, bounds, stats);
     } else {
-      ClusterMembership.join(
-          system,
-          place.peers().addresses(),
-          () -> started.thenCompose(over -> pipelines.appliedBarrier()),
-          OrderedSide.of(Adapter.toClassic(system)).orElseThrow()::leader,
-          () -> ordering.status().followingNodes(),
-          downed,
-          ClusterMembership.LOOK_INTERVAL);
+
       NodeMeters.bind(registry, Cluster.get(system));
       ShardedAccounts sharded =
-          new ShardedAccounts(system, engine, policies, bounds, sharding, stats);
+          new ShardedAccounts(system, engine, policies, bounds, sharding, connectivity, stats);
       teardown.add("account actors", sharded);
       accounts = sharded.accounts();
     }

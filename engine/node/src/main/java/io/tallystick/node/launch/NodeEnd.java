@@ -96,8 +96,8 @@ final class NodeEnd implements NodeCluster.Ends {
     }
   }
 
-  /** The other nodes removed this one, and its guarded accounts have moved to them. */
-  void downed() {
+  @Override
+  public void downed() {
     if (code.complete(NodeExit.DOWNED)) {
       LOG.warn(
           "the other nodes considered this one lost and took over its guarded accounts: restarting"

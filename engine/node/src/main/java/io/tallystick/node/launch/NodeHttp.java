@@ -6,6 +6,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.netty.util.NetUtil;
 import io.tallystick.api.HealthServer;
 import io.tallystick.api.http.ApiSettings;
+import io.tallystick.api.http.PortBinder;
 import io.tallystick.cluster.membership.NodeAddress;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.config.tls.CertificateExpiry;
@@ -100,7 +101,11 @@ final class NodeHttp {
    * Adds the certificates to the meters, and opens the port for health and metrics, if configured.
    */
   void serveHealth(
-      ActorSystem<?> system, NodeState node, PrometheusMeterRegistry registry, Teardown teardown) {
+      ActorSystem<?> system,
+      PortBinder port,
+      NodeState node,
+      PrometheusMeterRegistry registry,
+      Teardown teardown) {
     bindCertificates(system, registry);
     if (http.healthPort() == 0) {
       return;
@@ -108,11 +113,7 @@ final class NodeHttp {
     HealthServer health =
         opened(
             HealthServer.start(
-                system.classicSystem(),
-                http.healthHost(),
-                http.healthPort(),
-                node::notReadyBecause,
-                registry),
+                port, http.healthHost(), http.healthPort(), node::notReadyBecause, registry),
             "the health port");
     teardown.add("health", () -> closed(system, health.stop(), "the health port to close"));
   }

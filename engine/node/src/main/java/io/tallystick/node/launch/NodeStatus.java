@@ -2,6 +2,7 @@ package io.tallystick.node.launch;
 
 import io.tallystick.base.BuildVersion;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cluster.lanes.Connectivity;
 import io.tallystick.ledger.LedgerView;
 import io.tallystick.node.NodeOptions;
 import io.tallystick.node.journal.JournalFollower;
@@ -37,6 +38,7 @@ final class NodeStatus implements AutoCloseable {
   private final ReplicaId replica;
   private final Members members;
   private final ReplicaLag lag;
+  private final Connectivity connectivity;
   private final GroupIdentity identity;
   private final File folder;
   private final boolean isDrill;
@@ -63,6 +65,7 @@ final class NodeStatus implements AutoCloseable {
     this.format = parts.group().format();
     this.pipelines = parts.pipelines();
     this.lag = new ReplicaLag(pipelines::appliedBarrier, System::nanoTime);
+    this.connectivity = parts.group().connectivity();
     this.journal = parts.journal();
     this.cassandra = parts.cassandra();
     this.admission = admission;
@@ -143,6 +146,7 @@ final class NodeStatus implements AutoCloseable {
             order.role() == Role.LEADER,
             ordering.membership().isVoter(replica),
             order.leader() != null,
+            connectivity.reachesLeader(),
             Optional.ofNullable(admission.refusal()).map(TallystickException::getMessage),
             lag.ms())
         .obstacle();

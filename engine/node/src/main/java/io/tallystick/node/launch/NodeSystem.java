@@ -1,18 +1,16 @@
 package io.tallystick.node.launch;
 
-import akka.actor.BootstrapSetup;
-import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cluster.membership.IdleResolver;
 import io.tallystick.cluster.membership.NodeAddress;
 import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.NodeOptions;
-import io.tallystick.node.cluster.OrderedSide;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -98,11 +96,7 @@ public final class NodeSystem {
   }
 
   private static ActorSystem<Void> start(NodeConfiguration configuration, Config remoting) {
-    return ActorSystem.create(
-        Behaviors.empty(),
-        "tallystick",
-        ActorSystemSetup.create(
-            BootstrapSetup.create(all(configuration, remoting)), new OrderedSide()));
+    return ActorSystem.create(Behaviors.empty(), "tallystick", all(configuration, remoting));
   }
 
   private static Config all(NodeConfiguration configuration, Config remoting) {
@@ -127,7 +121,8 @@ public final class NodeSystem {
               scheduler.tick-duration = 20ms
             }
             """);
-    return ConfigFactory.load(configuration.libraries().withFallback(own).withFallback(remoting));
+    return IdleResolver.enforce(
+        ConfigFactory.load(configuration.libraries().withFallback(own).withFallback(remoting)));
   }
 
   private static Config remoting(NodeOptions.Place place, NodeSettings settings) {

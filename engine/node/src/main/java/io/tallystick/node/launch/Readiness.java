@@ -9,6 +9,7 @@ import java.util.OptionalLong;
  *
  * @param votes whether the members in force here list this replica as a voter
  * @param knowsLeader a voter forgets its leader after an election timeout without a message
+ * @param reachesLeader whether it can forward bodies
  * @param refusal why this node refuses bodies while it leads; empty if it accepts them
  * @param lagMs everything that was settled this long ago has been applied here; empty if that has
  *     not been true of any moment since the start
@@ -17,6 +18,7 @@ record Readiness(
     boolean leads,
     boolean votes,
     boolean knowsLeader,
+    boolean reachesLeader,
     Optional<String> refusal,
     OptionalLong lagMs) {
   /**
@@ -38,6 +40,9 @@ record Readiness(
     }
     if (!knowsLeader) {
       return Optional.of("the leader is unknown");
+    }
+    if (!reachesLeader) {
+      return Optional.of("this node cannot forward requests to the leader");
     }
     if (lagMs.isEmpty()) {
       return Optional.of("this node is catching up with the leader");

@@ -20,7 +20,6 @@ import io.tallystick.pipeline.Pipelines;
 import io.tallystick.pipeline.ingress.Admission;
 import io.tallystick.query.EngineQueries;
 import java.net.URI;
-import java.util.concurrent.CompletableFuture;
 
 /** Starts a replica's queries, meters, account actors and public log, and then its HTTP ports. */
 final class ReplicaApi {
@@ -47,36 +46,33 @@ final class ReplicaApi {
     this.teardown = teardown;
   }
 
-  /**
-   * Call once. The teardown stops everything that this starts.
-   *
-   * @param started completes once the whole node has started
-   * @param downed called if the cluster removes this node while it runs
-   */
-  Opened open(
-      Admission admission,
-      NodePublicLog publicLog,
-      CompletableFuture<Void> started,
-      Runnable downed) {
+  /** Call once. The teardown stops everything that this starts. */
+  Opened open(Admission admission, NodePublicLog publicLog, NodeProcess process) {
     Pipelines pipelines = parts.pipelines();
     NodeStatus status = new NodeStatus(options.place(), folder, parts, admission);
     teardown.add("status", status);
     EngineQueries queries = queries(status);
     bindMeters(status);
+    process.meters().bindTo(registry);
     EntityJournal journal =
         PolicyJournal.of(
             parts.cassandra(), options.place().isAlone(), folder, parts.identity(), teardown);
     EntityJournal policies = parts.archive().recovering(journal, pipelines);
     Accounts accounts =
         new NodeAccountActors(parts.system(), options.place(), settings, policies, registry)
-            .open(parts.ordering(), accountEngine(queries), pipelines, started, downed, teardown);
+            .open(
+                parts.ordering(),
+                accountEngine(queries),
+                pipelines,
+                parts.group().connectivity(),
+                teardown);
     parts.group().meters().accept(registry);
     PublicLog log =
         publicLog.start(
             parts.store().store(), parts.journal(), parts.group().log(), pipelines, teardown);
     new LogMeters(registry, log).bind();
     parts.archive().attach(pipelines, policies, log, registry);
-    return new Opened(listen(queries, accounts, log), queries);
+    return new Opened(listen(queries, accounts, log, process), queries);
   }
 
   private EngineQueries queries(NodeStatus status) {
@@ -116,7 +112,7 @@ final class ReplicaApi {
         options.place().node(), group.intake(), group.format(), parts.pipelines(), queries);
   }
 
-  private URI listen(EngineQueries queries, Accounts accounts, PublicLog log) {
+  private URI listen(EngineQueries queries, Accounts accounts, PublicLog log, NodeProcess process) {
     ActorSystem<Void> system = parts.system();
     NodeHttp http = new NodeHttp(options, settings);
     ApiServer server =
@@ -124,6 +120,7 @@ final class ReplicaApi {
             ApiServer.start(
                 system.classicSystem(),
                 http.settings(),
+                process.apiPort(),
                 NodeSecurity.gate(settings.security(), parts.pipelines(), system, registry),
                 parts.group().intake(),
                 queries,
@@ -134,7 +131,7 @@ final class ReplicaApi {
                 registry),
             "the HTTP port");
     teardown.add("http", () -> NodeHttp.closed(system, server.stop(), "HTTP to stop"));
-    http.serveHealth(system, queries, registry, teardown);
+    http.serveHealth(system, process.healthPort(), queries, registry, teardown);
     return http.url(server.address().getPort());
   }
 }

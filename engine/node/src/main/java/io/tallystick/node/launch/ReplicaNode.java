@@ -12,9 +12,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A replica of a cluster in this process. If it lacks entries that are no longer in the leader's
- * log, everything except the process is restarted, and the start fetches the history. So fresh,
- * wiped and late replicas all use the same path. It also restarts if the other nodes considered it
- * lost, since only a new actor system can join them again.
+ * log, everything except the process and its ports is restarted, and the start fetches the history.
+ * So fresh, wiped and late replicas all use the same path. It also restarts if the other nodes
+ * considered it lost, since only a new actor system can join them again.
  */
 final class ReplicaNode implements RunningNode {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaNode.class);
@@ -23,6 +23,7 @@ final class ReplicaNode implements RunningNode {
   private static final int RUNS = -2;
 
   private final Again again;
+  private final Runnable closePorts;
   private final Interruption interruption = new Interruption();
   private volatile RunningNode node;
 
@@ -36,7 +37,8 @@ final class ReplicaNode implements RunningNode {
     RunningNode start(boolean behind);
   }
 
-  ReplicaNode(RunningNode node, Again again) {
+  ReplicaNode(RunningNode node, Again again, Runnable closePorts) {
+    this.closePorts = closePorts;
     this.node = node;
     this.again = again;
   }
@@ -49,17 +51,28 @@ final class ReplicaNode implements RunningNode {
       NodeConfiguration configuration,
       LongSupplier wallNanos,
       StartProgress progress) {
-    LocalNode first = LocalNode.start(options, configuration, wallNanos, progress, false);
+    Restarts restarts = new Restarts(new NodeHttp(options, configuration.settings()));
+    LocalNode first;
+    try {
+      first =
+          LocalNode.start(options, configuration, wallNanos, progress, false, restarts.process());
+    } catch (RuntimeException | Error problem) {
+      restarts.close();
+      throw problem;
+    }
     NodeOptions samePlace = options.restartedAt(first.url().getPort());
-    return new ReplicaNode(
-        first,
-        behind ->
-            LocalNode.start(
-                samePlace,
-                configuration,
-                wallNanos,
-                step -> LOG.info("restarting: {}", step),
-                behind));
+    Again again =
+        behind -> {
+          restarts.count();
+          return LocalNode.start(
+              samePlace,
+              configuration,
+              wallNanos,
+              step -> LOG.info("restarting: {}", step),
+              behind,
+              restarts.process());
+        };
+    return new ReplicaNode(first, again, restarts::close);
   }
 
   /** Lets a stop of the node interrupt a start that might take for ever. */
@@ -135,6 +148,7 @@ final class ReplicaNode implements RunningNode {
     interruption.close();
     synchronized (this) {
       node.close();
+      closePorts.run();
     }
   }
 }

@@ -43,13 +43,21 @@ class ReadinessTest {
     OptionalLong lag = lagMs == null ? OptionalLong.empty() : OptionalLong.of(lagMs);
 
     Optional<String> obstacle =
-        new Readiness(leads, votes, leader, Optional.ofNullable(refusal), lag).obstacle();
+        new Readiness(leads, votes, leader, leader, Optional.ofNullable(refusal), lag).obstacle();
 
     if (because == null) {
       assertThat(obstacle).as(node).isEmpty();
     } else {
       assertThat(obstacle.orElseThrow()).as(node).contains(because);
     }
+  }
+
+  @Test
+  void aFollowerThatHearsItsLeaderButCannotForwardIsNotReady() {
+    assertThat(
+            new Readiness(false, true, true, false, Optional.empty(), OptionalLong.of(0))
+                .obstacle())
+        .hasValue("this node cannot forward requests to the leader");
   }
 
   @Test

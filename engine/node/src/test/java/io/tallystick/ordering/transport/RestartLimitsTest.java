@@ -22,6 +22,13 @@ class RestartLimitsTest {
   private final Config artery = remoting.getConfig("advanced");
 
   @Test
+  void aFaultOfWeeksNeitherQuarantinesAPeerNorDiscardsItsAssociation() {
+    assertThat(artery.getDuration("give-up-system-message-after").toDays()).isGreaterThan(90);
+    assertThat(artery.getDuration("remove-quarantined-association-after").toDays())
+        .isGreaterThan(90);
+  }
+
+  @Test
   void aPeerThatIsDownCanNotBeTriedOftenEnoughToEndWhoeverTries() {
     long tries =
         STREAMS

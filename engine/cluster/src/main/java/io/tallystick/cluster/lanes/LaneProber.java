@@ -1,0 +1,144 @@
+package io.tallystick.cluster.lanes;
+
+import akka.actor.AbstractActor;
+import akka.actor.AbstractActorWithTimers;
+import akka.actor.ActorIdentity;
+import akka.actor.ActorPaths;
+import akka.actor.ActorRef;
+import akka.actor.ActorRefProvider;
+import akka.actor.Address;
+import akka.actor.ExtendedActorSystem;
+import akka.actor.Identify;
+import io.tallystick.cluster.membership.ClusterMembers;
+import io.tallystick.ordering.transport.AkkaAddresses;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.ToLongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends the probes of {@link Lanes}. A probe is Akka's {@link Identify}, to which nodes of every
+ * release respond.
+ */
+final class LaneProber extends AbstractActorWithTimers {
+  private static final Logger LOG = LoggerFactory.getLogger(LaneProber.class);
+  private static final Duration KEEPALIVE_INTERVAL = Duration.ofMinutes(1);
+
+  record Targets(
+      String group,
+      ClusterMembers nodes,
+      ToLongFunction<Address> confirmedWork,
+      int silentRounds) {}
+
+  private enum Timer {
+    ROUND,
+    KEEPALIVE
+  }
+
+  private record Reconnect(Address peer) {}
+
+  private record Probe(Address peer, Lane lane, ActorRef receiver) {}
+
+  private final ActorRefProvider provider =
+      ((ExtendedActorSystem) getContext().getSystem()).provider();
+  private final Targets targets;
+  private final Map<Address, PeerLanes> peers;
+  private final LongAdder reconnects;
+
+  /** By the id that their responses return. */
+  private final Map<String, Probe> probes = new HashMap<>();
+
+  private final Set<Address> reconnecting = new HashSet<>();
+
+  /** Peers that have not started yet are not worth a warning. */
+  private final Set<Address> everHeard = new HashSet<>();
+
+  LaneProber(Targets targets, Map<Address, PeerLanes> peers, LongAdder reconnects) {
+    this.targets = targets;
+    this.peers = peers;
+    this.reconnects = reconnects;
+  }
+
+  @Override
+  public void preStart() {
+    getTimers()
+        .startTimerWithFixedDelay(
+            Timer.ROUND, Timer.ROUND, Duration.ZERO, Duration.ofMillis(Lanes.ROUND_MS));
+    getTimers().startTimerWithFixedDelay(Timer.KEEPALIVE, Timer.KEEPALIVE, KEEPALIVE_INTERVAL);
+  }
+
+  @Override
+  public AbstractActor.Receive createReceive() {
+    return receiveBuilder()
+        .matchEquals(Timer.ROUND, timer -> round())
+        .matchEquals(Timer.KEEPALIVE, this::findConnections)
+        .match(ActorIdentity.class, this::identified)
+        .build();
+  }
+
+  private void round() {
+    Set<Address> nodes = new HashSet<>(targets.nodes().others());
+    nodes.removeIf(
+        node -> node.equals(provider.getDefaultAddress()) || !AkkaAddresses.isUsable(node));
+    peers.keySet().retainAll(nodes);
+    reconnecting.retainAll(nodes);
+    everHeard.retainAll(nodes);
+    probes.values().removeIf(probe -> !nodes.contains(probe.peer()));
+    for (Address node : nodes) {
+      check(node, peers.computeIfAbsent(node, added -> new PeerLanes(targets.silentRounds())));
+      for (Lane lane : Lane.values()) {
+        probe(node, lane);
+      }
+    }
+  }
+
+  private void check(Address node, PeerLanes lanes) {
+    lanes.confirmed(targets.confirmedWork().applyAsLong(node));
+    if (lanes.nextRound()) {
+      if (everHeard.contains(node) && reconnecting.add(node)) {
+        LOG.warn(
+            "{} does not respond on the lanes {}: reconnecting until it does",
+            node,
+            lanes.silent().stream().map(Lane::label).toList());
+      }
+      findConnections(new Reconnect(node));
+    } else if (lanes.isConfirmed() && reconnecting.remove(node)) {
+      reconnects.increment();
+      LOG.info("{} responds on all lanes again", node);
+    }
+  }
+
+  /** An actor selection would always take the ordinary lane. */
+  private void probe(Address node, Lane lane) {
+    String path = node + lane.probedPath(targets.group());
+    probes
+        .computeIfAbsent(
+            path, id -> new Probe(node, lane, provider.resolveActorRef(ActorPaths.fromString(id))))
+        .receiver()
+        .tell(new Identify(path), getSelf());
+  }
+
+  private void findConnections(Object purpose) {
+    getContext().actorSelection(ArteryConnections.ALL).tell(new Identify(purpose), getSelf());
+  }
+
+  private void identified(ActorIdentity response) {
+    Object purpose = response.correlationId();
+    if (purpose instanceof Reconnect reconnect) {
+      response
+          .getActorRef()
+          .ifPresent(connection -> ArteryConnections.abortIfTo(reconnect.peer(), connection));
+    } else if (purpose == Timer.KEEPALIVE) {
+      response.getActorRef().ifPresent(ArteryConnections::keepAliveIfIncoming);
+    } else if (purpose instanceof String id && probes.containsKey(id)) {
+      Probe probe = probes.get(id);
+      everHeard.add(probe.peer());
+      peers.get(probe.peer()).heard(probe.lane());
+    }
+  }
+}

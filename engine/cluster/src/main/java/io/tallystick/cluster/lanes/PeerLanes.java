@@ -1,0 +1,94 @@
+package io.tallystick.cluster.lanes;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Decides which lanes to one peer are silent, and when to reconnect. Silence is counted in this
+ * node's rounds of probes, so a pause of this node does not make a lane look dead.
+ *
+ * <p>Any response counts, however late: a lane with a long queue is slow, not dead. Each reconnect
+ * doubles the wait for the next one, so that a slow handshake or a single slow message gets
+ * through.
+ */
+final class PeerLanes {
+  /** From the round in which a lane is silent to the first reconnect. */
+  private static final int RECONNECT_ROUNDS = 2;
+
+  /** The same for the large lane, where one message can have several MiB. */
+  private static final int LARGE_RECONNECT_ROUNDS = 6;
+
+  private static final int BACKOFF_MAX = 4;
+
+  /** Rounds without a silent lane after which earlier reconnects no longer count. */
+  private static final int CALM_ROUNDS = 20;
+
+  private final int silentRounds;
+  private final Map<Lane, Long> heardInRound = new EnumMap<>(Lane.class);
+  private long round;
+  private long reconnectedInRound;
+  private long silentInRound;
+  private int backoff = 1;
+  private long confirmedWork;
+
+  /**
+   * @param silentRounds rounds without a response after which a lane is silent
+   */
+  PeerLanes(int silentRounds) {
+    this.silentRounds = silentRounds;
+  }
+
+  synchronized void heard(Lane lane) {
+    heardInRound.put(lane, round);
+  }
+
+  /**
+   * Confirmed work proves that the large lane delivers, while its probes wait behind more.
+   *
+   * @param work grows whenever the peer confirms a message of that lane
+   */
+  synchronized void confirmed(long work) {
+    if (work > confirmedWork) {
+      heard(Lane.LARGE);
+    }
+    confirmedWork = work;
+  }
+
+  /** Counts a round; returns whether to reconnect now. */
+  synchronized boolean nextRound() {
+    round++;
+    List<Lane> silent = silent();
+    if (!silent.isEmpty()) {
+      silentInRound = round;
+    } else if (round - silentInRound >= CALM_ROUNDS) {
+      backoff = 1;
+    }
+    if (silent.stream().noneMatch(this::isDead)) {
+      return false;
+    }
+    reconnectedInRound = round;
+    backoff = Math.min(2 * backoff, BACKOFF_MAX);
+    return true;
+  }
+
+  private boolean isDead(Lane lane) {
+    long since = Math.max(heardInRound.getOrDefault(lane, 0L), reconnectedInRound);
+    long patience = silentRounds + (lane == Lane.LARGE ? LARGE_RECONNECT_ROUNDS : RECONNECT_ROUNDS);
+    return round - since >= backoff * patience;
+  }
+
+  synchronized boolean isSilent(Lane lane) {
+    return round - heardInRound.getOrDefault(lane, 0L) >= silentRounds;
+  }
+
+  synchronized List<Lane> silent() {
+    return Stream.of(Lane.values()).filter(this::isSilent).toList();
+  }
+
+  /** A new peer is not silent, but it is confirmed only once all its lanes have responded. */
+  synchronized boolean isConfirmed() {
+    return heardInRound.size() == Lane.values().length && silent().isEmpty();
+  }
+}

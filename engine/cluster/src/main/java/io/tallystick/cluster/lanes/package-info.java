@@ -1,0 +1,2 @@
+/** Probes Artery's connections to other nodes, and replaces the dead ones. */
+package io.tallystick.cluster.lanes;

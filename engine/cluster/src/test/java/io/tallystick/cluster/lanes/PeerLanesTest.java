@@ -1,0 +1,53 @@
+package io.tallystick.cluster.lanes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntConsumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class PeerLanesTest {
+  private final PeerLanes lanes = new PeerLanes(4);
+
+  /** Returns the rounds, from 1, that ended in a reconnect. */
+  private List<Integer> reconnects(int rounds, Set<Lane> dead, IntConsumer eachRound) {
+    List<Integer> found = new ArrayList<>();
+    for (int round = 1; round <= rounds; round++) {
+      if (lanes.nextRound()) {
+        found.add(round);
+      }
+      Stream.of(Lane.values()).filter(lane -> !dead.contains(lane)).forEach(lanes::heard);
+      eachRound.accept(round);
+    }
+    return found;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"CONTROL, '[6, 18, 42, 66]'", "ORDINARY, '[6, 18, 42, 66]'", "LARGE, '[10, 30, 70]'"})
+  void aDeadLaneIsReconnectedAtGrowingIntervalsUntilItHasWorkedForAWhile(Lane lane, String rounds) {
+    for (int outage = 0; outage < 2; outage++) {
+      assertThat(reconnects(80, Set.of(lane), round -> {})).hasToString(rounds);
+      assertThat(lanes.silent()).containsExactly(lane);
+      assertThat(reconnects(30, Set.of(), round -> {})).isEmpty();
+    }
+  }
+
+  @Test
+  void aLaneWhoseProbesWaitBehindConfirmedWorkIsNotDead() {
+    assertThat(reconnects(1_000, Set.of(Lane.LARGE), round -> lanes.confirmed(round / 9)))
+        .isEmpty();
+  }
+
+  @Test
+  void aNewPeerIsNeitherSilentNorConfirmed() {
+    assertThat(lanes.silent()).isEmpty();
+    assertThat(lanes.isConfirmed()).isFalse();
+    Stream.of(Lane.values()).forEach(lanes::heard);
+    assertThat(lanes.isConfirmed()).isTrue();
+  }
+}

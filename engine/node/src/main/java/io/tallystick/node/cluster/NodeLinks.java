@@ -1,0 +1,161 @@
+package io.tallystick.node.cluster;
+
+import akka.actor.Address;
+import akka.actor.typed.ActorSystem;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import io.tallystick.cluster.forward.ForwardingIntake;
+import io.tallystick.cluster.lanes.Connectivity;
+import io.tallystick.cluster.lanes.Lane;
+import io.tallystick.cluster.lanes.Lanes;
+import io.tallystick.cluster.membership.ClusterMembers;
+import io.tallystick.config.NodeSettings;
+import io.tallystick.ordering.OrderingStatus;
+import io.tallystick.ordering.raft.FollowerStatus;
+import io.tallystick.ordering.raft.Membership;
+import io.tallystick.ordering.raft.ReplicaId;
+import io.tallystick.ordering.transport.PeerDirectory;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** A replica's connections to the other nodes: which of them work, and their meters. */
+final class NodeLinks implements Connectivity, AutoCloseable {
+  private static final Duration METERS_INTERVAL = Duration.ofSeconds(5);
+
+  private final ActorSystem<?> system;
+  private final int self;
+  private final PeerDirectory directory;
+  private final Supplier<OrderingStatus> status;
+  private final Lanes lanes;
+  private volatile Supplier<List<Integer>> replicas = List::of;
+  private volatile ClusterMembers gateways = Set::of;
+
+  /** Null until the node forwards. */
+  private volatile ForwardingIntake forwarding;
+
+  NodeLinks(
+      ActorSystem<?> system,
+      int self,
+      NodeSettings settings,
+      PeerDirectory directory,
+      Supplier<OrderingStatus> status) {
+    this.system = system;
+    this.self = self;
+    this.directory = directory;
+    this.status = status;
+    this.lanes =
+        new Lanes(
+            system,
+            settings.group().name(),
+            settings.log().electionTimeoutMaxMs(),
+            this::probed,
+            this::confirmedWork);
+  }
+
+  /** Called once the replica orders and forwards. */
+  void opened(Supplier<Membership> members, ForwardingIntake intake) {
+    replicas =
+        () ->
+            members.get().all().stream()
+                .map(ReplicaId::node)
+                .filter(node -> node != self)
+                .distinct()
+                .toList();
+    forwarding = intake;
+  }
+
+  void alsoProbe(ClusterMembers nodes) {
+    gateways = nodes;
+  }
+
+  private Set<Address> probed() {
+    Set<Address> nodes = new HashSet<>(directory.all().values());
+    nodes.addAll(gateways.others());
+    return nodes;
+  }
+
+  /** Entries that a follower has stored, or bodies that the leader has settled. */
+  private long confirmedWork(Address node) {
+    OrderingStatus order = status.get();
+    for (FollowerStatus follower : order.followers()) {
+      if (isAt(follower.replica(), node)) {
+        return follower.matchIndex();
+      }
+    }
+    return forwarding != null && order.leader() != null && isAt(order.leader(), node)
+        ? forwarding.bodiesConfirmed()
+        : 0;
+  }
+
+  private boolean isAt(ReplicaId replica, Address node) {
+    return node.equals(directory.addressOf(replica.node()));
+  }
+
+  @Override
+  public boolean reaches(Address node) {
+    return !lanes.isSilent(node, Lane.ORDINARY);
+  }
+
+  @Override
+  public boolean reachesLeader() {
+    return forwarding != null && forwarding.notReadyBecause().isEmpty();
+  }
+
+  @Override
+  public boolean reachesAll() {
+    return replicas.get().stream().allMatch(node -> isUp(node, Lane.ORDINARY));
+  }
+
+  boolean isConfirmed(Address node) {
+    return lanes.isConfirmed(node);
+  }
+
+  /** Bodies take the large lane, and their responses come back as those to its probes do. */
+  boolean carriesBodiesTo(int node) {
+    return isUp(node, Lane.LARGE);
+  }
+
+  private boolean isUp(int node, Lane lane) {
+    Address address = directory.addressOf(node);
+    return address != null && !lanes.isSilent(address, lane);
+  }
+
+  /** Adds the meters, which follow added and removed nodes until the actor system ends. */
+  void meters(MeterRegistry registry) {
+    FunctionCounter.builder("tallystick.cluster.lane.reconnects", lanes, Lanes::reconnects)
+        .description("Times that a peer responded again after its connections were replaced")
+        .register(registry);
+    MultiGauge up =
+        MultiGauge.builder("tallystick.cluster.lane.up")
+            .description("1 if the peer responds to probes on this lane, otherwise 0")
+            .register(registry);
+    system
+        .scheduler()
+        .scheduleWithFixedDelay(
+            Duration.ZERO, METERS_INTERVAL, () -> up.register(rows()), system.executionContext());
+  }
+
+  private List<MultiGauge.Row<?>> rows() {
+    List<MultiGauge.Row<?>> rows = new ArrayList<>();
+    for (int node : replicas.get()) {
+      for (Lane lane : Lane.values()) {
+        rows.add(
+            MultiGauge.Row.of(
+                Tags.of("peer", Integer.toString(node), "lane", lane.label()),
+                () -> isUp(node, lane) ? 1 : 0));
+      }
+    }
+    return rows;
+  }
+
+  @Override
+  public void close() {
+    lanes.close();
+  }
+}

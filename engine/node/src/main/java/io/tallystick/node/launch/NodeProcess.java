@@ -1,0 +1,12 @@
+package io.tallystick.node.launch;
+
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.tallystick.api.http.Listener;
+import io.tallystick.api.http.PortBinder;
+
+/** What a node gets from its process, and keeps through a restart within it. */
+record NodeProcess(PortBinder apiPort, PortBinder healthPort, MeterBinder meters) {
+  /** For a node that never restarts within its process. */
+  static final NodeProcess SINGLE_RUN =
+      new NodeProcess(Listener::bind, Listener::bind, registry -> {});
+}
