@@ -7,7 +7,7 @@
     </encoder>
   </appender>
   <logger name="akka" level="ERROR"/>
-  <!-- Which nodes the split-brain resolver gives up, and on whose word. -->
+  <!-- The idle split-brain resolver still downs a node that a peer has quarantined. -->
   <logger name="akka.cluster.sbr" level="WARN"/>
   <logger name="com.datastax" level="ERROR"/>
   <logger name="io.netty.util.concurrent.DefaultPromise.rejectedExecution" level="OFF"/>

@@ -32,14 +32,17 @@ public final class Listener {
   private final Channel channel;
   private final EventLoopGroup threads;
 
-  private final Acceptor acceptor;
+  private final PortDispatcher dispatcher;
 
   /** Returns a borrowed port to its owner; empty if this listener owns the port. */
   private final Optional<Runnable> giveBack;
 
   private Listener(
-      Channel channel, EventLoopGroup threads, Acceptor acceptor, Optional<Runnable> giveBack) {
-    this.acceptor = acceptor;
+      Channel channel,
+      EventLoopGroup threads,
+      PortDispatcher dispatcher,
+      Optional<Runnable> giveBack) {
+    this.dispatcher = dispatcher;
     this.giveBack = giveBack;
     this.channel = channel;
     this.threads = threads;
@@ -76,7 +79,7 @@ public final class Listener {
 
   /** Binds a port, but accepts nothing yet. */
   static CompletionStage<Listener> bindPaused(EventLoopGroup threads, String host, int port) {
-    Acceptor acceptor = new Acceptor();
+    PortDispatcher dispatcher = new PortDispatcher();
     ChannelFuture bound =
         new ServerBootstrap()
             .group(threads)
@@ -84,14 +87,14 @@ public final class Listener {
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
             .option(ChannelOption.SO_REUSEADDR, true)
             .option(ChannelOption.AUTO_READ, false)
-            .handler(acceptor)
-            // Netty requires one, but the acceptor takes every connection first.
+            .handler(dispatcher)
+            // Netty requires one, but the dispatcher takes every connection first.
             .childHandler(new ChannelInboundHandlerAdapter())
             .bind(host, port);
     CompletableFuture<Listener> listener = new CompletableFuture<>();
     bound.addListener(
         done -> {
-          Listener made = new Listener(bound.channel(), threads, acceptor, Optional.empty());
+          Listener made = new Listener(bound.channel(), threads, dispatcher, Optional.empty());
           if (!done.isSuccess()) {
             made.end();
             listener.completeExceptionally(done.cause());
@@ -104,7 +107,7 @@ public final class Listener {
   }
 
   private Listener serve(IntFunction<ChannelHandler> serving) {
-    acceptor.passTo(threads, serving.apply(address().getPort()));
+    dispatcher.passTo(threads, serving.apply(address().getPort()));
     channel.config().setAutoRead(true);
     return this;
   }
@@ -116,7 +119,7 @@ public final class Listener {
    */
   Listener lend(
       EventLoopGroup borrower, IntFunction<ChannelHandler> serving, ChannelHandler afterwards) {
-    return new Listener(channel, borrower, acceptor, Optional.of(() -> serve(port -> afterwards)))
+    return new Listener(channel, borrower, dispatcher, Optional.of(() -> serve(port -> afterwards)))
         .serve(serving);
   }
 

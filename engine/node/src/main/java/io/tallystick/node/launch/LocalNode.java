@@ -69,7 +69,7 @@ public final class LocalNode implements RunningNode {
   private final LongSupplier wallNanos;
   private final StartProgress progress;
   private final NodeEnd end;
-  private final NodeProcess process;
+  private final ProcessParts process;
   private URI url;
 
   private LocalNode(
@@ -77,7 +77,7 @@ public final class LocalNode implements RunningNode {
       NodeConfiguration configuration,
       LongSupplier wallNanos,
       StartProgress progress,
-      NodeProcess process) {
+      ProcessParts process) {
     this.process = process;
     this.options = options;
     this.configuration = configuration;
@@ -104,7 +104,7 @@ public final class LocalNode implements RunningNode {
       LongSupplier wallNanos,
       StartProgress progress,
       boolean behind) {
-    return start(options, configuration, wallNanos, progress, behind, NodeProcess.SINGLE_RUN);
+    return start(options, configuration, wallNanos, progress, behind, ProcessParts.SINGLE_RUN);
   }
 
   static LocalNode start(
@@ -113,7 +113,7 @@ public final class LocalNode implements RunningNode {
       LongSupplier wallNanos,
       StartProgress progress,
       boolean behind,
-      NodeProcess process) {
+      ProcessParts process) {
     LocalNode node = new LocalNode(options, configuration, wallNanos, progress, process);
     try {
       node.run(behind);

@@ -47,7 +47,7 @@ final class ReplicaApi {
   }
 
   /** Call once. The teardown stops everything that this starts. */
-  Opened open(Admission admission, NodePublicLog publicLog, NodeProcess process) {
+  Opened open(Admission admission, NodePublicLog publicLog, ProcessParts process) {
     Pipelines pipelines = parts.pipelines();
     NodeStatus status = new NodeStatus(options.place(), folder, parts, admission);
     teardown.add("status", status);
@@ -112,7 +112,8 @@ final class ReplicaApi {
         options.place().node(), group.intake(), group.format(), parts.pipelines(), queries);
   }
 
-  private URI listen(EngineQueries queries, Accounts accounts, PublicLog log, NodeProcess process) {
+  private URI listen(
+      EngineQueries queries, Accounts accounts, PublicLog log, ProcessParts process) {
     ActorSystem<Void> system = parts.system();
     NodeHttp http = new NodeHttp(options, settings);
     ApiServer server =

@@ -27,8 +27,8 @@ final class Restarts implements AutoCloseable {
     this.healthPort = RestartPorts.health(meanwhile);
   }
 
-  NodeProcess process() {
-    return new NodeProcess(apiPort, healthPort, this::bind);
+  ProcessParts process() {
+    return new ProcessParts(apiPort, healthPort, this::bind);
   }
 
   void count() {

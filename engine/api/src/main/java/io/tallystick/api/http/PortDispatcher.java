@@ -8,7 +8,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 
 /** Passes the connections that a port accepts to the server that has the port now. */
-final class Acceptor extends ChannelInboundHandlerAdapter {
+final class PortDispatcher extends ChannelInboundHandlerAdapter {
   private static final int READ_BYTES_MIN = 512;
   private static final int READ_BYTES_FIRST = 2_048;
 

@@ -5,8 +5,8 @@ import io.tallystick.api.http.Listener;
 import io.tallystick.api.http.PortBinder;
 
 /** What a node gets from its process, and keeps through a restart within it. */
-record NodeProcess(PortBinder apiPort, PortBinder healthPort, MeterBinder meters) {
+record ProcessParts(PortBinder apiPort, PortBinder healthPort, MeterBinder meters) {
   /** For a node that never restarts within its process. */
-  static final NodeProcess SINGLE_RUN =
-      new NodeProcess(Listener::bind, Listener::bind, registry -> {});
+  static final ProcessParts SINGLE_RUN =
+      new ProcessParts(Listener::bind, Listener::bind, registry -> {});
 }
