@@ -13,4 +13,5 @@ source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 # resources from the nodes.
 # shellcheck disable=SC2207 # options are split at spaces
 campaigns=(java $(java_options -Xms256m -Xmx3g -XX:+UseSerialGC -XX:CICompilerCount=2)
-  -cp "$jar:$root/load-tests/target/*:$root/load-tests/target/lib/*" io.tallystick.campaign.Campaigns)
+  -cp "$jar:$root/load-tests/target/*:$root/load-tests/target/lib/*:$root/support/iso8583/target/classes"
+  io.tallystick.campaign.Campaigns)

@@ -5,7 +5,8 @@
   <artifactId>tallystick-campaigns</artifactId>
   <name>Tallystick: campaigns of faults on real nodes</name>
   <dependencies>
-    <!-- The only dependency at run time: load-tests/campaigns.sh uses that module's folder of jars. -->
+    <!-- The only two dependencies at run time: load-tests/campaigns.sh names these modules' build folders. -->
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-iso8583</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-load-tests</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>

@@ -5,6 +5,7 @@ import io.tallystick.campaign.crash.CampaignCommand;
 import io.tallystick.campaign.fault.FaultCommand;
 import io.tallystick.campaign.group.GroupCampaignCommand;
 import io.tallystick.campaign.group.UpgradeCommand;
+import io.tallystick.campaign.network.NetworkCommand;
 import io.tallystick.campaign.nodes.NodesCommand;
 import io.tallystick.campaign.operator.OperatorCommand;
 import java.util.Arrays;
@@ -31,6 +32,9 @@ public final class Campaigns {
   private static RunCommand campaign(String[] options) {
     if (Arrays.asList(options).contains("--operator")) {
       return new OperatorCommand();
+    }
+    if (Arrays.asList(options).contains("--network")) {
+      return new NetworkCommand();
     }
     return GroupCampaignCommand.isMeant(options)
         ? new GroupCampaignCommand()

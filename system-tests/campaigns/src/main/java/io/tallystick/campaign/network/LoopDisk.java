@@ -1,0 +1,61 @@
+package io.tallystick.campaign.network;
+
+import io.tallystick.load.process.Programs;
+import io.tallystick.load.process.Required;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** A file system in a sparse file, whose writes can be stalled. Requires permission to mount. */
+final class LoopDisk implements AutoCloseable {
+  /**
+   * Thaws when its input closes, which also happens if this process is killed. No signal ends a
+   * node that waits for a frozen disk.
+   */
+  private static final String FREEZE =
+      """
+      trap '' INT TERM HUP PIPE
+      mountpoint -q "$1" && fsfreeze --freeze "$1" || exit
+      echo
+      read -r never
+      fsfreeze --unfreeze "$1"
+      """;
+
+  private final Path folder;
+  private Optional<Process> freezer = Optional.empty();
+
+  LoopDisk(Path folder) throws IOException {
+    this.folder = Files.createDirectories(folder);
+    String image = folder + ".img";
+    Programs.run("mkfs.ext4", "-q", image, "4G");
+    Programs.run("mount", "-o", "loop,noinit_itable", image, folder.toString());
+  }
+
+  Path folder() {
+    return folder;
+  }
+
+  void stall() throws IOException {
+    Process process =
+        new ProcessBuilder("setsid", "sh", "-c", FREEZE, "freeze", folder.toString())
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
+    freezer = Optional.of(process);
+    Required.that(process.getInputStream().read() >= 0, "not_frozen", "cannot freeze " + folder);
+  }
+
+  void resume() throws IOException {
+    if (freezer.isPresent()) {
+      freezer.get().getOutputStream().close();
+      freezer.get().onExit().join();
+      freezer = Optional.empty();
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    resume();
+    Programs.run("umount", "--lazy", folder.toString());
+  }
+}
