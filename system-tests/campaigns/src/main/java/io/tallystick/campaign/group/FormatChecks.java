@@ -38,6 +38,9 @@ record FormatChecks(GroupPlan plan, Findings findings) {
   /** The newest format of a node's release, as far as these checks distinguish them. */
   int newestFormat(int node) throws IOException {
     try (JsonClient client = operator(node)) {
+      if (lastVersion(client) >= BatchFormat.SALTED) {
+        return BatchFormat.SALTED;
+      }
       if (client.text("/openapi.yaml").orElse("").contains("debit_account_code")) {
         return BatchFormat.LIMITS;
       }
@@ -59,6 +62,9 @@ record FormatChecks(GroupPlan plan, Findings findings) {
    * @param earlier the {@link #newestFormat} of that release
    */
   void requireWaiting(int node, int earlier) throws IOException {
+    if (earlier >= BatchFormat.SALTED) {
+      return;
+    }
     Map<String, String> requests = new TreeMap<>();
     requests.put(PARTICIPANTS + "/not-yet/keys", key(SigningKey.generate(), CONFINED));
     if (earlier < BatchFormat.LIMITS) {

@@ -93,6 +93,9 @@ final class RollingUpgrade implements AutoCloseable {
         }
       }
       tell("node " + node + " upgraded, " + clients.count("rows") + " rows sent");
+      if (!waiting.isEmpty()) {
+        rejoin(waiting.last(), node);
+      }
     }
     finish();
     return findings;
@@ -103,6 +106,21 @@ final class RollingUpgrade implements AutoCloseable {
     bench.stop(node);
     group.upgrade(node, later);
     bench.startAndAwait(node);
+  }
+
+  /** Akka stops a joiner whose settings do not match the cluster's, although Raft accepts it. */
+  private void rejoin(int earlier, int leader) {
+    String step =
+        "node " + earlier + " of the earlier release rejoins while node " + leader + " leads";
+    check.awaitWhole("before " + step);
+    lead(leader);
+    bench.note(step);
+    long killedNanos = System.nanoTime();
+    group.process(earlier).kill();
+    bench.startAndAwait(earlier);
+    check.awaitWhole(step);
+    requireAlive();
+    tell(step + ": " + Waiting.msSince(killedNanos) + " ms, " + findings.count() + " findings");
   }
 
   /** Leadership moves to the upgraded node, then to a node that is not upgraded, and back. */

@@ -19,7 +19,8 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     description = {
       "Upgrades three real nodes under load, one at a time, and moves the leader between nodes of"
-          + " both releases. Checks that every confirmed transfer exists exactly once, that all"
+          + " both releases. A node of the earlier release is killed, and must rejoin an upgraded"
+          + " leader. Checks that every confirmed transfer exists exactly once, that all"
           + " nodes end with the same head, and that each folder verifies.",
       "Example: load-tests/upgrade --from last --signed"
     })
@@ -40,7 +41,8 @@ public final class UpgradeCommand extends RunCommand {
       required = true,
       paramLabel = "RELEASE",
       description =
-          "The release that the nodes run at first: a commit, the folder of a checkout, or last"
+          "The release that the nodes run at first: a commit, the folder of a checkout or of"
+              + " an unpacked package, or last"
               + " for the last release (default: each released one in turn).")
   Path from;
 
