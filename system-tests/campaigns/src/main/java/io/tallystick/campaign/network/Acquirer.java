@@ -33,7 +33,7 @@ final class Acquirer {
   private static final Set<String> UNDECIDED = Set.of("91", "96");
   private static final int RESPONSE_MS_MAX = 20_000;
   private static final long REVERSED_MS_MAX = 120_000;
-  private static final long RETRY_MS = 250;
+  private static final long RETRY_MS = 500;
 
   private final ZonedDateTime localTime = ZonedDateTime.now(ZoneOffset.UTC);
   private final AtomicInteger stans = new AtomicInteger();

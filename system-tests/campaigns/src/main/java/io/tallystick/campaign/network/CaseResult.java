@@ -8,7 +8,8 @@ import java.util.function.Function;
  * @param undecided authorisations that got 91 or 96
  * @param wholeMs from the end of the fault until all nodes were full members again
  */
-record CaseResult(NetworkCase of, Pauses during, Pauses healing, int undecided, Restarts restarts, long wholeMs) {
+record CaseResult(
+    NetworkCase of, Pauses during, Pauses healing, int undecided, Restarts restarts, long wholeMs) {
   static final String TABLE_HEAD =
       """
       Longest pauses during each fault, and in brackets after it:
@@ -41,6 +42,7 @@ record CaseResult(NetworkCase of, Pauses during, Pauses healing, int undecided, 
 
   private String cell(Function<Pauses, Pause> caller) {
     return "%s (%s)"
-        .formatted(Pause.seconds(caller.apply(during).ms()), Pause.seconds(caller.apply(healing).ms()));
+        .formatted(
+            Pause.seconds(caller.apply(during).ms()), Pause.seconds(caller.apply(healing).ms()));
   }
 }

@@ -28,7 +28,12 @@ final class CaseRun {
   private final CaseLog log;
   private final Map<Role, Integer> nodes = new EnumMap<>(Role.class);
 
-  CaseRun(NetworkCase fault, RoutedCluster cluster, Workloads workloads, SplittableRandom random, CaseLog log) {
+  CaseRun(
+      NetworkCase fault,
+      RoutedCluster cluster,
+      Workloads workloads,
+      SplittableRandom random,
+      CaseLog log) {
     this.fault = fault;
     this.cluster = cluster;
     this.workloads = workloads;
@@ -46,12 +51,19 @@ final class CaseRun {
     workloads.cards().startAcceptor(nodes.get(fault.exposed()));
     Acquirer acquirer = workloads.cards().acquirer();
     try (Traffic traffic =
-            new Traffic(cluster.credentials(), workloads.book(), awaitHosts(), acquirer, random.split(), log::found);
+            new Traffic(
+                cluster.credentials(),
+                workloads.book(),
+                awaitHosts(),
+                acquirer,
+                random.split(),
+                log::found);
         NodeWatch watch = new NodeWatch(cluster, log::found)) {
       traffic.start();
       // A busy machine may have caused an election meanwhile.
       cluster.lead(leader);
-      log.note("node " + leader + " leads; the acceptor began at node " + nodes.get(fault.exposed()));
+      log.note(
+          "node " + leader + " leads; the acceptor began at node " + nodes.get(fault.exposed()));
       long struckNanos = holdFault(faultMs, traffic, watch);
       cluster.heal();
       long healedNanos = System.nanoTime();

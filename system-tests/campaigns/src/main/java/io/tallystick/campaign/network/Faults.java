@@ -25,7 +25,12 @@ final class Faults {
   private final RandomGenerator random;
   private final CaseLog log;
 
-  Faults(RoutedCluster cluster, Map<Role, Integer> nodes, Traffic traffic, RandomGenerator random, CaseLog log) {
+  Faults(
+      RoutedCluster cluster,
+      Map<Role, Integer> nodes,
+      Traffic traffic,
+      RandomGenerator random,
+      CaseLog log) {
     this.cluster = cluster;
     this.router = cluster.router();
     this.nodes = nodes;

@@ -1,6 +1,5 @@
 package io.tallystick.campaign.network;
 
-
 /**
  * The longest pauses that a kind of fault may cause.
  *

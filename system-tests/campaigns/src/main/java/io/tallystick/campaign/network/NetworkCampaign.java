@@ -62,10 +62,12 @@ final class NetworkCampaign {
     Map<String, SplittableRandom> randoms = new HashMap<>();
     for (NetworkCase fault : cases) {
       SplittableRandom random =
-          randoms.computeIfAbsent(fault.name(), name -> new SplittableRandom(seed + name.hashCode()));
+          randoms.computeIfAbsent(
+              fault.name(), name -> new SplittableRandom(seed + name.hashCode()));
       CaseLog log = log(fault.name());
       try {
-        CaseResult result = new CaseRun(fault, cluster, workloads, random.split(), log).run(faultMs);
+        CaseResult result =
+            new CaseRun(fault, cluster, workloads, random.split(), log).run(faultMs);
         log.note(result.summary(verdict(log)));
         table.add(result.row(verdict(log)));
       } catch (TallystickException | UncheckedIOException failure) {

@@ -3,6 +3,7 @@ package io.tallystick.campaign.network;
 import static io.tallystick.campaign.network.Role.FOLLOWER;
 import static io.tallystick.campaign.network.Role.LEADER;
 import static io.tallystick.campaign.network.Role.OTHER_FOLLOWER;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -27,16 +28,26 @@ record NetworkCase(String name, Limits limits, Role exposed, Set<Role> removable
           silent("silent-leader", LEADER),
           silent("silent-follower", FOLLOWER),
           link("link-followers", Set.of(), faults -> faults.cut(FOLLOWER, OTHER_FOLLOWER)),
-          link("link-followers-one-way", Set.of(), faults -> faults.cutOneWay(FOLLOWER, OTHER_FOLLOWER)),
+          link(
+              "link-followers-one-way",
+              Set.of(),
+              faults -> faults.cutOneWay(FOLLOWER, OTHER_FOLLOWER)),
           link("link-leader", Set.of(LEADER, FOLLOWER), faults -> faults.cut(LEADER, FOLLOWER)),
-          link("link-leader-one-way", Set.of(LEADER, FOLLOWER), faults -> faults.cutOneWay(LEADER, FOLLOWER)),
-          new NetworkCase("forget-idle", Limits.IDLE_CONNECTIONS, FOLLOWER, Set.of(), Faults::forgetIdle),
+          link(
+              "link-leader-one-way",
+              Set.of(LEADER, FOLLOWER),
+              faults -> faults.cutOneWay(LEADER, FOLLOWER)),
+          new NetworkCase(
+              "forget-idle", Limits.IDLE_CONNECTIONS, FOLLOWER, Set.of(), Faults::forgetIdle),
           forget("forget-one-of-leader", faults -> faults.forgetOne(LEADER, FOLLOWER)),
-          forget("forget-one-of-follower", faults -> faults.forgetOne(FOLLOWER, LEADER, OTHER_FOLLOWER)),
+          forget(
+              "forget-one-of-follower",
+              faults -> faults.forgetOne(FOLLOWER, LEADER, OTHER_FOLLOWER)),
           forget("forget-one-of-caller", Faults::forgetOneOfCaller),
           forget("forget-all-of-nodes", Faults::forgetAllOfNodes),
           forget("forget-all", Faults::forgetAll),
-          new NetworkCase("disk-leader", Limits.STALLED_DISK, LEADER, Set.of(LEADER), Faults::stallLeadersDisk),
+          new NetworkCase(
+              "disk-leader", Limits.STALLED_DISK, LEADER, Set.of(LEADER), Faults::stallLeadersDisk),
           restart("restart-leader", LEADER, OTHER_FOLLOWER),
           restart("restart-follower", OTHER_FOLLOWER, LEADER));
 

@@ -42,10 +42,14 @@ public final class NetworkCommand extends RunCommand {
               + " pause that it may cause proves nothing.")
   int seconds;
 
-  @Option(names = "--seed", description = "Draws nodes, directions and connections (default: the clock).")
+  @Option(
+      names = "--seed",
+      description = "Draws nodes, directions and connections (default: the clock).")
   Long seed;
 
-  @Option(names = "--data", description = "A new folder for data and logs (default: one under load-tests/target).")
+  @Option(
+      names = "--data",
+      description = "A new folder for data and logs (default: one under load-tests/target).")
   Path data;
 
   @Option(names = "--keep", description = "Keep the folder even without findings.")
@@ -63,7 +67,8 @@ public final class NetworkCommand extends RunCommand {
     String problem =
         names.stream()
             .filter(name -> NetworkCase.named(name).isEmpty())
-            .map(name -> "--case must be one of " + String.join(", ", new Names()) + ", not " + name)
+            .map(
+                name -> "--case must be one of " + String.join(", ", new Names()) + ", not " + name)
             .findFirst()
             .orElse(seconds < 1 ? "--seconds must be at least 1" : null);
     return new Request("campaign-network", seed, data, problem);
@@ -78,7 +83,8 @@ public final class NetworkCommand extends RunCommand {
     NetworkCampaign campaign = new NetworkCampaign(cases, 1_000L * seconds, usedSeed, out());
     Path checkout = root.toAbsolutePath().normalize();
     String named = System.getenv().getOrDefault("TALLYSTICK_LAUNCHER", "");
-    Path script = named.isEmpty() ? checkout.resolve("tallystick") : Path.of(named).toAbsolutePath();
+    Path script =
+        named.isEmpty() ? checkout.resolve("tallystick") : Path.of(named).toAbsolutePath();
     boolean finished = false;
     try {
       campaign.run(script, folder, checkout.resolveSibling("shared/data/czech-bank"));

@@ -25,7 +25,8 @@ record TcpConnection(String from, String to, long sentBytes, long idleMs) {
   }
 
   private static TcpConnection parseLine(String line) {
-    List<String> ends = END.matcher(line).results().map(end -> end.group(1) + end.group(2)).toList();
+    List<String> ends =
+        END.matcher(line).results().map(end -> end.group(1) + end.group(2)).toList();
     return new TcpConnection(
         ends.get(0), ends.get(1), figure(line, "bytes_sent"), figure(line, "lastsnd"));
   }
