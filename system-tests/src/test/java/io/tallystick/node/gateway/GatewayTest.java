@@ -84,7 +84,7 @@ class GatewayTest {
             FORWARD,
             HISTORY,
             losing,
-            new OrderingLeader(replica.ordering(), HISTORY));
+            new OrderingLeader(replica.ordering(), HISTORY, node -> true));
     lookups = LookupServer.start(replicaSystem, "main", HISTORY, replica.queries());
     replicaServer =
         join(
