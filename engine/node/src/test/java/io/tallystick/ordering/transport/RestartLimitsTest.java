@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -25,7 +26,7 @@ class RestartLimitsTest {
   void aFaultOfWeeksNeitherQuarantinesAPeerNorDiscardsItsAssociation() {
     assertThat(artery.getDuration("give-up-system-message-after").toDays()).isGreaterThan(90);
     assertThat(artery.getDuration("remove-quarantined-association-after").toDays())
-        .isGreaterThan(90);
+        .isBetween(21L, TimeUnit.MILLISECONDS.toDays(Integer.MAX_VALUE));
   }
 
   @Test
