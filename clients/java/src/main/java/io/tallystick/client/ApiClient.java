@@ -3,27 +3,24 @@ package io.tallystick.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.client.http.ConnectionPool;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 
 /**
  * HTTP client of a ledger. Each call is one request, which at most one node accepts. Every failure
@@ -54,8 +51,7 @@ public final class ApiClient {
   private final NodeList nodes;
   private final Signing signer;
   private final boolean participants;
-  private final HttpClient http;
-  private final TimedExchange exchange;
+  private final ConnectionPool pool;
   private final Duration answerTimeout;
   private final long requestTimeoutMs;
   private final Retries reads;
@@ -76,9 +72,13 @@ public final class ApiClient {
    *     #CONNECT_TIMEOUT} for the connection, and again for its body
    */
   public ApiClient(URI base, Duration answerTimeout) {
+    this(new NodeList(List.of(base)), answerTimeout);
+  }
+
+  private ApiClient(NodeList nodes, Duration answerTimeout) {
     this(
-        new NodeList(List.of(base)),
-        builder(List.of(base), answerTimeout).build(),
+        nodes,
+        new ConnectionPool(Optional.empty(), nodes.clockMs()),
         answerTimeout,
         0,
         null,
@@ -88,11 +88,9 @@ public final class ApiClient {
 
   /** Creates a client from a program's options. */
   static ApiClient of(ClientOptions options, NodeList nodes) {
-    HttpClient.Builder http = builder(options.urls(), options.answerTimeout());
-    options.tls().ifPresent(http::sslContext);
     return new ApiClient(
         nodes,
-        http.build(),
+        new ConnectionPool(options.tls(), nodes.clockMs()),
         options.answerTimeout(),
         0,
         signing(options).orElse(null),
@@ -120,7 +118,7 @@ public final class ApiClient {
 
   private ApiClient(
       NodeList nodes,
-      HttpClient http,
+      ConnectionPool pool,
       Duration answerTimeout,
       long requestTimeoutMs,
       Signing signer,
@@ -130,47 +128,20 @@ public final class ApiClient {
     this.reads = reads;
     this.signer = signer;
     this.participants = participants;
-    this.http = http;
-    this.exchange = new TimedExchange(http, answerTimeout);
+    this.pool = pool;
     this.answerTimeout = answerTimeout;
     this.requestTimeoutMs = requestTimeoutMs;
   }
 
-  private static HttpClient.Builder builder(List<URI> urls, Duration answerTimeout) {
-    HttpClient.Builder http =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            // Only the client's own short steps run here. Handing them to a pool costs more.
-            .executor(Runnable::run)
-            .connectTimeout(connectTimeout(answerTimeout));
-    boolean isPlain = urls.stream().allMatch(url -> "http".equals(url.getScheme()));
-    return isPlain ? http.sslContext(trustNobody()) : http;
-  }
-
-  private static Duration connectTimeout(Duration answerTimeout) {
-    return answerTimeout.compareTo(CONNECT_TIMEOUT) < 0 ? answerTimeout : CONNECT_TIMEOUT;
-  }
-
-  /** Avoids reading the JDK's certificates at each start for plain HTTP. */
-  private static SSLContext trustNobody() {
-    try {
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(new KeyManager[0], new TrustManager[0], null);
-      return context;
-    } catch (GeneralSecurityException e) {
-      throw TallystickException.of(ErrorKind.INTERNAL, "tls_missing", "no TLS in this Java", e);
-    }
-  }
-
   /** Returns a copy that sends a deadline with every submission, in milliseconds. */
   public ApiClient withRequestTimeout(long deadlineMs) {
-    return new ApiClient(nodes, http, answerTimeout, deadlineMs, signer, participants, reads);
+    return new ApiClient(nodes, pool, answerTimeout, deadlineMs, signer, participants, reads);
   }
 
   /** Returns a copy that retries reads while the server is unavailable. */
   public ApiClient askingAgain(Retries retries) {
     return new ApiClient(
-        nodes, http, answerTimeout, requestTimeoutMs, signer, participants, retries);
+        nodes, pool, answerTimeout, requestTimeoutMs, signer, participants, retries);
   }
 
   /** The server's URL; of several, the one in use. */
@@ -307,15 +278,14 @@ public final class ApiClient {
   }
 
   private BinaryResults postRecords(String type, byte[] records, int length) {
-    HttpResponse<byte[]> response = postRecords(type, BinaryResults.ACCEPT, records, length);
+    Reply response = postRecords(type, BinaryResults.ACCEPT, records, length);
     return Outcomes.afterSubmission(() -> BinaryResults.parse(response.body()));
   }
 
-  HttpResponse<byte[]> postRecords(String type, String accept, byte[] records, int length) {
+  Reply postRecords(String type, String accept, byte[] records, int length) {
     Map<String, String> headers = Map.of("Content-Type", type, "Accept", accept);
-    HttpResponse<byte[]> response =
-        send(new Request("POST", "/v1/transfers", headers, records, length), true);
-    if (response.statusCode() == ACCEPTED) {
+    Reply response = send(new Request("POST", "/v1/transfers", headers, records, length), true);
+    if (response.status() == ACCEPTED) {
       throw waits();
     }
     return response;
@@ -343,38 +313,65 @@ public final class ApiClient {
   InputStream openEvents(String path, String after) {
     Map<String, String> headers = Map.of("Accept", "text/event-stream", "Last-Event-ID", after);
     Request request = new Request("GET", path, headers, null, 0);
-    return onNode(node -> new NodeExchange(exchange, node, false).open(signed(node, request)));
+    CallLimits limits = limits(CallLimits.NEVER, CallLimits.RESEND_AFTER_MS);
+    return onNode(node -> exchange(node, false, limits).open(signed(node, request)));
   }
 
-  private HttpResponse<byte[]> send(Request request, boolean submits) {
-    return onNode(node -> new NodeExchange(exchange, node, submits).send(signed(node, request)));
+  void closeIdleConnections() {
+    pool.clear();
   }
 
-  /** A node that declares an outage has taken nothing, so any request may go on to the next. */
-  private <T> T onNode(Function<URI, T> attempt) {
-    for (int tried = 1; ; tried++) {
-      URI node = nodes.choose(this::identify);
-      try {
-        return attempt.apply(node);
-      } catch (TallystickException failure) {
-        boolean isUnavailable = failure.kind() == ErrorKind.UNAVAILABLE;
-        if (isUnavailable || failure.kind() == ErrorKind.OUTCOME_UNKNOWN) {
-          nodes.leave(node);
-        }
-        boolean isOutage = isUnavailable && ServerCodes.NOT_ENTERED.contains(failure.code());
-        if (!isOutage || tried == nodes.size()) {
-          throw failure;
-        }
-      }
+  /**
+   * Gives up a quiet connection early if the request can be sent again. {@link Retries} resends a
+   * submission, since it must know of the lost copy. A read is resent here, and then has its whole
+   * timeout, so that a slow one still ends.
+   */
+  private Reply send(Request request, boolean submits) {
+    long resendAfterMs = Math.max(CallLimits.RESEND_AFTER_MS, 2 * requestTimeoutMs);
+    if (submits) {
+      return send(request, true, reads == null ? CallLimits.NEVER : resendAfterMs);
     }
+    try {
+      return send(request, false, resendAfterMs);
+    } catch (TallystickException failure) {
+      if (failure.getCause() instanceof Silence silence && !silence.isOfNode()) {
+        return send(request, false, CallLimits.NEVER);
+      }
+      throw failure;
+    }
+  }
+
+  private Reply send(Request request, boolean submits, long resendAfterMs) {
+    CallLimits limits = limits(answerTimeoutMs(), resendAfterMs);
+    return onNode(
+        node -> exchange(node, submits, limits).send(signed(node, request), request.content()));
+  }
+
+  private <T> T onNode(Function<URI, T> attempt) {
+    return nodes.onAnyNode(this::identify, attempt);
+  }
+
+  private CallLimits limits(long bodyMs, long resendAfterMs) {
+    return new CallLimits(answerTimeoutMs(), bodyMs, CallLimits.PROBE_AFTER_MS, resendAfterMs);
+  }
+
+  private long answerTimeoutMs() {
+    return TimeUnit.MILLISECONDS.convert(answerTimeout);
+  }
+
+  private NodeExchange exchange(URI node, boolean submits, CallLimits limits) {
+    return new NodeExchange(pool, nodes.watch(), node, submits, limits);
   }
 
   /** The connect timeout also limits the wait for a stalled node. */
   private NodeIdentity identify(URI node) {
-    NodeExchange brief =
-        new NodeExchange(new TimedExchange(http, connectTimeout(answerTimeout)), node, false);
-    byte[] body = brief.send(signed(node, Request.of("GET", NodeIdentity.PATH, JSON_TYPE))).body();
-    return NodeIdentity.of(Json.parse(body, node), node);
+    nodes.watch().probeAvoided(pool);
+    long limitMs = Math.min(answerTimeoutMs(), CONNECT_TIMEOUT.toMillis());
+    CallLimits brief =
+        new CallLimits(limitMs, limitMs, nodes.checkProbedAfterMs(), CallLimits.NEVER);
+    Request request = Request.of("GET", NodeIdentity.PATH, JSON_TYPE);
+    Reply reply = exchange(node, false, brief).send(signed(node, request), request.content());
+    return NodeIdentity.of(Json.parse(reply.body(), node), node);
   }
 
   private HttpRequest signed(URI node, Request request) {
@@ -389,11 +386,7 @@ public final class ApiClient {
           .sign(request.method, request.target, request.body, request.length)
           .forEach(built::header);
     }
-    return switch (request.method) {
-      case "GET" -> built.GET().build();
-      case "DELETE" -> built.DELETE().build();
-      default -> built.POST(BodyPublishers.ofByteArray(request.body, 0, request.length)).build();
-    };
+    return built.method(request.method, BodyPublishers.noBody()).build();
   }
 
   /** A request for any node. The body may be null; its first {@code length} bytes are sent. */
@@ -402,6 +395,10 @@ public final class ApiClient {
       String method, String target, Map<String, String> headers, byte[] body, int length) {
     static Request of(String method, String target, String accepted) {
       return new Request(method, target, Map.of("Accept", accepted), null, 0);
+    }
+
+    ByteBuffer content() {
+      return body == null ? ByteBuffer.allocate(0) : ByteBuffer.wrap(body, 0, length);
     }
 
     static Request json(String target, byte[] body) {

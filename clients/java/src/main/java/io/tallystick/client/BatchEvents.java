@@ -8,9 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 
 /**
  * Stream of sealed batches without gaps. After a lost connection it resumes behind the last batch.
@@ -21,32 +19,18 @@ public final class BatchEvents implements AutoCloseable {
   private static final String DATA = "data:";
   private static final String EVENT = "event:";
   private static final String BATCH = "batch";
-
-  /** Servers send a heartbeat after 15 s without a batch. */
-  private static final Duration SILENCE_MAX = Duration.ofMinutes(1);
-
-  private static final long NOT_WAITING = 0;
+  private static final String HEARTBEAT = ": heartbeat";
 
   private final ApiClient api;
   private final Retries retries;
-  private final Duration silenceMax;
   private String after;
   private BufferedReader lines;
   private volatile InputStream connection;
   private volatile boolean closed;
-  private volatile long waitingSinceNanos = NOT_WAITING;
 
   BatchEvents(ApiClient api, Retries retries, String after) {
-    this(api, retries, after, SILENCE_MAX);
-  }
-
-  /**
-   * @param silenceMax a connection without data for that long is closed and opened again
-   */
-  BatchEvents(ApiClient api, Retries retries, String after, Duration silenceMax) {
     this.api = api;
     this.retries = retries;
-    this.silenceMax = silenceMax;
     this.after = after;
   }
 
@@ -58,7 +42,11 @@ public final class BatchEvents implements AutoCloseable {
    *     than the options allow; INVALID: {@code stream_closed} after {@link #close}
    */
   public BatchHeader next() {
-    return retries.run(this::read);
+    Optional<BatchHeader> batch = Optional.empty();
+    while (batch.isEmpty()) {
+      batch = retries.run(this::read);
+    }
+    return batch.get();
   }
 
   /** Position after the last batch, from which a restarted program can resume. */
@@ -66,62 +54,35 @@ public final class BatchEvents implements AutoCloseable {
     return after;
   }
 
-  private BatchHeader read() {
+  /** Empty after a heartbeat, so that a quiet ledger does not use up the time for retries. */
+  private Optional<BatchHeader> read() {
     String event = BATCH;
     try {
       checkOpen();
       if (lines == null) {
         open();
       }
-      for (String line = nextLine(); line != null; line = nextLine()) {
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         if (line.startsWith(EVENT)) {
           event = line.substring(EVENT.length()).strip();
         } else if (line.startsWith(DATA)) {
-          return take(event, line.substring(DATA.length()));
+          return Optional.of(take(event, line.substring(DATA.length())));
+        } else if (line.equals(HEARTBEAT)) {
+          return Optional.empty();
         }
       }
     } catch (IOException broken) {
       checkOpen();
+      throw ended("connection_broken", broken);
     }
-    throw ended("connection_broken");
-  }
-
-  private String nextLine() throws IOException {
-    waitingSinceNanos = now();
-    try {
-      return lines.readLine();
-    } finally {
-      waitingSinceNanos = NOT_WAITING;
-    }
-  }
-
-  /** Never {@link #NOT_WAITING}. */
-  private static long now() {
-    return System.nanoTime() | 1;
-  }
-
-  /**
-   * Closes a connection without heartbeats, which wakes the reader: a broken network may never
-   * report an error. Time that the program spends on a batch does not count.
-   */
-  private void watch(InputStream open) {
-    if (closed || connection != open) {
-      return;
-    }
-    long since = waitingSinceNanos;
-    long leftNanos = silenceMax.toNanos() - (since == NOT_WAITING ? 0 : now() - since);
-    if (leftNanos <= 0) {
-      close(open);
-    } else {
-      CompletableFuture.delayedExecutor(leftNanos, TimeUnit.NANOSECONDS).execute(() -> watch(open));
-    }
+    throw ended("connection_broken", null);
   }
 
   private BatchHeader take(String event, String data) {
     JsonNode json = Json.parse(data.getBytes(StandardCharsets.UTF_8), api.base());
     if (!event.equals(BATCH)) {
       // The reader was too slow, or the server stops: the next connection resumes after this batch.
-      throw ended(Json.text(json, "code", event));
+      throw ended(Json.text(json, "code", event), null);
     }
     BatchHeader batch = BatchHeader.of(json);
     after = batch.eventId();
@@ -131,18 +92,17 @@ public final class BatchEvents implements AutoCloseable {
   private void open() throws IOException {
     connection = api.openEvents(STREAM, after);
     lines = new BufferedReader(new InputStreamReader(connection, StandardCharsets.UTF_8));
-    watch(connection);
     if (closed) {
       connection.close();
     }
   }
 
-  private TallystickException ended(String code) {
+  private TallystickException ended(String code, IOException cause) {
     lines = null;
     close(connection);
     connection = null;
     return TallystickException.of(
-        ErrorKind.UNAVAILABLE, code, "The stream of batches from " + api.base() + " ended.");
+        ErrorKind.UNAVAILABLE, code, "The stream of batches from " + api.base() + " ended.", cause);
   }
 
   private void checkOpen() {

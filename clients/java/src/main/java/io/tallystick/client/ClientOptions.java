@@ -324,6 +324,6 @@ public record ClientOptions(
 
   Retries retries() {
     Retries retries = Retries.of(retryFor.toMillis()).telling(onRetry);
-    return otherUrls.isEmpty() ? retries : retries.withJitter();
+    return otherUrls.isEmpty() ? retries : retries.amongSeveralNodes();
   }
 }

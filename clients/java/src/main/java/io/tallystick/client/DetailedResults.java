@@ -2,7 +2,6 @@ package io.tallystick.client;
 
 import io.tallystick.base.Checks;
 import io.tallystick.protocol.TransferResult;
-import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -21,7 +20,7 @@ final class DetailedResults {
   private DetailedResults() {}
 
   /** One result per row, from a response of either type. */
-  static List<RowResult> of(HttpResponse<byte[]> response, int rows) {
+  static List<RowResult> of(Reply response, int rows) {
     return response.headers().firstValue("Content-Type").orElse("").startsWith(CONTENT_TYPE)
         ? parse(response.body(), rows)
         : BinaryResults.parse(response.body()).ofAllRows(rows);

@@ -324,5 +324,6 @@ public final class LedgerClient extends LedgerReader implements AutoCloseable {
   public void close() {
     senders.shutdown();
     combiner.close();
+    api.closeIdleConnections();
   }
 }

@@ -2,60 +2,100 @@ package io.tallystick.client;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.client.http.ConnectionPool;
+import io.tallystick.client.http.HttpCall;
+import io.tallystick.client.http.HttpCall.Phase;
+import io.tallystick.client.http.ResponseHead;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
+import java.nio.ByteBuffer;
 import java.util.Optional;
-import javax.net.ssl.SSLHandshakeException;
 
-/**
- * Sends a request to one node, and decides what a failure proves.
- *
- * @param submits whether the request has an effect, so that its outcome matters
- */
-record NodeExchange(TimedExchange exchange, URI base, boolean submits) {
+/** Sends a request to one node, and decides what a failure proves. */
+final class NodeExchange {
+  private final ConnectionPool pool;
+  private final CallWatch watch;
+  private final URI base;
+  private final boolean submits;
+  private final CallLimits limits;
+
+  /**
+   * @param submits whether the request has an effect, so that its outcome matters
+   */
+  NodeExchange(ConnectionPool pool, CallWatch watch, URI base, boolean submits, CallLimits limits) {
+    this.pool = pool;
+    this.watch = watch;
+    this.base = base;
+    this.submits = submits;
+    this.limits = limits;
+  }
+
   /** The response, if its status is 2xx. */
-  HttpResponse<byte[]> send(HttpRequest request) {
-    HttpResponse<byte[]> response = send(request, BodyHandlers.ofByteArray());
-    if (response.statusCode() / 100 != 2) {
-      throw new Problems(base, submits).of(response, response.body());
+  Reply send(HttpRequest request, ByteBuffer body) {
+    Reply reply = finish(begin(request, body));
+    if (reply.status() / 100 != 2) {
+      throw new Problems(base, submits).of(reply);
     }
-    return response;
+    return reply;
   }
 
-  /** The body of a response with status 200, without a deadline. */
+  /** The body of a response with status 200, which the caller must close. */
   InputStream open(HttpRequest request) {
-    HttpResponse<InputStream> response = send(request, BodyHandlers.ofInputStream());
-    if (response.statusCode() == 200) {
-      return response.body();
+    Begun begun = begin(request, ByteBuffer.allocate(0));
+    if (begun.head.status() != 200) {
+      throw new Problems(base, submits).of(finish(begun));
     }
-    try (InputStream problem = response.body()) {
-      throw new Problems(base, submits).of(response, problem.readAllBytes());
-    } catch (IOException e) {
-      throw failed(e);
+    return begun.call;
+  }
+
+  private record Begun(HttpCall call, ResponseHead head) {}
+
+  private Begun begin(HttpRequest request, ByteBuffer body) {
+    for (HttpCall call = call(false); ; call = call(true)) {
+      try {
+        watch.add(call, limits);
+        return new Begun(call, call.send(request, body));
+      } catch (IOException e) {
+        call.close();
+        // The server may have closed the idle connection just as the request was sent.
+        boolean mayBeStale =
+            call.isReused() && !(e instanceof Silence || e instanceof HttpTimeoutException);
+        if (!mayBeStale || !request.method().equals("GET")) {
+          throw failed(e, call.phase());
+        }
+      }
     }
   }
 
-  private <T> HttpResponse<T> send(HttpRequest request, HttpResponse.BodyHandler<T> body) {
+  private HttpCall call(boolean onNewConnection) {
     try {
-      return exchange.send(request, body);
-    } catch (ConnectException | HttpConnectTimeoutException e) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, "unreachable", "No server answers at " + base + ".", e);
+      return onNewConnection ? pool.callOnNewConnection(base) : pool.call(base);
     } catch (IOException e) {
-      throw failed(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw broken(e, submits);
+      throw failed(e, Phase.CONNECTING);
     }
   }
 
-  private TallystickException failed(IOException cause) {
+  private Reply finish(Begun begun) {
+    try (HttpCall body = begun.call) {
+      return new Reply(begun.head.status(), begun.head.headers(), body.readAllBytes());
+    } catch (IOException e) {
+      throw failed(e, Phase.BODY);
+    }
+  }
+
+  private TallystickException failed(IOException cause, Phase phase) {
+    boolean isSent = phase != Phase.CONNECTING;
+    if (Thread.currentThread().isInterrupted()) {
+      return broken(new InterruptedException(), submits && isSent);
+    }
+    if (!isSent && (cause instanceof ConnectException || cause instanceof HttpTimeoutException)) {
+      return TallystickException.of(
+          ErrorKind.UNAVAILABLE, "unreachable", "No server answers at " + base + ".", cause);
+    }
     Optional<String> refusal = TlsFailures.refusal(cause);
     if (refusal.isPresent()) {
       return TallystickException.of(
@@ -64,8 +104,7 @@ record NodeExchange(TimedExchange exchange, URI base, boolean submits) {
           "No TLS connection to " + base + ": " + refusal.get(),
           cause);
     }
-    // No request is sent before the handshake has ended.
-    return broken(cause, submits && !(cause instanceof SSLHandshakeException));
+    return broken(cause, submits && isSent);
   }
 
   private TallystickException broken(Exception cause, boolean mayHaveEntered) {

@@ -5,7 +5,6 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import java.net.URI;
 import java.net.http.HttpHeaders;
-import java.net.http.HttpResponse;
 import java.util.regex.Pattern;
 
 /**
@@ -33,12 +32,9 @@ final class Problems {
     this.submits = submits;
   }
 
-  TallystickException of(HttpResponse<?> response, byte[] body) {
-    return of(response.statusCode(), response.headers(), body);
-  }
-
-  TallystickException of(int status, HttpHeaders headers, byte[] body) {
-    JsonNode problem = Json.parseOrNull(body);
+  TallystickException of(Reply reply) {
+    int status = reply.status();
+    JsonNode problem = Json.parseOrNull(reply.body());
     String code = problem == null ? "" : Json.text(problem, "code");
     boolean ofServer =
         CODE.matcher(code).matches() && problem.path("status").asInt(status) == status;
@@ -63,7 +59,7 @@ final class Problems {
           other.code(),
           other.getMessage() + " A proxy may have forwarded the request: keep its ids.");
     }
-    return ofServer ? ofServer(kind(status), code, problem, headers) : ofOther(status);
+    return ofServer ? ofServer(kind(status), code, problem, reply.headers()) : ofOther(status);
   }
 
   /**

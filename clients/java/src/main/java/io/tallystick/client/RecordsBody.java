@@ -3,7 +3,6 @@ package io.tallystick.client;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.member.ValueKind;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -76,7 +75,7 @@ final class RecordsBody {
   List<RowResult> send(ApiClient api, String accept) {
     boolean hasTexts = length > at(rows);
     byte[] body = hasTexts ? bytes : Arrays.copyOfRange(bytes, HEAD_BYTES, length);
-    HttpResponse<byte[]> response =
+    Reply response =
         hasTexts
             ? api.postRecords(ApiClient.ANNOTATED_TYPE, accept, body, length)
             : api.postRecords(ApiClient.TRANSFERS_TYPE, accept, body, body.length);

@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
-import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 
 /**
@@ -19,6 +18,9 @@ public final class Retries {
 
   /** Maximum pause before jitter, even if the server requests a longer one. */
   public static final long LONGEST_PAUSE_MS = 5_000;
+
+  /** Where doubling ends during an outage if there are several nodes: one may be back any time. */
+  private static final long FAILOVER_PAUSE_MS = 1_000;
 
   private static final long NANOS_PER_MS = 1_000_000L;
 
@@ -36,14 +38,14 @@ public final class Retries {
   private final LongSupplier nanoTime;
   private final Pause pause;
   private final BiConsumer<TallystickException, Long> listener;
-  private final LongUnaryOperator jitter;
+  private final boolean hasSeveralNodes;
 
   /**
    * @param giveUpAfterMs total time for one request and its retries
    * @param nanoTime clock as {@link System#nanoTime()}
    */
   public Retries(long giveUpAfterMs, LongSupplier nanoTime, Pause pause) {
-    this(giveUpAfterMs, nanoTime, pause, (failure, pauseMs) -> {}, LongUnaryOperator.identity());
+    this(giveUpAfterMs, nanoTime, pause, (failure, pauseMs) -> {}, false);
   }
 
   private Retries(
@@ -51,12 +53,12 @@ public final class Retries {
       LongSupplier nanoTime,
       Pause pause,
       BiConsumer<TallystickException, Long> listener,
-      LongUnaryOperator jitter) {
+      boolean hasSeveralNodes) {
     this.giveUpAfterMs = giveUpAfterMs;
     this.nanoTime = nanoTime;
     this.pause = pause;
     this.listener = listener;
-    this.jitter = jitter;
+    this.hasSeveralNodes = hasSeveralNodes;
   }
 
   /** Creates retries with the system clock. */
@@ -66,17 +68,15 @@ public final class Retries {
 
   /** The same with a listener for each failure and the following pause, in milliseconds. */
   public Retries telling(BiConsumer<TallystickException, Long> onRetry) {
-    return new Retries(giveUpAfterMs, nanoTime, pause, onRetry, jitter);
+    return new Retries(giveUpAfterMs, nanoTime, pause, onRetry, hasSeveralNodes);
   }
 
-  /** Lengthens each pause by up to half, so that the clients of a lost node do not move at once. */
-  Retries withJitter() {
-    return new Retries(
-        giveUpAfterMs,
-        nanoTime,
-        pause,
-        listener,
-        pauseMs -> pauseMs + ThreadLocalRandom.current().nextLong(pauseMs / 2 + 1));
+  /**
+   * Keeps pauses short during an outage, and lengthens each by up to half, so that the clients of a
+   * lost node do not move at once.
+   */
+  Retries amongSeveralNodes() {
+    return new Retries(giveUpAfterMs, nanoTime, pause, listener, true);
   }
 
   /** As {@link #run(Supplier)}, for a submission whose refusals a lost attempt may overturn. */
@@ -105,13 +105,18 @@ public final class Retries {
     long start = nanoTime.getAsLong();
     long pauseMs = FIRST_PAUSE_MS;
     boolean lost = false;
+    boolean wasCutShort = false;
     while (true) {
       try {
         return new Delivery<>(request.get(), lost);
       } catch (TallystickException e) {
         lost |= e.kind() == ErrorKind.OUTCOME_UNKNOWN;
-        long nextPauseMs =
-            jitter.applyAsLong(Math.min(LONGEST_PAUSE_MS, Math.max(pauseMs, e.retryAfterMs())));
+        if (!wasCutShort && e.getCause() instanceof Silence) {
+          // The attempt was ended in order to resend it, even if it has used up the time.
+          wasCutShort = true;
+          start = nanoTime.getAsLong();
+        }
+        long nextPauseMs = pauseAfter(e, pauseMs);
         long triedMs = (nanoTime.getAsLong() - start) / NANOS_PER_MS;
         if (!mayHelp(e) || triedMs + nextPauseMs > giveUpAfterMs) {
           throw lost ? unknown(e) : e;
@@ -127,6 +132,13 @@ public final class Retries {
         pauseMs = Math.min(LONGEST_PAUSE_MS, pauseMs * 2);
       }
     }
+  }
+
+  private long pauseAfter(TallystickException failure, long doubledMs) {
+    boolean failsOver = hasSeveralNodes && failure.kind() != ErrorKind.TOO_MANY;
+    long ownMs = failsOver ? Math.min(doubledMs, FAILOVER_PAUSE_MS) : doubledMs;
+    long pauseMs = Math.min(LONGEST_PAUSE_MS, Math.max(ownMs, failure.retryAfterMs()));
+    return pauseMs + (hasSeveralNodes ? ThreadLocalRandom.current().nextLong(pauseMs / 2 + 1) : 0);
   }
 
   private static TallystickException unknown(TallystickException last) {

@@ -24,9 +24,6 @@ class DeadlineTest {
   /** For steps that must succeed before a deadline passes: longer than a stall of the machine. */
   private static final Duration UNHURRIED = Duration.ofSeconds(3);
 
-  private static final String STREAM =
-      "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n\r\n: heartbeat\n\n";
-
   @ParameterizedTest
   @ValueSource(strings = {"", "HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\n[{"})
   void headersAndBodyHaveADeadline(String begun) throws IOException {
@@ -54,21 +51,6 @@ class DeadlineTest {
       Thread.currentThread().interrupt();
       assertThatThrownBy(() -> api.get("/v1/ledgers")).hasMessageContaining("InterruptedException");
       assertThat(Thread.interrupted()).isTrue();
-    }
-  }
-
-  @Test
-  void aStreamWhoseHeartbeatsStayAwayIsOpenedAgain() throws IOException {
-    String batch = "event: batch\ndata: {\"height\":7,\"timestamp\":1,\"hash\":\"0123456789\"}\n\n";
-    try (ScriptedServer server = new ScriptedServer(STREAM, STREAM + batch);
-        BatchEvents events =
-            new BatchEvents(
-                new ApiClient(server.url(), UNHURRIED),
-                Retries.of(20_000),
-                "6-01234567",
-                UNHURRIED)) {
-      assertThat(events.next().height()).isEqualTo(7);
-      assertThat(server.requests()).hasSize(2);
     }
   }
 }

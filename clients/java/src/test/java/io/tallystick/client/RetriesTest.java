@@ -136,7 +136,7 @@ final class RetriesTest {
   void jitterLengthensAPauseByUpToHalf() {
     TallystickException busy = TallystickException.retry(ErrorKind.TOO_MANY, "x", "x", 1_000);
     for (int call = 0; call < 20; call++) {
-      retries.withJitter().run(failing(1, busy));
+      retries.amongSeveralNodes().run(failing(1, busy));
     }
     assertThat(pauses).allMatch(pauseMs -> pauseMs >= 1_000 && pauseMs <= 1_500);
     assertThat(pauses.stream().distinct()).hasSizeGreaterThan(1);

@@ -1,0 +1,7 @@
+package io.tallystick.client;
+
+import java.net.http.HttpHeaders;
+
+/** A complete HTTP response. */
+@SuppressWarnings("ArrayRecordComponent")
+record Reply(int status, HttpHeaders headers, byte[] body) {}
