@@ -21,11 +21,14 @@
 #   tls          the client's TLS folder: none (default), ca, client, or the certificate of a key: operator, stranger
 #                or maker, who has no accounts on that node at first
 #   proxy        the proxy's actions, one for each request; it passes later requests on
-#   requests     the number of requests that reach the proxy
+#   requests     the number of requests that reach the proxy, without readiness probes
+#   readiness    how the proxy responds to a probe: ready (default), not_ready or silent; prefixed is always ready
+#   within       seconds in which the step must end
 #
 # With `forward`, the node gets the request before the proxy acts; with `keep`, only in a later step. An action is a
 # `status` with the `code` of a problem document or a `body`, or a `fault`: close the connection, cut the node's response
-# in half, or stall. The proxy decodes slashes in paths if its action is `decode`.
+# in half, stall, or freeze after half of the response. With `until_probed`, the node's response waits for two probes.
+# The proxy decodes slashes in paths if its action is `decode`.
 
 # The expected values of the first two cases were computed with OpenSSL.
 - name: signatures
@@ -528,6 +531,28 @@
       fails: *doubtful
     - {call: submit, with: *pay, server: *both, retry: 60, proxy: [{forward: true}, {status: 429, code: queue_full}], returns: {}, requests: 3}
     - {call: submit, with: *pay, server: *both, retry: 60, key: stranger, fails: {kind: NothingEntered, code: key_unknown}, requests: 2}
+
+- name: a client leaves a silent node long before its timeout
+  paid: 5
+  steps:
+    - &silent
+      call: submit
+      with: *pay
+      server: *both
+      retry: 60
+      readiness: silent
+      proxy: [{forward: true}, {forward: true, fault: stall}]
+      returns: {rows: [{result: exists}]}
+      requests: 4
+      within: 15
+    - {<<: *silent, call: transfer, with: {id: t-1}, retry: 0, readiness: not_ready, proxy: [{forward: true}, {forward: true, fault: freeze}], returns: {amount: 5}}
+    - {call: submit, with: *escrow, server: *both, retry: 60, readiness: not_ready, proxy: [{forward: true}, {fault: stall}], fails: *doubtful, within: 15}
+
+- name: a slow request stays with a ready node, and a declared outage is left without a pause
+  paid: 5
+  steps:
+    - {call: submit, with: *pay, server: *both, proxy: [{forward: true}, {forward: true, fault: until_probed}], returns: {rows: [{result: created}]}, requests: 2}
+    - {call: submit, with: *pay, same_client: true, proxy: [{status: 503, code: policy_unavailable, retry_after: 5}], returns: {rows: [{result: exists}]}, requests: 3}
 
 - name: a client never moves to another cluster, a lower epoch or a drill
   paid: 0

@@ -51,3 +51,30 @@ test('a submission that never got its turn has not entered, and uses up no turn'
     await busy;
   }
 });
+
+for (const [name, idleMs, lostCopies] of [
+  ['an unanswered submission is resent on a new connection', 0, 1],
+  ['a connection that was idle for long is not reused', 15_000, 0],
+]) {
+  test(name, OPTIONS, async (context) => {
+    let nowMs = 0;
+    let lost = 0;
+    context.mock.method(performance, 'now', () => nowMs);
+    // Each connection is forgotten after its first request.
+    const forgotten = new Set();
+    const { url } = await start(context, (response) => {
+      if (forgotten.has(response.socket)) {
+        lost++;
+        nowMs += 20_000;
+      } else {
+        forgotten.add(response.socket);
+        respond(response);
+      }
+    });
+    const client = new Client(url, { retryForMs: 15_000 });
+    await repeat(3, () => client.ledgers());
+    nowMs += idleMs;
+    const { followsLoss } = await client.api.deliver('/v1/transfers', []);
+    assert.deepEqual([lost, followsLoss], [lostCopies, lostCopies > 0]);
+  });
+}

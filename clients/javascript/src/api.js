@@ -1,15 +1,23 @@
 import { checkedOptions } from './arguments.js';
 import { NothingEntered, OutcomeUnknown, TallystickError } from './errors.js';
 import { IDENTITY, Nodes, isIdentity } from './nodes.js';
-import { isOutage, noResponse, refusal } from './outcome.js';
+import { isOutage, mayMoveAtOnce, noResponse, refusal } from './outcome.js';
 import { signRequest } from './signer.js';
 import { CONNECT_TIMEOUT_MS, NoResponse, sendByFetch } from './transport.js';
 import { Turns } from './turns.js';
+import { sendWatched, silenceOf } from './watch.js';
 import { decode, encode, queryText } from './wire.js';
 
 const FIRST_PAUSE_MS = 100;
 const LONGEST_PAUSE_MS = 5_000;
 const TIMEOUT_MS = 60_000;
+const PROBE_TIMEOUT_MS = 3_000;
+
+/** Where doubling ends during an outage if there are several nodes: one may be back any time. */
+const FAILOVER_PAUSE_MS = 1_000;
+
+/** Above a node's default limit for a request, 10 s. */
+const RESEND_AFTER_MS = 20_000;
 
 /** Requests in progress per client, each on a connection of its own. All members share a node's 1,024 connections. */
 export const REQUESTS_MAX = 64;
@@ -53,7 +61,7 @@ export class Api {
    * @param {Options} options
    */
   constructor(url, options) {
-    this.#nodes = new Nodes(url);
+    this.#nodes = new Nodes(url, (base) => this.#probe(base));
     this.#options = checkedOptions(options, OPTIONS);
   }
 
@@ -105,8 +113,9 @@ export class Api {
    */
   async #call(call) {
     const { retryForMs = 120_000, onRetry } = this.#options;
-    const deadline = performance.now() + retryForMs;
+    let deadline = performance.now() + retryForMs;
     let mayHaveEntered = false;
+    let wasCutShort = false;
     try {
       for (let backOffMs = FIRST_PAUSE_MS; ; backOffMs *= 2) {
         try {
@@ -115,9 +124,12 @@ export class Api {
         } catch (failure) {
           if (!(failure instanceof TallystickError) || failure.retryAfterMs === undefined) throw failure;
           mayHaveEntered ||= failure instanceof OutcomeUnknown;
-          // The clients of a lost node must not all move at once.
-          const jitter = this.#nodes.areSeveral ? 1 + Math.random() / 2 : 1;
-          const pauseMs = Math.round(Math.min(LONGEST_PAUSE_MS, Math.max(backOffMs, failure.retryAfterMs)) * jitter);
+          if (!wasCutShort && silenceOf(failure)) {
+            // The attempt was ended in order to resend it, even if it has used up the time.
+            wasCutShort = true;
+            deadline = performance.now() + retryForMs;
+          }
+          const pauseMs = this.#pauseAfter(failure, backOffMs);
           if (performance.now() + pauseMs > deadline) throw failure;
           onRetry?.(failure, pauseMs);
           await pause(pauseMs);
@@ -127,6 +139,18 @@ export class Api {
       // No later refusal shows what became of the earlier attempt.
       throw mayHaveEntered ? unknownAfter(failure) : failure;
     }
+  }
+
+  /**
+   * @param {TallystickError} failure
+   * @param {number} backOffMs
+   */
+  #pauseAfter(failure, backOffMs) {
+    const { areSeveral } = this.#nodes;
+    const ownMs = areSeveral && isOutage(failure) ? Math.min(backOffMs, FAILOVER_PAUSE_MS) : backOffMs;
+    // The clients of a lost node must not all move at once.
+    const jitter = areSeveral ? 1 + Math.random() / 2 : 1;
+    return Math.round(Math.min(LONGEST_PAUSE_MS, Math.max(ownMs, failure.retryAfterMs ?? 0)) * jitter);
   }
 
   /**
@@ -140,27 +164,62 @@ export class Api {
       throw noResponse(new NoResponse('connecting', `all ${REQUESTS_MAX} connections of this client stayed busy`), call.submits);
     }
     try {
-      return await this.#attemptOnNode(call, timeoutMs);
+      return await this.#send(call, timeoutMs);
     } finally {
       this.#turns.release();
     }
   }
 
   /**
+   * Gives up a quiet connection early if the request can be sent again. A submission is resent as a retry, which must know
+   * of the lost copy. A read is resent here, and then has its whole timeout, so that a slow one still ends.
+   *
    * @param {Call} call
    * @param {number} timeoutMs
    */
-  async #attemptOnNode(call, timeoutMs) {
+  async #send(call, timeoutMs) {
+    if (call.submits) return this.#attemptOnAnyNode(call, timeoutMs, this.#options.retryForMs === 0 ? Infinity : RESEND_AFTER_MS);
+    try {
+      return await this.#attemptOnAnyNode(call, timeoutMs, RESEND_AFTER_MS);
+    } catch (failure) {
+      if (silenceOf(failure) !== 'connection') throw failure;
+      return this.#attemptOnAnyNode(call, timeoutMs, Infinity);
+    }
+  }
+
+  /**
+   * @param {Call} call
+   * @param {number} timeoutMs
+   * @param {number} resendAfterMs
+   */
+  async #attemptOnAnyNode(call, timeoutMs, resendAfterMs) {
     const check = { method: 'GET', target: IDENTITY, submits: false, isExpected: isIdentity };
     // The connect timeout also limits the wait for a stalled node.
     const checkMs = Math.min(timeoutMs, CONNECT_TIMEOUT_MS);
-    const base = await this.#nodes.choose(async (other) => (await this.#attempt(other, check, checkMs)).response);
-    try {
-      return await this.#attempt(base, call, timeoutMs);
-    } catch (failure) {
-      if (isOutage(failure)) this.#nodes.leave(base);
-      throw failure;
+    const outages = [];
+    while (outages.length < this.#nodes.count) {
+      const base = await this.#nodes.choose(async (other) => (await this.#attempt(other, check, checkMs, Infinity)).response);
+      try {
+        return await this.#attempt(base, call, timeoutMs, resendAfterMs);
+      } catch (failure) {
+        if (isOutage(failure)) this.#nodes.leave(base);
+        if (!(failure instanceof NothingEntered && mayMoveAtOnce(failure))) throw failure;
+        outages.push(failure);
+      }
     }
+    throw outages.sort((one, other) => (one.retryAfterMs ?? 0) - (other.retryAfterMs ?? 0))[0];
+  }
+
+  /**
+   * A proxy that does not route the path responds with 4xx, which is no sign of an outage.
+   *
+   * @param {string} base
+   */
+  async #probe(base) {
+    const { transport = sendByFetch } = this.#options;
+    const url = new URL(`${base}/health/ready`);
+    const { status } = await transport({ method: 'GET', url, headers: {}, body: undefined, timeoutMs: PROBE_TIMEOUT_MS, isProbe: true });
+    return status < 500;
   }
 
   /**
@@ -169,9 +228,10 @@ export class Api {
    * @param {string} base
    * @param {Call} call
    * @param {number} timeoutMs
+   * @param {number} resendAfterMs
    * @returns {Promise<Delivery>}
    */
-  async #attempt(base, { method, target, body, submits, isExpected = () => true }, timeoutMs) {
+  async #attempt(base, { method, target, body, submits, isExpected = () => true }, timeoutMs, resendAfterMs) {
     const { key, transport = sendByFetch } = this.#options;
     const url = new URL(base + target);
     const headers = {
@@ -180,12 +240,8 @@ export class Api {
       // A proxy removes the base URL's path, and the node verifies the rest.
       ...(key && await signRequest(key, method, new URL(url.origin + target), body)),
     };
-    let response;
-    try {
-      response = await transport({ method, url, headers, body, timeoutMs });
-    } catch (failure) {
-      throw noResponse(failure instanceof NoResponse ? failure : new NoResponse('sent', failure), submits);
-    }
+    const response = await sendWatched(transport, { method, url, headers, body, timeoutMs }, this.#nodes.watch(base, resendAfterMs))
+      .catch((failure) => { throw noResponse(failure, submits); });
     return { response: read(response, submits, isExpected), followsLoss: response.perhapsResent };
   }
 }

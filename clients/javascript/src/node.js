@@ -1,4 +1,5 @@
 // The entry point in Node.js. Its HTTP modules accept certificates and report whether a request was sent; fetch does neither.
+import { Buffer } from 'node:buffer';
 import { readFile, stat } from 'node:fs/promises';
 import http from 'node:http';
 import https from 'node:https';
@@ -14,6 +15,10 @@ export * from './index.js';
 
 /** The alerts of RFC 8446, 6.2, that refuse our certificate. In TLS 1.3 they arrive after our handshake has ended. */
 const REFUSING_ALERT = /alert (bad certificate|unsupported certificate|certificate (revoked|expired|unknown|required)|unknown ca|access denied)/;
+
+/** Half of the 30 s after which a strict firewall forgets an idle connection. */
+const IDLE_MS_MAX = 15_000;
+const SLICE_BYTES = 64 * 1024;
 
 /** @typedef {string | Uint8Array} Pem */
 
@@ -37,9 +42,11 @@ export class Client extends PortableClient {
    */
   constructor(url, options = {}) {
     const { tls, ...portable } = checkedOptions(options, [...OPTIONS, 'tls']);
-    const pool = { keepAlive: true, maxSockets: REQUESTS_MAX };
-    const agents = { plain: new http.Agent(pool), secure: new https.Agent({ .../** @type {https.AgentOptions} */ (tls), ...pool }) };
-    super(url, { transport: transportFor(agents), ...portable });
+    const agentsWith = (/** @type {http.AgentOptions} */ pool) => (
+      { plain: new http.Agent(pool), secure: new https.Agent({ .../** @type {https.AgentOptions} */ (tls), ...pool }) });
+    // An agent's timeout closes only idle connections.
+    const agents = agentsWith({ keepAlive: true, maxSockets: REQUESTS_MAX, timeout: IDLE_MS_MAX });
+    super(url, { transport: transportFor(agents, agentsWith({ keepAlive: false })), ...portable });
     this.#agents = Object.values(agents);
   }
 
@@ -47,7 +54,7 @@ export class Client extends PortableClient {
   close() {
     for (const agent of this.#agents) {
       agent.maxFreeSockets = 0;
-      for (const socket of Object.values(agent.freeSockets).flat()) socket?.destroy();
+      closeIdle(agent);
     }
   }
 }
@@ -68,21 +75,65 @@ export async function readKeyFile(path) {
   return readKey(await readFile(path, 'utf8'));
 }
 
+/** @param {http.Agent} agent */
+function closeIdle(agent) {
+  for (const socket of Object.values(agent.freeSockets).flat()) socket?.destroy();
+}
+
 /**
  * @param {{plain: http.Agent, secure: https.Agent}} agents
+ * @param {{plain: http.Agent, secure: https.Agent}} probeAgents
  * @returns {import('./transport.js').Transport}
  */
-function transportFor(agents) {
-  return ({ method, url, headers, body, timeoutMs }) => new Promise((resolve, reject) => {
+function transportFor(agents, probeAgents) {
+  const closeAllIdle = () => Object.values(agents).forEach(closeIdle);
+  let usedMs = performance.now();
+  return (request) => {
+    const kind = request.url.protocol === 'https:' ? 'secure' : 'plain';
+    if (request.isProbe) return exchange(request, probeAgents[kind]);
+    // The agents' timers are late if the process was busy or frozen.
+    if (performance.now() - usedMs >= IDLE_MS_MAX) closeAllIdle();
+    usedMs = performance.now();
+    return exchange(request, agents[kind]).catch((failure) => {
+      // A firewall that has forgotten this connection may have forgotten the idle ones too.
+      closeAllIdle();
+      throw failure;
+    });
+  };
+}
+
+/**
+ * Writes in slices, so that a slow upload is not mistaken for silence.
+ *
+ * @param {http.ClientRequest} request
+ * @param {Buffer} bytes
+ * @param {() => void} [onProgress]
+ */
+function write(request, bytes, onProgress) {
+  onProgress?.();
+  if (bytes.length <= SLICE_BYTES) request.end(bytes);
+  else request.write(bytes.subarray(0, SLICE_BYTES), (failure) => failure || write(request, bytes.subarray(SLICE_BYTES), onProgress));
+}
+
+/**
+ * @param {import('./transport.js').Request} request
+ * @param {http.Agent} agent
+ * @returns {Promise<import('./transport.js').Response>}
+ */
+function exchange({ method, url, headers, body, timeoutMs, signal, onProgress, isProbe }, agent) {
+  return new Promise((resolve, reject) => {
     const isSecure = url.protocol === 'https:';
-    const [module, agent] = isSecure ? [https, agents.secure] : [http, agents.plain];
     let isConnected = false;
-    const request = module.request(url, { method, headers, agent, signal: AbortSignal.timeout(timeoutMs) });
-    const connecting = setTimeout(() => request.destroy(new Error('connect timed out')), CONNECT_TIMEOUT_MS);
+    const request = (isSecure ? https : http).request(url, { method, headers, agent, signal: AbortSignal.timeout(timeoutMs) });
+    const bytes = Buffer.from(body ?? '');
+    if (body !== undefined) request.setHeader('Content-Length', bytes.length);
+    if (isProbe) request.on('socket', (socket) => socket.unref());
+    signal?.addEventListener('abort', () => request.destroy(signal.reason));
+    const connecting = setTimeout(() => request.destroy(new Error('connect timed out')), CONNECT_TIMEOUT_MS).unref();
     const send = () => {
       clearTimeout(connecting);
       isConnected = true;
-      request.end(body);
+      write(request, bytes, onProgress);
     };
     const fail = (/** @type {Error} */ failure) => {
       clearTimeout(connecting);
@@ -95,6 +146,7 @@ function transportFor(agents) {
     request.on('error', fail);
     request.on('response', (response) => {
       let text = '';
+      response.on('data', () => onProgress?.());
       response.setEncoding('utf8').on('data', (part) => { text += part; }).on('error', fail).on('end', () => resolve({
         status: response.statusCode ?? 0, retryAfter: response.headers['retry-after'] ?? '', body: text, perhapsResent: false,
       }));

@@ -1,7 +1,13 @@
 // Chooses the node for each request.
 import { NothingEntered } from './errors.js';
+import { Health } from './health.js';
+import { Silence } from './watch.js';
 
 export const IDENTITY = '/v1/identity';
+const PROBE_AFTER_MS = 1_000;
+
+/** Shorter after a failure: the next node may be the silent leader that caused it. */
+const NEXT_NODE_PROBED_AFTER_MS = 250;
 
 /** @typedef {{clusterId: string, epoch: number, drill: boolean}} Identity the ledger that a node or gateway serves */
 
@@ -13,25 +19,40 @@ export const isIdentity = (found) => typeof found.clusterId === 'string' && type
 /** Stays with a node until it fails, and checks the identity of the next. A single URL is never checked. */
 export class Nodes {
   #bases;
+  #health;
   #current = 0;
   #isChecked = false;
 
   /** @type {Identity | undefined} */
   #used;
 
-  /** @param {Urls} urls */
-  constructor(urls) {
+  /** @type {Set<string>} */
+  #ofOtherLedgers = new Set();
+
+  /**
+   * @param {Urls} urls
+   * @param {(base: string) => Promise<boolean>} probe whether a node is ready
+   */
+  constructor(urls, probe) {
     this.#bases = [...new Set((Array.isArray(urls) ? urls : String(urls).split(/\s*,\s*(?=https?:\/\/)/)).map(baseOf))];
     if (this.#bases.length === 0) throw new TypeError('At least one URL is required.');
     /** @readonly */
     this.areSeveral = this.#bases.length > 1;
+    /** @readonly */
+    this.count = this.#bases.length;
+    this.#health = Object.fromEntries(this.#bases.map((base) => [base, new Health(() => probe(base))]));
   }
 
   /** @param {(base: string) => Promise<Identity>} identify */
   async choose(identify) {
     if (!this.areSeveral || this.#isChecked) return this.#bases[this.#current];
+    for (const health of Object.values(this.#health)) if (health.isAvoided) health.refresh();
     const failures = [];
-    for (const base of [...this.#bases.slice(this.#current), ...this.#bases.slice(0, this.#current)]) {
+    const untried = new Set(this.#bases);
+    while (untried.size > 0) {
+      const candidates = this.#inTurn().filter((one) => untried.has(one));
+      const base = candidates.find((one) => !this.#health[one].isAvoided) ?? candidates[0];
+      untried.delete(base);
       try {
         return this.#adopt(base, await identify(base));
       } catch (failure) {
@@ -57,12 +78,50 @@ export class Nodes {
   }
 
   /**
+   * Ends an attempt once any call has left its node for a failed probe, or after a quiet time.
+   *
+   * @param {string} base
+   * @param {number} resendAfterMs
+   * @returns {import('./watch.js').Watch}
+   */
+  watch(base, resendAfterMs) {
+    const health = this.#health[base];
+    const { departures } = health;
+    const probeAfterMs = this.#used && !this.#isChecked ? NEXT_NODE_PROBED_AFTER_MS : PROBE_AFTER_MS;
+    return (quietMs) => {
+      if (this.areSeveral && quietMs >= probeAfterMs && health.hasFailed()) this.#avoidIfReplaceable(base);
+      if (health.departures !== departures) return new Silence('node', 'the node is silent or not ready, while another is ready');
+      return quietMs >= resendAfterMs ? new Silence('connection', `nothing arrived for ${resendAfterMs} ms`) : undefined;
+    };
+  }
+
+  /** @param {string} failed */
+  #avoidIfReplaceable(failed) {
+    const ready = this.#inTurn().find((base) => base !== failed && !this.#ofOtherLedgers.has(base) && this.#health[base].isReady());
+    if (ready === undefined) return;
+    this.#health[failed].isAvoided = true;
+    this.#health[failed].departures++;
+    if (this.#isChecked && failed !== this.#bases[this.#current]) return;
+    this.#current = this.#bases.indexOf(ready);
+    this.#isChecked = false;
+  }
+
+  #inTurn() {
+    return [...this.#bases.slice(this.#current), ...this.#bases.slice(0, this.#current)];
+  }
+
+  /**
    * @param {string} base
    * @param {Identity} identity
    */
   #adopt(base, identity) {
     const difference = differenceOf(identity, this.#used ?? identity);
-    if (difference) throw new NothingEntered('ledger_differs', difference, { retryAfterMs: 0 });
+    if (difference) {
+      this.#ofOtherLedgers.add(base);
+      throw new NothingEntered('ledger_differs', difference, { retryAfterMs: 0 });
+    }
+    this.#ofOtherLedgers.delete(base);
+    this.#health[base].isAvoided = false;
     this.#current = this.#bases.indexOf(base);
     this.#used = identity;
     this.#isChecked = true;

@@ -1,5 +1,6 @@
 // Decides what an unsuccessful attempt proves about the ledger.
 import { NothingEntered, OutcomeUnknown } from './errors.js';
+import { silenceOf } from './watch.js';
 import { camelCase } from './wire.js';
 
 /**
@@ -65,6 +66,15 @@ export function noResponse({ stage, message, cause }, submits) {
 export function isOutage(failure) {
   return failure instanceof OutcomeUnknown
     || (failure instanceof NothingEntered && (failure.code === 'not_tallystick' || (failure.status ?? 500) >= 500));
+}
+
+/**
+ * Whether the node has declared an outage or failed its probe.
+ *
+ * @param {NothingEntered} failure
+ */
+export function mayMoveAtOnce(failure) {
+  return (failure.status === 503 && NOT_ENTERED.has(failure.code)) || silenceOf(failure) === 'node';
 }
 
 /**

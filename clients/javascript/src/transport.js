@@ -7,6 +7,9 @@
  * @property {Record<string, string>} headers
  * @property {string | undefined} body
  * @property {number} timeoutMs for the whole exchange
+ * @property {AbortSignal} [signal] ends the exchange early, when its node or connection is silent
+ * @property {() => void} [onProgress] to be called when a part of a long body has been sent or received
+ * @property {boolean} [isProbe] asks for a new connection, which does not keep the process alive
  */
 
 /**
@@ -38,13 +41,18 @@ export class NoResponse extends Error {
  *
  * @type {Transport}
  */
-export async function sendByFetch({ method, url, headers, body, timeoutMs }) {
+export async function sendByFetch({ method, url, headers, body, timeoutMs, signal, onProgress }) {
+  const ending = new AbortController();
+  const timer = setTimeout(() => ending.abort(new DOMException('The operation timed out.', 'TimeoutError')), timeoutMs);
+  signal?.addEventListener('abort', () => ending.abort(signal.reason));
   try {
-    const signal = AbortSignal.timeout(timeoutMs);
-    const response = await fetch(url, { method, headers, body, signal, redirect: 'error', cache: 'no-store' });
+    const response = await fetch(url, { method, headers, body, signal: ending.signal, redirect: 'error', cache: 'no-store' });
+    onProgress?.();
     const retryAfter = response.headers.get('Retry-After') ?? '';
     return { status: response.status, retryAfter, body: await response.text(), perhapsResent: true };
   } catch (failure) {
     throw new NoResponse('sent', failure);
+  } finally {
+    clearTimeout(timer);
   }
 }

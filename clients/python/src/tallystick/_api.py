@@ -1,22 +1,29 @@
 import json
 import logging
+import math
 import random
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
+from dataclasses import dataclass
 from datetime import datetime
-from typing import Any, TypeVar
+from typing import Any, Generic, TypeVar
 from urllib.parse import quote, urlencode
 from uuid import UUID
 
 from ._errors import NothingEntered, OutcomeUnknown, TallystickError, unknown
 from ._nodes import IDENTITY, Identity, Nodes
-from ._outcome import is_outage, no_response, refusal
+from ._outcome import is_outage, may_move_at_once, no_response, refusal
 from ._signer import Key
-from ._transport import NoResponse, Transport
+from ._socket import Silence
+from ._transport import NoResponse, Request, Transport
 
 FIRST_PAUSE_SECONDS = 0.1
 LONGEST_PAUSE_SECONDS = 5.0
+# Where doubling ends during an outage if there are several nodes: one may be back any time.
+FAILOVER_PAUSE_SECONDS = 1.0
+# Above a node's default limit for a request, 10 s.
+RESEND_AFTER_SECONDS = 20.0
 PAGE_ROWS = 1_000
 
 T = TypeVar("T")
@@ -25,6 +32,15 @@ log = logging.getLogger("tallystick")
 
 def _unchanged(document: Any) -> Any:
     return document
+
+
+@dataclass(frozen=True)
+class _Call(Generic[T]):
+    method: str
+    target: str
+    body: bytes | None
+    submits: bool
+    read: Callable[[Any], T]
 
 
 class Api:
@@ -42,7 +58,7 @@ class Api:
         """
         given = {name: _encode(value, name) for name, value in (query or {}).items() if value is not None}
         target = f"{path}?{urlencode(given, quote_via=quote)}" if given else path
-        return self._call("GET", target, None, False, read)[0]
+        return self._call(_Call("GET", target, None, False, read))[0]
 
     def pages(
         self, path: str, query: Mapping[str, object], cursor: str | None = None, read: Callable[[Any], T] = _unchanged
@@ -57,7 +73,7 @@ class Api:
 
     def query(self, path: str, body: object, read: Callable[[Any], T] = _unchanged) -> T:
         """A POST that changes nothing, such as a lookup of many ids."""
-        return self._call("POST", path, _json(body), False, read)[0]
+        return self._call(_Call("POST", path, _json(body), False, read))[0]
 
     def post(self, path: str, body: object, read: Callable[[Any], T] = _unchanged) -> T:
         """A POST that changes the ledger. It is resent unchanged; its ids or its version make that safe.
@@ -68,62 +84,87 @@ class Api:
 
     def deliver(self, path: str, body: object, read: Callable[[Any], T]) -> tuple[T, bool]:
         """As post, and whether an earlier attempt had an unknown outcome. That copy may still arrive."""
-        return self._call("POST", path, _json(body), True, read)
+        return self._call(_Call("POST", path, _json(body), True, read))
 
-    def _call(
-        self, method: str, target: str, body: bytes | None, submits: bool, read: Callable[[Any], T]
-    ) -> tuple[T, bool]:
+    def _call(self, call: _Call[T]) -> tuple[T, bool]:
         deadline = time.monotonic() + self._retry_for
         back_off = FIRST_PAUSE_SECONDS
-        may_have_entered = False
+        may_have_entered = was_cut_short = False
         while True:
             try:
-                return self._on_node(method, target, body, submits, read), may_have_entered
+                return self._send(call), may_have_entered
             except TallystickError as failure:
                 may_have_entered |= isinstance(failure, OutcomeUnknown)
-                pause = min(LONGEST_PAUSE_SECONDS, max(back_off, failure.retry_after or 0))
-                if len(self._nodes.all) > 1:
-                    # The clients of a lost node must not all move at once.
-                    pause *= random.uniform(1, 1.5)
+                if not was_cut_short and isinstance(failure.__cause__, Silence):
+                    # The attempt was ended in order to resend it, even if it has used up the time.
+                    was_cut_short, deadline = True, time.monotonic() + self._retry_for
+                pause = self._pause_after(failure, back_off)
                 if failure.retry_after is None or time.monotonic() + pause > deadline:
                     # No later refusal shows what became of an earlier attempt.
                     if may_have_entered and isinstance(failure, NothingEntered):
                         raise unknown(f"A response was lost, and the retry failed: {failure}") from failure
                     raise
-                log.info("retrying %s %s in %.1f s: %s", method, target, pause, failure)
+                log.info("retrying %s %s in %.1f s: %s", call.method, call.target, pause, failure)
             time.sleep(pause)
             back_off *= 2
 
-    def _on_node(self, method: str, target: str, body: bytes | None, submits: bool, read: Callable[[Any], T]) -> T:
-        node = self._nodes.choose(lambda other: self._attempt(other, "GET", IDENTITY, None, False, Identity.of))
-        try:
-            return self._attempt(node, method, target, body, submits, read)
-        except TallystickError as failure:
-            if is_outage(failure):
-                self._nodes.leave(node)
-            raise
+    def _pause_after(self, failure: TallystickError, back_off: float) -> float:
+        are_several = len(self._nodes.all) > 1
+        own = min(back_off, FAILOVER_PAUSE_SECONDS) if are_several and is_outage(failure) else back_off
+        pause = min(LONGEST_PAUSE_SECONDS, max(own, failure.retry_after or 0))
+        # The clients of a lost node must not all move at once.
+        return pause * random.uniform(1, 1.5) if are_several else pause
 
-    def _attempt(
-        self, node: Transport, method: str, target: str, body: bytes | None, submits: bool, read: Callable[[Any], T]
-    ) -> T:
+    def _send(self, call: _Call[T]) -> T:
+        """Gives up a quiet connection early if the request can be sent again.
+
+        A submission is resent as a retry, which must know of the lost copy. A read is resent here, and then has its
+        whole timeout, so that a slow one still ends.
+        """
+        if call.submits:
+            return self._on_any_node(call, RESEND_AFTER_SECONDS if self._retry_for else math.inf)
+        try:
+            return self._on_any_node(call, RESEND_AFTER_SECONDS)
+        except TallystickError as failure:
+            if type(failure.__cause__) is not Silence:
+                raise
+        return self._on_any_node(call, math.inf)
+
+    def _on_any_node(self, call: _Call[T], resend_after: float) -> T:
+        check = _Call("GET", IDENTITY, None, False, Identity.of)
+        outages = []
+        for _ in self._nodes.all:
+            node = self._nodes.choose(lambda other: self._attempt(other, check, math.inf))
+            try:
+                return self._attempt(node, call, resend_after)
+            except TallystickError as failure:
+                if is_outage(failure):
+                    self._nodes.leave(node)
+                if not may_move_at_once(failure):
+                    raise
+                outages.append(failure)
+        raise min(outages, key=lambda outage: outage.retry_after or 0)
+
+    def _attempt(self, node: Transport, call: _Call[T], resend_after: float) -> T:
         headers = {"Accept": "application/json"}
-        if body is not None:
+        if call.body is not None:
             headers["Content-Type"] = "application/json"
         if self._key:
             # Each attempt is signed again, since a signature is valid for only a minute.
             # A proxy removes the base URL's path, and the node verifies the rest.
-            headers |= self._key.sign_request(method, target, body)
+            headers |= self._key.sign_request(call.method, call.target, call.body)
+        request = Request(call.method, call.target, headers, call.body)
         try:
-            response = node.send(method, target, headers, body, brief=target == IDENTITY)
+            response = node.send(request, self._nodes.watch(node, resend_after), brief=call.target == IDENTITY)
         except NoResponse as failure:
-            raise no_response(failure, submits) from failure.__cause__
+            raise no_response(failure, call.submits) from failure.__cause__
         if response.status // 100 != 2:
-            raise refusal(response, submits)
+            raise refusal(response, call.submits)
         try:
-            return read(json.loads(response.body))
+            return call.read(json.loads(response.body))
         except (AttributeError, LookupError, TypeError, ValueError) as failure:
             text = f"The response with HTTP status {response.status} does not come from Tallystick."
-            if submits:
+            if call.submits:
                 raise unknown(text, response.status) from failure
             raise NothingEntered("not_tallystick", text, response.status) from failure
 

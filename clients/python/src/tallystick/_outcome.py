@@ -5,6 +5,7 @@ import re
 from typing import Any
 
 from ._errors import NothingEntered, OutcomeUnknown, TallystickError, unknown
+from ._socket import NodeSilence
 from ._transport import NoResponse, Response
 
 # With 429 or 503, only these codes prove that nothing entered. They are listed because proxies send JSON with a code
@@ -57,6 +58,12 @@ def is_outage(failure: TallystickError) -> bool:
     if isinstance(failure, OutcomeUnknown) or failure.code == "not_tallystick":
         return True
     return failure.status is None or failure.status >= 500
+
+
+def may_move_at_once(failure: TallystickError) -> bool:
+    """Whether the node has declared an outage or failed its probe, and nothing can have entered."""
+    is_declared = failure.status == 503 and failure.code in NOT_ENTERED
+    return isinstance(failure, NothingEntered) and (is_declared or isinstance(failure.__cause__, NodeSilence))
 
 
 def _leaves_open(status: int, code: str) -> bool:

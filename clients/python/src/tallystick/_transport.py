@@ -3,14 +3,21 @@
 import http.client
 import os
 import re
-import selectors
+import socket
 import ssl
+import time
 from collections import deque
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Literal
 from urllib.parse import urlsplit
 
+from ._socket import Silence, Watch, WatchedSocket, connect, was_closed
+
 CONNECT_TIMEOUT_SECONDS = 5.0
+PROBE_TIMEOUT_SECONDS = 3.0
+# Half of the 30 s after which a strict firewall forgets an idle connection.
+IDLE_SECONDS_MAX = 15.0
 
 # The alerts of RFC 8446, 6.2, that refuse our certificate. In TLS 1.3 they arrive after our handshake has ended.
 REFUSING_ALERT = re.compile(
@@ -19,6 +26,14 @@ REFUSING_ALERT = re.compile(
 )
 
 Stage = Literal["connecting", "certificate", "sent"]
+
+
+@dataclass(frozen=True)
+class Request:
+    method: str
+    target: str
+    headers: dict[str, str]
+    body: bytes | None
 
 
 @dataclass(frozen=True)
@@ -52,55 +67,70 @@ class Transport:
         self._host = parts.hostname
         self._port = parts.port or (443 if self._tls else 80)
         self._timeout = timeout
-        self._idle: deque[tuple[int, http.client.HTTPConnection]] = deque()
+        self._idle: deque[tuple[int, float, socket.socket]] = deque()
 
-    def send(self, method: str, target: str, headers: dict[str, str], body: bytes | None, brief: bool) -> Response:
+    def send(self, request: Request, watch: Watch, brief: bool) -> Response:
         """With brief, a stalled node gets no more time than one that does not accept the connection."""
-        connection = self._idle_connection() or self._connect()
+        briefly = _limited(min(self._timeout, CONNECT_TIMEOUT_SECONDS), watch)
         try:
-            connection.sock.settimeout(min(self._timeout, CONNECT_TIMEOUT_SECONDS) if brief else self._timeout)
-            connection.request(method, self._base_path + target, body, headers)
-            reply = connection.getresponse()
-            response = Response(reply.status, reply.getheader("Retry-After", ""), reply.read())
+            connection = self._idle_connection() or connect(self._host, self._port, self._tls, briefly)
+        except OSError as failure:
+            raise NoResponse("connecting", failure) from failure
+        is_kept = False
+        try:
+            with self._begin(connection, request, briefly if brief else _limited(self._timeout, watch)) as reply:
+                response = Response(reply.status, reply.getheader("Retry-After", ""), reply.read())
+            is_kept = not reply.will_close
+            return response
         except (OSError, http.client.HTTPException) as failure:
-            connection.close()
+            if isinstance(failure, Silence | TimeoutError):
+                # A firewall that has forgotten this connection may have forgotten the idle ones too.
+                self.close()
             raise NoResponse("sent", failure) from failure
-        if not reply.will_close:
-            self._idle.append((os.getpid(), connection))
-        return response
+        finally:
+            if is_kept:
+                self._idle.append((os.getpid(), time.monotonic(), connection))
+            else:
+                connection.close()
+
+    def probe(self) -> bool:
+        """Asks for readiness on a new connection. A 4xx, as from a proxy that lacks the path, is no outage."""
+        watch = _limited(PROBE_TIMEOUT_SECONDS, lambda quiet: None)
+        with (
+            suppress(OSError, http.client.HTTPException),
+            connect(self._host, self._port, self._tls, watch) as connection,
+            self._begin(connection, Request("GET", "/health/ready", {}, None), watch) as reply,
+        ):
+            return reply.status < 500
+        return False
 
     def close(self) -> None:
         while connection := self._idle_connection():
             connection.close()
 
-    def _connect(self) -> http.client.HTTPConnection:
-        timeout = min(self._timeout, CONNECT_TIMEOUT_SECONDS)
-        connection = (
-            http.client.HTTPSConnection(self._host, self._port, timeout=timeout, context=self._tls)
-            if self._tls
-            else http.client.HTTPConnection(self._host, self._port, timeout=timeout)
-        )
-        try:
-            connection.connect()
-        except OSError as failure:
-            connection.close()
-            raise NoResponse("connecting", failure) from failure
-        return connection
+    def _begin(self, connection: socket.socket, request: Request, watch: Watch) -> http.client.HTTPResponse:
+        exchange = http.client.HTTPConnection(self._host, self._port)
+        exchange.default_port = 443 if self._tls else 80
+        exchange.sock = WatchedSocket(connection, watch)
+        exchange.request(request.method, self._base_path + request.target, request.body, request.headers)
+        return exchange.getresponse()
 
-    def _idle_connection(self) -> http.client.HTTPConnection | None:
+    def _idle_connection(self) -> socket.socket | None:
         while True:
             try:
-                process, connection = self._idle.pop()
+                process, since, connection = self._idle.pop()
             except IndexError:
                 return None
             # After a fork, two processes on one socket could read each other's responses.
-            if process == os.getpid() and not _was_closed(connection):
+            if process == os.getpid() and time.monotonic() - since < IDLE_SECONDS_MAX and not was_closed(connection):
                 return connection
             connection.close()
 
 
-def _was_closed(connection: http.client.HTTPConnection) -> bool:
-    """An idle connection becomes readable when the server closes it."""
-    with selectors.DefaultSelector() as selector:
-        selector.register(connection.sock, selectors.EVENT_READ)
-        return bool(selector.select(0))
+def _limited(timeout: float, watch: Watch) -> Watch:
+    def check(quiet: float) -> None:
+        if quiet >= timeout:
+            raise TimeoutError("timed out")
+        watch(quiet)
+
+    return check

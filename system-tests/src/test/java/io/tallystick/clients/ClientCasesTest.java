@@ -15,6 +15,7 @@ import io.tallystick.system.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -120,11 +121,18 @@ class ClientCasesTest {
     for (JsonNode step : one.required("steps")) {
       site.prepare(step.path("before").asText());
       site.proxy().script(step.path("proxy"));
+      site.proxy().readiness(step.path("readiness").asText("ready"));
+      long startNanos = System.nanoTime();
       JsonNode outcome = driver.call(site.resolve(step, bank));
       String expected = step.has("fails") ? "fails" : "returns";
       assertThat(outcome.has(expected) && matches(step.required(expected), outcome.get(expected)))
           .withFailMessage("%s: the step%n  %s%nended with%n  %.2000s", language, step, outcome)
           .isTrue();
+      if (step.has("within")) {
+        assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
+            .as("%s: duration of %s", language, step)
+            .isLessThan(Duration.ofSeconds(step.get("within").asInt()));
+      }
       if (step.has("requests")) {
         assertThat(site.proxy().requests())
             .as("%s: requests of %s", language, step)
@@ -189,10 +197,17 @@ class ClientCasesTest {
 
   @Test
   void theJavaScriptClientBoundsAndClosesItsConnections() throws Exception {
-    String file = "connections.mjs";
-    Path script = Launcher.ROOT.resolve("clients/cases").resolve(file);
-    Files.copy(script, javascript().folder().resolve(file));
-    javascript().runScript(file, Map.of()).ok();
+    passes(javascript(), "connections.mjs");
+  }
+
+  @Test
+  void thePythonClientReplacesForgottenConnections() throws Exception {
+    passes(python(), "connections.py");
+  }
+
+  private static void passes(InstalledClient client, String file) throws IOException {
+    Files.copy(Launcher.ROOT.resolve("clients/cases").resolve(file), client.folder().resolve(file));
+    client.runScript(file, Map.of()).ok();
   }
 
   private static void paysOnce(InstalledClient client, String language, String file)

@@ -33,12 +33,21 @@ final class FaultyProxy implements AutoCloseable {
   private final Queue<JsonNode> script = new ConcurrentLinkedQueue<>();
   private final AtomicInteger requests = new AtomicInteger();
   private volatile Callable<HttpResponse<String>> kept;
+  private volatile String readiness = "ready";
+
+  // Confined to the server's one thread.
+  private Held held;
+  private int probesWhileHeld;
+
+  private record Held(HttpExchange exchange, String response) {}
 
   FaultyProxy(URI node) throws IOException {
     this.node = node;
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/v1/", this::handle);
     server.createContext(PREFIX + "/v1/", this::handle);
+    server.createContext("/health/ready", this::probed);
+    server.createContext(PREFIX + "/health/ready", probe -> respond(probe, 200, JSON, "{}"));
     server.start();
   }
 
@@ -51,6 +60,10 @@ final class FaultyProxy implements AutoCloseable {
     script.clear();
     actions.forEach(script::add);
     requests.set(0);
+  }
+
+  void readiness(String state) {
+    readiness = state;
   }
 
   int requests() {
@@ -76,6 +89,16 @@ final class FaultyProxy implements AutoCloseable {
         });
   }
 
+  private void probed(HttpExchange probe) throws IOException {
+    if (!readiness.equals("silent")) {
+      respond(probe, readiness.equals("ready") ? 200 : 503, JSON, "{}");
+    }
+    if (held != null && ++probesWhileHeld == 2) {
+      respond(held.exchange, 200, JSON, held.response);
+      held = null;
+    }
+  }
+
   private void handle(HttpExchange exchange) throws IOException {
     requests.incrementAndGet();
     byte[] body = exchange.getRequestBody().readAllBytes();
@@ -97,17 +120,25 @@ final class FaultyProxy implements AutoCloseable {
     String ofNode = action.has("forward") ? forward(exchange, target, body).body() : "";
     switch (action.path("fault").asText()) {
       case "close" -> exchange.close();
-      case "cut" -> cut(exchange, ofNode.getBytes(StandardCharsets.UTF_8));
+      case "cut" -> {
+        sendHalf(exchange, ofNode);
+        throw new IOException("makes the server close the connection");
+      }
+      case "freeze" -> sendHalf(exchange, ofNode);
+      case "until_probed" -> {
+        held = new Held(exchange, ofNode);
+        probesWhileHeld = 0;
+      }
       case "stall" -> {}
       default -> replace(exchange, action);
     }
   }
 
-  private static void cut(HttpExchange exchange, byte[] body) throws IOException {
+  private static void sendHalf(HttpExchange exchange, String text) throws IOException {
+    byte[] body = text.getBytes(StandardCharsets.UTF_8);
     exchange.sendResponseHeaders(200, body.length);
     exchange.getResponseBody().write(body, 0, body.length / 2);
     exchange.getResponseBody().flush();
-    throw new IOException("makes the server close the connection");
   }
 
   private static void replace(HttpExchange exchange, JsonNode action) throws IOException {
