@@ -16,6 +16,8 @@ import org.junit.platform.commons.support.ReflectionSupport;
 /** Programs that use the Java client or the toolkit of the last release still compile and link. */
 @Tag("verify")
 final class JavaApiBaselineTest {
+  private static final String INTERNAL = "io.tallystick.client.http.";
+
   @Test
   void theApiIsCompatibleWithTheLastRelease() throws IOException {
     current().checkAgainst(Path.of("src/test/baselines/java-api.txt"));
@@ -27,7 +29,8 @@ final class JavaApiBaselineTest {
     for (Class<?> entry : List.of(LedgerClient.class, Toolkit.class)) {
       URI module = URI.create(entry.getProtectionDomain().getCodeSource().getLocation().toString());
       types.addAll(
-          ReflectionSupport.findAllClassesInClasspathRoot(module, type -> true, name -> true));
+          ReflectionSupport.findAllClassesInClasspathRoot(
+              module, type -> true, name -> !name.startsWith(INTERNAL)));
     }
     return JavaSurface.of(types);
   }

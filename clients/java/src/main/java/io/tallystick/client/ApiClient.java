@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.http.ConnectionPool;
+import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -43,7 +44,7 @@ public final class ApiClient {
   /** Default timeout for a response. */
   public static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(60);
 
-  private static final String JSON_TYPE = "application/json";
+  static final String JSON_TYPE = "application/json";
   private static final int ACCEPTED = 202;
   private static final Pattern NAME_IN_PATH =
       Pattern.compile("(?<kind>/v1/[a-z]+)/(?<id>[^/?]+)(?<rest>/[^?]*)(\\?(?<query>.*))?");
@@ -317,6 +318,30 @@ public final class ApiClient {
     return onNode(node -> exchange(node, false, limits).open(signed(node, request)));
   }
 
+  /**
+   * Passes on a request that its sender has signed, to a node that responds now. It is neither
+   * signed nor retried, and its response is returned whatever the status.
+   *
+   * @param body of a POST; empty for a GET
+   * @throws IOException if that node sends no response; a POST may have taken effect
+   */
+  public Reply forward(
+      String target, Map<String, String> headers, Optional<byte[]> body, Duration timeout)
+      throws IOException {
+    URI node = findNode();
+    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(node + target));
+    headers.forEach(request::header);
+    request.method(body.isPresent() ? "POST" : "GET", BodyPublishers.noBody());
+    long ms = timeout.toMillis();
+    CallLimits limits = new CallLimits(ms, ms, CallLimits.PROBE_AFTER_MS, CallLimits.NEVER);
+    try {
+      return exchange(node, body.isPresent(), limits)
+          .exchange(request.build(), ByteBuffer.wrap(body.orElse(new byte[0])));
+    } catch (TallystickException lost) {
+      throw new IOException(lost.getMessage(), lost);
+    }
+  }
+
   void closeIdleConnections() {
     pool.clear();
   }
@@ -375,35 +400,17 @@ public final class ApiClient {
   }
 
   private HttpRequest signed(URI node, Request request) {
-    HttpRequest.Builder built = HttpRequest.newBuilder(URI.create(node + request.target));
-    request.headers.forEach(built::header);
+    HttpRequest.Builder built = HttpRequest.newBuilder(URI.create(node + request.target()));
+    request.headers().forEach(built::header);
     if (requestTimeoutMs != 0) {
       built.header("Request-Timeout", Long.toString(requestTimeoutMs));
     }
     if (signer != null) {
       // A proxy removes the base URL's path, and the node verifies the rest.
       signer
-          .sign(request.method, request.target, request.body, request.length)
+          .sign(request.method(), request.target(), request.body(), request.length())
           .forEach(built::header);
     }
-    return built.method(request.method, BodyPublishers.noBody()).build();
-  }
-
-  /** A request for any node. The body may be null; its first {@code length} bytes are sent. */
-  @SuppressWarnings("ArrayRecordComponent")
-  private record Request(
-      String method, String target, Map<String, String> headers, byte[] body, int length) {
-    static Request of(String method, String target, String accepted) {
-      return new Request(method, target, Map.of("Accept", accepted), null, 0);
-    }
-
-    ByteBuffer content() {
-      return body == null ? ByteBuffer.allocate(0) : ByteBuffer.wrap(body, 0, length);
-    }
-
-    static Request json(String target, byte[] body) {
-      Map<String, String> headers = Map.of("Content-Type", JSON_TYPE, "Accept", JSON_TYPE);
-      return new Request("POST", target, headers, body, body.length);
-    }
+    return built.method(request.method(), BodyPublishers.noBody()).build();
   }
 }

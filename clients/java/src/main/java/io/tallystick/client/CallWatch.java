@@ -1,6 +1,7 @@
 package io.tallystick.client;
 
 import io.tallystick.base.DaemonThreads;
+import io.tallystick.base.NodeHealth;
 import io.tallystick.client.http.ConnectionPool;
 import io.tallystick.client.http.HttpCall;
 import io.tallystick.client.http.HttpCall.Phase;

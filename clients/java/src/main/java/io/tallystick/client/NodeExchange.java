@@ -36,11 +36,16 @@ final class NodeExchange {
 
   /** The response, if its status is 2xx. */
   Reply send(HttpRequest request, ByteBuffer body) {
-    Reply reply = finish(begin(request, body));
+    Reply reply = exchange(request, body);
     if (reply.status() / 100 != 2) {
       throw new Problems(base, submits).of(reply);
     }
     return reply;
+  }
+
+  /** The response, whatever its status. */
+  Reply exchange(HttpRequest request, ByteBuffer body) {
+    return finish(begin(request, body));
   }
 
   /** The body of a response with status 200, which the caller must close. */

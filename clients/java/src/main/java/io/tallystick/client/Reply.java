@@ -4,4 +4,4 @@ import java.net.http.HttpHeaders;
 
 /** A complete HTTP response. */
 @SuppressWarnings("ArrayRecordComponent")
-record Reply(int status, HttpHeaders headers, byte[] body) {}
+public record Reply(int status, HttpHeaders headers, byte[] body) {}

@@ -9,6 +9,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tallystick.api.client.ReplicaClient;
 import io.tallystick.api.http.ApiSettings;
+import io.tallystick.base.ScriptedServer;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.settlement.Body;
 import java.io.BufferedReader;
@@ -253,6 +254,36 @@ class GatewayApiTest {
     HttpResponse<String> dead = post("/v1/transfers", transfer("p-3"));
     assertThat(dead.statusCode()).isEqualTo(503);
     assertThat(code(dead)).isEqualTo("replica_unreachable");
+  }
+
+  @Test
+  void aSilentReplicaLosesItsRequestsAndStreamsAndGetsNoFurtherOnes() throws Exception {
+    String head = "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n\r\nid: 9\n\n";
+    try (ScriptedServer silent = new ScriptedServer(head, ScriptedServer.SILENCE)) {
+      urls = List.of(silent.url(), url(replica.port));
+      try (Socket stream = openStream("")) {
+        BufferedReader events = reader(stream);
+        until(events, "id: 9");
+        assertThat(get("/v1/ledgers").statusCode()).isEqualTo(200);
+        assertThat(post("/v1/transfers", transfer("s-1")).body()).contains("created");
+        stream.setSoTimeout(10_000);
+        until(events, "replica_lost");
+      }
+      assertThat(silent.requests()).noneMatch(line -> line.startsWith("POST"));
+    }
+  }
+
+  @Test
+  void onlyAnOutageThatAReplicaDeclaresSendsAChangeToTheNext() throws Exception {
+    String declared = ScriptedServer.json(503, "{\"code\":\"policy_unavailable\"}");
+    String foreign = ScriptedServer.json(503, "{\"code\":\"upstream_reset\"}");
+    try (ScriptedServer away = new ScriptedServer(foreign, declared)) {
+      urls = List.of(away.url(), url(replica.port));
+      assertThat(code(post("/v1/transfers", transfer("o-1")))).isEqualTo("upstream_reset");
+      assertThat(post("/v1/transfers", transfer("o-2")).body()).contains("created");
+      urls = List.of(away.url(), nobody());
+      assertThat(code(post("/v1/transfers", transfer("o-3")))).isEqualTo("policy_unavailable");
+    }
   }
 
   @Test

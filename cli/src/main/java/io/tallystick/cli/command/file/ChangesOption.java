@@ -9,11 +9,13 @@ import io.tallystick.options.Console;
 import io.tallystick.toolkit.changes.ChangeExport;
 import io.tallystick.toolkit.changes.ChangeFile;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
@@ -48,21 +50,32 @@ final class ChangesOption {
   void export(
       ApiClient first, ServerOption server, Retries retries, Optional<Path> file, Console console)
       throws IOException, InterruptedException {
-    List<LedgerClient> others = new ArrayList<>();
-    try {
-      for (String url : fallbacks) {
-        others.add(LedgerClient.connect(server.clientAt(url).retryFor(Duration.ZERO)));
-      }
-      ChangeExport export =
-          new ChangeExport(
-              Stream.concat(Stream.of(first), others.stream().map(LedgerClient::api)).toList(),
-              retries.telling(
-                  (failure, pauseMs) -> note(console, "retrying: " + failure.getMessage())),
-              Thread::sleep);
-      run(export, file, console);
-    } finally {
-      others.forEach(LedgerClient::close);
+    if (fallbacks.isEmpty()) {
+      run(exportFrom(first, retries, console), file, console);
+      return;
     }
+    Stream<String> own = server.client().urls().stream().map(URI::toString);
+    String urls = String.join(",", Stream.concat(own, fallbacks.stream()).toList());
+    for (String url : fallbacks) {
+      // Refuses a malformed URL, which would pass for a part of the path before it in the list.
+      server.clientAt(url);
+    }
+    try (LedgerClient all = LedgerClient.connect(server.clientAt(urls).retryFor(Duration.ZERO))) {
+      run(exportFrom(all.api(), retries, console), file, console);
+    }
+  }
+
+  private ChangeExport exportFrom(ApiClient api, Retries retries, Console console) {
+    AtomicReference<URI> node = new AtomicReference<>(api.base());
+    return new ChangeExport(
+        List.of(api),
+        retries.telling((failure, pauseMs) -> note(console, "retrying: " + failure.getMessage())),
+        idleMs -> {
+          if (!node.getAndSet(api.base()).equals(node.get())) {
+            note(console, "continued at " + node.get() + " after retrying");
+          }
+          Thread.sleep(idleMs);
+        });
   }
 
   private void run(ChangeExport export, Optional<Path> file, Console console)

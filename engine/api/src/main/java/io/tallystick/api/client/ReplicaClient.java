@@ -18,6 +18,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.flow.FlowControlHandler;
+import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.handler.timeout.ReadTimeoutHandler;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.api.http.ApiSettings;
@@ -28,6 +29,7 @@ import java.net.URI;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import javax.net.ssl.SSLEngine;
@@ -41,6 +43,10 @@ import javax.net.ssl.SSLEngine;
  */
 public final class ReplicaClient {
   private static final byte[] NO_BODY = new byte[0];
+  private static final long PROBE_MS_MAX = 3_000;
+
+  /** A stream has a heartbeat every 15 s. */
+  private static final int STREAM_QUIET_S_MAX = 20;
 
   private final EventLoopGroup threads = Listener.newThreads();
   private final Materializer materializer;
@@ -73,12 +79,13 @@ public final class ReplicaClient {
    * @param body empty for none
    * @param leftMs time until the request's deadline, forwarded to the other node
    */
-  public CompletionStage<Response> ask(URI node, ApiRequest request, byte[] body, long leftMs) {
-    return kept.ask(node, passed(node, request, body, leftMs));
+  public CompletionStage<Response> ask(
+      URI node, ApiRequest request, byte[] body, long leftMs, Patience patience) {
+    return kept.ask(node, passed(node, request, body, leftMs), patience);
   }
 
   /** Sends a request whose response is streamed; completes with the head. */
-  public CompletionStage<Response> stream(URI node, ApiRequest request) {
+  public CompletionStage<Response> stream(URI node, ApiRequest request, Patience patience) {
     CompletableFuture<Response> answer = new CompletableFuture<>();
     FullHttpRequest passed = passed(node, request, NO_BODY, 0);
     connector
@@ -90,7 +97,9 @@ public final class ReplicaClient {
               protected void initChannel(Channel connection) {
                 connection
                     .pipeline()
-                    .addLast(new ReadTimeoutHandler(silentMsMax, TimeUnit.MILLISECONDS));
+                    .addLast(
+                        new ReadTimeoutHandler(silentMsMax, TimeUnit.MILLISECONDS),
+                        new IdleStateHandler(STREAM_QUIET_S_MAX, 0, 0));
                 connector.prepare(connection, node);
                 connection
                     .pipeline()
@@ -101,6 +110,8 @@ public final class ReplicaClient {
         .addListener(
             (ChannelFuture connected) -> {
               if (connected.isSuccess()) {
+                Future<?> timer = PatienceTimer.start(connected.channel(), patience);
+                connected.channel().closeFuture().addListener(closed -> timer.cancel(false));
                 connected.channel().writeAndFlush(passed);
                 connected.channel().read();
               } else {
@@ -111,10 +122,13 @@ public final class ReplicaClient {
     return answer;
   }
 
-  /** Sends a request of this node itself. */
-  public CompletionStage<Response> get(URI node, String path) {
+  /** Asks for a node's readiness on a new connection, since a kept one may have been forgotten. */
+  public CompletionStage<Response> probe(URI node) {
     HttpHeaders fields = new DefaultHttpHeaders().set(HttpHeaderNames.HOST, node.getRawAuthority());
-    return kept.ask(node, request(HttpMethod.GET, path, NO_BODY, fields));
+    return kept.askOnNewConnection(
+        node,
+        request(HttpMethod.GET, "/health/ready", NO_BODY, fields),
+        waitedMs -> waitedMs >= PROBE_MS_MAX);
   }
 
   private FullHttpRequest passed(URI node, ApiRequest request, byte[] body, long leftMs) {

@@ -15,6 +15,7 @@ import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.timeout.IdleStateEvent;
 import io.tallystick.api.http.Response;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -95,6 +96,15 @@ final class StreamedAnswer extends SimpleChannelInboundHandler<HttpObject> {
     if (wanted) {
       ctx.read();
     }
+  }
+
+  /** Nothing is read while the consumer is behind, so only a wanted part can be overdue. */
+  @Override
+  public void userEventTriggered(ChannelHandlerContext ctx, Object event) throws Exception {
+    if (event instanceof IdleStateEvent && wanted) {
+      exceptionCaught(ctx, new IOException("the stream's heartbeat is missing"));
+    }
+    super.userEventTriggered(ctx, event);
   }
 
   @Override

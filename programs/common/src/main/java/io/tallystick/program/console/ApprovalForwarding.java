@@ -1,21 +1,22 @@
 package io.tallystick.program.console;
 
 import com.sun.net.httpserver.Headers;
+import io.tallystick.client.ApiClient;
+import io.tallystick.client.Reply;
 import io.tallystick.program.ledger.Ops;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
  * Passes a tab's requests about approvals to the ledger, with the tab's own signature and no other.
  */
-record ApprovalForwarding(URI ledger, HttpClient http) {
+record ApprovalForwarding(ApiClient ledger) {
   static final String PREFIX = "/v1/";
 
   private static final String CONTROL = "/v1/accounts/" + Ops.CONTROL;
@@ -35,22 +36,16 @@ record ApprovalForwarding(URI ledger, HttpClient http) {
    *
    * @param body of a POST; empty for a GET
    */
-  HttpResponse<byte[]> send(URI target, Headers fields, Optional<byte[]> body)
-      throws IOException, InterruptedException {
+  Reply send(URI target, Headers fields, Optional<byte[]> body) throws IOException {
     if (!(body.isEmpty() ? READS : DECISIONS).matcher(target.getRawPath()).matches()) {
       throw ConsolePage.notFound("such page");
     }
     String query = target.getRawQuery() == null ? "" : '?' + target.getRawQuery();
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(ledger + target.getRawPath() + query)).timeout(TIMEOUT);
+    Map<String, String> passed = new HashMap<>();
     SIGNATURE.stream()
         .filter(fields::containsKey)
-        .forEach(name -> request.header(name, fields.getFirst(name)));
-    body.ifPresent(
-        bytes ->
-            request
-                .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofByteArray(bytes)));
-    return http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+        .forEach(name -> passed.put(name, fields.getFirst(name)));
+    body.ifPresent(bytes -> passed.put("Content-Type", "application/json"));
+    return ledger.forward(target.getRawPath() + query, passed, body, TIMEOUT);
   }
 }

@@ -12,10 +12,10 @@ import io.tallystick.base.ConsoleFiles.PageFile;
 import io.tallystick.base.DaemonThreads;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.client.ApiClient;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.ConnectionChoice;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.client.Reply;
 import io.tallystick.program.console.action.ActionRuns;
 import io.tallystick.program.http.BoundedServer;
 import io.tallystick.program.inbox.MemberFile;
@@ -24,8 +24,6 @@ import io.tallystick.protocol.member.Roles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -84,12 +82,11 @@ public final class ConsoleServer implements Closeable {
     this.address = address;
     this.program = program;
     this.nodes = LedgerClient.connect(ledger);
-    HttpClient http = http(ledger);
-    this.access = new ReaderAccess(ledger, nodes.api()::findNode, http);
+    this.access = new ReaderAccess(ledger, nodes.api());
     this.serverKey = ledger.signer().map(signer -> KeyIds.text(signer.key().id())).orElse("");
     address.requireSafe(access.isSigned());
     this.server = bind(address);
-    this.band = new LedgerBand(http, nodes.api()::findNode);
+    this.band = new LedgerBand(nodes.api());
     this.reader = new PageReader(options(ledger.urls()), reading, band::ledgerResponds);
     this.actions =
         new ActionRuns(program.commands(), ledger, log.andThen(ended -> reader.forget()));
@@ -115,12 +112,6 @@ public final class ConsoleServer implements Closeable {
   }
 
   /** For requests that carry a reader's signature or none. */
-  private static HttpClient http(ClientOptions ledger) {
-    HttpClient.Builder http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
-    ledger.tls().ifPresent(http::sslContext);
-    return http.connectTimeout(ApiClient.CONNECT_TIMEOUT).build();
-  }
-
   private static BoundedServer bind(ConsoleAddress address) {
     try {
       return new BoundedServer(address.socket(), address.tls());
@@ -260,13 +251,12 @@ public final class ConsoleServer implements Closeable {
     }
   }
 
-  private void forward(HttpExchange exchange, Optional<byte[]> body)
-      throws IOException, InterruptedException {
-    HttpResponse<byte[]> response =
+  private void forward(HttpExchange exchange, Optional<byte[]> body) throws IOException {
+    Reply response =
         access
             .forwarding(exchange.getRequestHeaders()::getFirst)
             .send(exchange.getRequestURI(), exchange.getRequestHeaders(), body);
-    send(exchange, response.statusCode(), JSON, response.body());
+    send(exchange, response.status(), JSON, response.body());
   }
 
   private void file(HttpExchange exchange, String name) throws IOException {

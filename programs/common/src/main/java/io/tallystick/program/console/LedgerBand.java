@@ -1,14 +1,13 @@
 package io.tallystick.program.console;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.client.ApiClient;
+import io.tallystick.client.Reply;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** The title band of the ledger's console, which a program's pages show too. Thread-safe. */
 final class LedgerBand {
@@ -18,13 +17,11 @@ final class LedgerBand {
   private static final int OK = 200;
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
-  private final HttpClient http;
-  private final Supplier<URI> node;
+  private final ApiClient ledger;
   private volatile Optional<String> latest = Optional.empty();
 
-  LedgerBand(HttpClient http, Supplier<URI> node) {
-    this.http = http;
-    this.node = node;
+  LedgerBand(ApiClient ledger) {
+    this.ledger = ledger;
   }
 
   /** The ledger's JSON. During an outage it is the last one, and empty if there never was one. */
@@ -35,17 +32,12 @@ final class LedgerBand {
   /** Asks once, without retries. A refusal is a response too. */
   boolean ledgerResponds() {
     try {
-      HttpRequest request =
-          HttpRequest.newBuilder(URI.create(node.get() + PATH)).timeout(TIMEOUT).build();
-      HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
-      if (answer.statusCode() == OK) {
-        latest = Optional.of(answer.body());
+      Reply answer = ledger.forward(PATH, Map.of(), Optional.empty(), TIMEOUT);
+      if (answer.status() == OK) {
+        latest = Optional.of(new String(answer.body(), StandardCharsets.UTF_8));
       }
       return true;
     } catch (IOException | TallystickException away) {
-      return false;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
       return false;
     }
   }

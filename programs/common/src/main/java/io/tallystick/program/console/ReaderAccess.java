@@ -8,18 +8,14 @@ import io.tallystick.client.ApiClient;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.client.Reply;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.protocol.member.Roles;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -36,20 +32,18 @@ final class ReaderAccess {
   /** Empty if everyone on this machine may read. */
   private final Optional<String> participant;
 
-  private final Supplier<URI> ledger;
-  private final HttpClient http;
+  private final ApiClient ledger;
 
   /** The roles of the participant's keys that have passed {@link #check}. */
   private final Map<String, Integer> admitted = new ConcurrentHashMap<>();
 
   /** Uses the same connection as the program. */
-  ReaderAccess(ClientOptions options, Supplier<URI> ledger, HttpClient http) {
+  ReaderAccess(ClientOptions options, ApiClient ledger) {
     this.participant =
         options.signer().isPresent()
             ? Optional.of(participantOf(options))
             : options.tls().flatMap(any -> ofCertificate(options));
     this.ledger = ledger;
-    this.http = http;
   }
 
   private static String participantOf(ClientOptions options) {
@@ -104,7 +98,7 @@ final class ReaderAccess {
             || !admitted.containsKey(keyId(input)))) {
       throw keyMissing();
     }
-    return new ApprovalForwarding(ledger.get(), http);
+    return new ApprovalForwarding(ledger);
   }
 
   private TallystickException keyMissing() {
@@ -130,7 +124,7 @@ final class ReaderAccess {
    * @return the id of the reader's key; empty if none is required
    * @throws TallystickException UNAUTHENTICATED or FORBIDDEN
    */
-  Optional<String> check(UnaryOperator<String> field) throws IOException, InterruptedException {
+  Optional<String> check(UnaryOperator<String> field) throws IOException {
     if (participant.isEmpty()) {
       return Optional.empty();
     }
@@ -139,22 +133,20 @@ final class ReaderAccess {
     if (input == null || signature == null) {
       throw keyMissing();
     }
-    HttpResponse<String> answer =
-        http.send(
-            HttpRequest.newBuilder(URI.create(ledger.get() + signedPath().orElseThrow()))
-                .timeout(ApiClient.CONNECT_TIMEOUT)
-                .header("Signature-Input", input)
-                .header("Signature", signature)
-                .build(),
-            HttpResponse.BodyHandlers.ofString());
+    Reply answer =
+        ledger.forward(
+            signedPath().orElseThrow(),
+            Map.of("Signature-Input", input, "Signature", signature),
+            Optional.empty(),
+            ApiClient.CONNECT_TIMEOUT);
     JsonNode shown = JSON.readTree(answer.body());
-    if (answer.statusCode() == NOT_FOUND) {
+    if (answer.status() == NOT_FOUND) {
       // The ledger shows participants only to themselves and to operators.
       throw notYours();
     }
-    if (answer.statusCode() != OK) {
+    if (answer.status() != OK) {
       throw TallystickException.of(
-          answer.statusCode() >= 500 ? ErrorKind.UNAVAILABLE : ErrorKind.UNAUTHENTICATED,
+          answer.status() >= 500 ? ErrorKind.UNAVAILABLE : ErrorKind.UNAUTHENTICATED,
           shown.path("code").asText("signature_invalid"),
           shown.path("detail").asText("The ledger refused the signature."));
     }

@@ -4,15 +4,18 @@ import akka.actor.Cancellable;
 import akka.stream.javadsl.Sink;
 import io.tallystick.api.endpoint.Deadline;
 import io.tallystick.api.endpoint.Edge;
+import io.tallystick.api.format.Json;
 import io.tallystick.api.http.Response;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -20,10 +23,24 @@ import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Forwards a request to one replica after another until one responds or the deadline passes. */
+/** Forwards a request to one replica after another until one serves it or the deadline passes. */
 final class PassedRequest {
   private static final Logger LOG = LoggerFactory.getLogger(PassedRequest.class);
   private static final long RETRY_AFTER_MS = 1_000;
+  private static final int UNAVAILABLE = 503;
+
+  /** Codes with which a node declares that it took nothing, while another node may serve. */
+  private static final Set<String> OUTAGES =
+      Set.of(
+          "starting",
+          "node_stopping",
+          "node_failed",
+          "no_leader",
+          "not_leader",
+          "ordering_not_ready",
+          "ordering_stopped",
+          "policy_unavailable",
+          "read_not_confirmed");
 
   interface Way {
     CompletionStage<Response> to(URI node, long leftMs);
@@ -35,6 +52,9 @@ final class PassedRequest {
   private final boolean changes;
   private final CompletableFuture<Response> answer = new CompletableFuture<>();
   private long deadlineNanos;
+
+  /** The latest response that declared an outage; null if there was none. */
+  private volatile Response outage;
 
   /**
    * @param changes whether the request may change something: the next replica is then tried only if
@@ -75,7 +95,7 @@ final class PassedRequest {
       return;
     }
     if (leftMs <= 0) {
-      answer.completeExceptionally(at == 0 || changes ? unreachable() : Deadline.readTimedOut());
+      refuse(at == 0 || changes ? unreachable() : Deadline.readTimedOut());
       return;
     }
     way.to(order.get(at), leftMs).whenComplete((response, failure) -> ended(at, response, failure));
@@ -83,7 +103,11 @@ final class PassedRequest {
 
   private void ended(int at, Response response, Throwable failure) {
     if (failure == null) {
-      if (!answer.complete(response) && response.content() instanceof Response.Streamed late) {
+      if (at + 1 < order.size() && declaresOutage(response)) {
+        outage = response;
+        next(at + 1);
+      } else if (!answer.complete(response)
+          && response.content() instanceof Response.Streamed late) {
         // Too late: an unread stream would occupy its connection.
         late.parts().runWith(Sink.cancelled(), edge.materializer());
       }
@@ -95,12 +119,35 @@ final class PassedRequest {
     } else if (at + 1 < order.size()) {
       next(at + 1);
     } else {
-      answer.completeExceptionally(unreachable());
+      refuse(unreachable());
+    }
+  }
+
+  private static boolean declaresOutage(Response response) {
+    try {
+      return response.status() == UNAVAILABLE
+          && response.content() instanceof Response.Whole body
+          && OUTAGES.contains(Json.mapper().readTree(body.bytes()).path("code").asText());
+    } catch (IOException notJson) {
+      return false;
+    }
+  }
+
+  /** Nothing has entered. A node's reason is more precise than this gateway's. */
+  private void refuse(Throwable ownReason) {
+    if (outage == null) {
+      answer.completeExceptionally(ownReason);
+    } else {
+      answer.complete(outage);
     }
   }
 
   private void tooLate() {
-    answer.completeExceptionally(changes ? unknown(null) : Deadline.readTimedOut());
+    if (changes) {
+      answer.completeExceptionally(unknown(null));
+    } else {
+      refuse(Deadline.readTimedOut());
+    }
   }
 
   /** Whether a failure proves that the replica received no part of the request. */

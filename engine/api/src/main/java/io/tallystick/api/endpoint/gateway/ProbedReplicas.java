@@ -92,8 +92,7 @@ public final class ProbedReplicas implements ReplicaUrls, AutoCloseable {
   private void probe() {
     for (Replica replica : replicas) {
       if (replica.asked.compareAndSet(false, true)) {
-        CompletionStage<State> state =
-            client.get(replica.url, "/health/ready").thenApply(this::stateOf);
+        CompletionStage<State> state = client.probe(replica.url).thenApply(this::stateOf);
         Deadline.within(system, state, PATIENCE, Deadline::readTimedOut)
             .whenComplete((answered, failure) -> heard(replica, answered, failure));
       }

@@ -36,11 +36,14 @@ public final class ReplicaProxy {
   /** Time that a replica may exceed its deadline. */
   private static final long GRACE_MS = 500;
 
+  /** Rows with ids are resent after this time without a response, if their deadline is later. */
+  private static final long RESEND_AFTER_MS = 20_000;
+
   private static final ByteString LOST =
       ByteString.fromString("event: failed\ndata: {\"code\":\"replica_lost\"}\n\n");
 
   private final Edge edge;
-  private final ReplicaUrls replicas;
+  private final ReplicaWatch replicas;
   private final ReplicaClient client;
   private final OpenStreams streams;
 
@@ -49,7 +52,7 @@ public final class ReplicaProxy {
    */
   public ReplicaProxy(Edge edge, ReplicaUrls replicas, ReplicaClient client) {
     this.edge = edge;
-    this.replicas = replicas;
+    this.replicas = new ReplicaWatch(replicas, client);
     this.client = client;
     this.streams = new OpenStreams(edge.settings().streams().subscribersMax(), RETRY_AFTER_MS);
   }
@@ -93,7 +96,7 @@ public final class ReplicaProxy {
     return body(request)
         .thenCompose(
             body ->
-                new RepeatedRows(edge, () -> order(request), with(request, body))
+                new RepeatedRows(edge, () -> order(request), with(request, body, RESEND_AFTER_MS))
                     .within(leftNanos(request), graceNanos()))
         .thenApply(response -> () -> response);
   }
@@ -120,7 +123,17 @@ public final class ReplicaProxy {
   }
 
   private PassedRequest.Way with(ApiRequest request, byte[] body) {
-    return (node, leftMs) -> client.ask(node, request, body, leftMs);
+    return with(request, body, Long.MAX_VALUE);
+  }
+
+  private PassedRequest.Way with(ApiRequest request, byte[] body, long waitMsMax) {
+    return (node, leftMs) ->
+        client.ask(
+            node,
+            request,
+            body,
+            leftMs,
+            waitedMs -> waitedMs >= waitMsMax || replicas.shouldLeave(node));
   }
 
   /**
@@ -141,7 +154,12 @@ public final class ReplicaProxy {
     long openNanos = TimeUnit.MILLISECONDS.toNanos(edge.settings().timeouts().requestTimeoutMs());
     CompletionStage<Response> asked;
     try {
-      asked = ask(request, openNanos, (node, leftMs) -> client.stream(node, request));
+      asked =
+          ask(
+              request,
+              openNanos,
+              (node, leftMs) ->
+                  client.stream(node, request, waitedMs -> replicas.shouldLeave(node)));
     } catch (RuntimeException e) {
       place.leave();
       throw e;

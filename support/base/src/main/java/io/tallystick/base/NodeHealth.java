@@ -1,7 +1,7 @@
-package io.tallystick.client;
+package io.tallystick.base;
 
-/** What the probes of one node have shown, and when the next is due. Not thread-safe. */
-final class NodeHealth {
+/** What the readiness probes of one node have shown, and when the next is due. Not thread-safe. */
+public final class NodeHealth {
   /** A node counts as silent while a probe takes longer. A late response still clears it. */
   private static final long SILENT_AFTER_MS = 1_000;
 
@@ -19,7 +19,7 @@ final class NodeHealth {
   private long failedUntilMs = Long.MIN_VALUE;
 
   /** Whether the caller must send a probe now, and report it to {@link #endProbe}. */
-  boolean beginProbe(long nowMs) {
+  public boolean beginProbe(long nowMs) {
     if (isProbing || nowMs < dueMs) {
       return false;
     }
@@ -28,18 +28,18 @@ final class NodeHealth {
     return true;
   }
 
-  void endProbe(boolean isReady, long nowMs) {
+  public void endProbe(boolean isReady, long nowMs) {
     isProbing = false;
     dueMs = nowMs + (isReady ? READY_VALID_MS : FAILED_PAUSE_MS);
     readyUntilMs = isReady ? dueMs : Long.MIN_VALUE;
     failedUntilMs = isReady ? Long.MIN_VALUE : nowMs + FAILED_VALID_MS;
   }
 
-  boolean isReady(long nowMs) {
+  public boolean isReady(long nowMs) {
     return nowMs < readyUntilMs;
   }
 
-  boolean hasFailed(long nowMs) {
+  public boolean hasFailed(long nowMs) {
     return nowMs < failedUntilMs || (isProbing && nowMs - startedMs >= SILENT_AFTER_MS);
   }
 }
