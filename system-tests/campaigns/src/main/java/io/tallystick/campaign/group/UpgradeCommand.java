@@ -29,12 +29,12 @@ public final class UpgradeCommand extends RunCommand {
 
   /**
    * Nodes start in half the time without the optimizing compiler. The long pause keeps a busy
-   * machine from downing a node.
+   * machine from downing a node, but a killed node cannot rejoin before it has passed.
    */
   private static final List<String> JAVA_OPTIONS =
       List.of(
           "-XX:TieredStopAtLevel=1",
-          "-Dakka.cluster.failure-detector.acceptable-heartbeat-pause=60s");
+          "-Dakka.cluster.failure-detector.acceptable-heartbeat-pause=10s");
 
   @Option(
       names = "--from",
