@@ -545,8 +545,8 @@
       returns: {rows: [{result: exists}]}
       requests: 4
       within: 15
-    - {<<: *silent, call: transfer, with: {id: t-1}, retry: 0, readiness: not_ready, proxy: [{forward: true}, {forward: true, fault: freeze}], returns: {amount: 5}}
-    - {call: submit, with: *escrow, server: *both, retry: 60, readiness: not_ready, proxy: [{forward: true}, {fault: stall}], fails: *doubtful, within: 15}
+    - {<<: *silent, call: account, with: {id: shop}, retry: 0, readiness: not_ready, proxy: [{forward: true}, {forward: true, fault: freeze}], returns: {credits_posted: 5}}
+    - {call: submit, with: {rows: [{id: t-2, amount: 5, hold: 600, agent: absent}]}, server: *both, retry: 60, readiness: not_ready, proxy: [{forward: true}, {fault: stall}], fails: *doubtful, within: 15}
 
 - name: a slow request stays with a ready node, and a declared outage is left without a pause
   paid: 5
