@@ -59,14 +59,15 @@ class StoredFoldersTest {
     goesOn(StoredFolders.sharedAnswers(name), unpackShared(name), CassandraChoice.none());
   }
 
-  @Test
-  void aJournalInFormatFiveGoesOn() throws Exception {
-    String name = "with-cassandra-ad711609";
+  @ParameterizedTest
+  @ValueSource(strings = {"ad711609", "53eddeba"})
+  void aJournalInFormatFiveOrSixGoesOn(String release) throws Exception {
+    String name = "with-cassandra-" + release;
     goesOnAndIsRebuilt(StoredFolders.sharedAnswers(name), unpackShared(name));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"77c28c75", "ad711609"})
+  @ValueSource(strings = {"77c28c75", "ad711609", "53eddeba"})
   void anArchiveIsRecoveredAndContinued(String release) throws Exception {
     isRecoveredAndContinued(
         StoredFolders.sharedAnswers("with-cassandra-" + release),

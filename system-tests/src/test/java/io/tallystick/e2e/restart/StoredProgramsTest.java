@@ -38,7 +38,8 @@ class StoredProgramsTest {
         "programs-6c003f9e",
         "programs-b8628f67",
         "programs-77c28c75",
-        "programs-ad711609"
+        "programs-ad711609",
+        "programs-53eddeba"
       })
   void theAnswersStayAndFilesSentAgainBookNothing(String name) throws Exception {
     JsonNode answers = StoredFolders.sharedAnswers(name);
