@@ -1,11 +1,11 @@
 package io.tallystick.persistence.entity;
 
 import akka.stream.alpakka.cassandra.javadsl.CassandraSession;
-import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.data.ByteUtils;
+import io.tallystick.persistence.journal.Consistency;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.UUID;
@@ -72,11 +72,11 @@ final class EntityWriter {
   }
 
   private CompletionStage<AsyncResultSet> execute(String statement, Object... values) {
-    SimpleStatement once =
-        SimpleStatement.newInstance(statement, values)
-            .setIdempotent(false)
-            .setConsistencyLevel(ConsistencyLevel.LOCAL_QUORUM)
-            .setSerialConsistencyLevel(ConsistencyLevel.LOCAL_SERIAL);
-    return session.underlying().thenCompose(driver -> driver.executeAsync(once));
+    SimpleStatement once = SimpleStatement.newInstance(statement, values).setIdempotent(false);
+    return session
+        .underlying()
+        .thenCompose(
+            driver ->
+                driver.executeAsync(once.setConsistencyLevel(Consistency.of(driver).quorum())));
   }
 }

@@ -1,6 +1,5 @@
 package io.tallystick.persistence.journal;
 
-import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
@@ -34,7 +33,7 @@ public final class HistoryTable {
                     + table
                     + " WHERE group_name = ? ORDER BY epoch",
                 groupName)
-            .setConsistencyLevel(ConsistencyLevel.LOCAL_SERIAL);
+            .setConsistencyLevel(Consistency.of(session).serial());
     for (Row row : session.execute(select)) {
       ByteBuffer hash = row.getByteBuffer("restored_hash");
       Checks.that(hash != null, "a history row has a restored hash");

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Combines the settings of a deployment with {@code tallystick-journal.conf}. */
@@ -19,10 +20,16 @@ public final class JournalConfig {
   private static final String BALANCING = "datastax-java-driver.basic.load-balancing-policy.";
   private static final String OWN_SYSTEM = "tallystick.journal.actor-system";
 
+  private static final List<String> PROFILES =
+      List.of(
+          "akka-persistence-cassandra-profile",
+          "akka-persistence-cassandra-snapshot-profile",
+          "tallystick-units");
+
   private JournalConfig() {}
 
-  /** The settings over the file. Not resolved, so that it can be combined with other files. */
-  public static Config unresolved(JournalSettings settings) {
+  /** The settings over the file. */
+  private static Config unresolved(JournalSettings settings) {
     Map<String, Object> values = new HashMap<>();
     values.put("datastax-java-driver.basic.contact-points", settings.contactPoints());
     if (settings.datacenter().isEmpty()) {
@@ -51,7 +58,14 @@ public final class JournalConfig {
 
   /** The complete configuration, resolved, including the libraries' defaults. */
   public static Config resolved(JournalSettings settings) {
-    return ConfigFactory.load(JournalConfig.class.getClassLoader(), unresolved(settings));
+    ClassLoader loader = JournalConfig.class.getClassLoader();
+    Config own = unresolved(settings);
+    String quorum = Consistency.of(ConfigFactory.load(loader, own)).quorum().name();
+    Map<String, String> levels = new HashMap<>();
+    for (String profile : PROFILES) {
+      levels.put("datastax-java-driver.profiles." + profile + ".basic.request.consistency", quorum);
+    }
+    return ConfigFactory.load(loader, own.withFallback(ConfigFactory.parseMap(levels)));
   }
 
   /** The configuration of an actor system that only runs plugins. */

@@ -1,6 +1,5 @@
 package io.tallystick.persistence.journal;
 
-import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.DriverTimeoutException;
 import com.datastax.oss.driver.api.core.connection.ClosedConnectionException;
@@ -29,7 +28,7 @@ final class LightweightTransaction {
    */
   static <T extends Statement<T>> boolean apply(
       T change, Predicate<T> execute, BooleanSupplier isThere) {
-    T once = change.setIdempotent(false).setSerialConsistencyLevel(ConsistencyLevel.LOCAL_SERIAL);
+    T once = change.setIdempotent(false);
     try {
       return execute.test(once) || isThere.getAsBoolean();
     } catch (DriverException failure) {

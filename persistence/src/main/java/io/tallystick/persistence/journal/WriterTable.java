@@ -1,6 +1,5 @@
 package io.tallystick.persistence.journal;
 
-import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
@@ -48,7 +47,7 @@ final class WriterTable {
   Optional<WriterRow> find(String persistenceId) {
     // A serial read also completes an interrupted change.
     BoundStatement bound =
-        select.bind(persistenceId).setConsistencyLevel(ConsistencyLevel.LOCAL_SERIAL);
+        select.bind(persistenceId).setConsistencyLevel(Consistency.of(session).serial());
     return Optional.ofNullable(session.execute(bound).one()).map(WriterTable::decode);
   }
 

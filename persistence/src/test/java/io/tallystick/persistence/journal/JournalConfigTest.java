@@ -3,9 +3,12 @@ package io.tallystick.persistence.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import java.net.InetSocketAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class JournalConfigTest {
   private final Config config =
@@ -53,6 +56,28 @@ class JournalConfigTest {
       }
       assertThat(config.getBoolean(plugin + ".events-by-tag.enabled")).isFalse();
       assertThat(config.getBoolean(plugin + ".journal.tables-autocreate")).isFalse();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"QUORUM, QUORUM", "ALL, QUORUM", "LOCAL_QUORUM, LOCAL_QUORUM", "ONE, LOCAL_QUORUM"})
+  void thePluginsFollowTheConfiguredLevelButAlwaysUseAMajority(String configured, String used) {
+    Config all =
+        JournalConfig.resolved(
+            JournalSettings.at(List.of("127.0.0.1:9999"))
+                .withOverrides(
+                    ConfigFactory.parseString(
+                        "datastax-java-driver.basic.request.consistency = " + configured)));
+
+    for (String plugin : List.of("settlement-journal.", "entity-journal.")) {
+      for (String use : List.of("read", "write", "query.read", "snapshot.read", "snapshot.write")) {
+        String profile = all.getString(plugin + use + "-profile");
+        assertThat(
+                all.getString(
+                    "datastax-java-driver.profiles." + profile + ".basic.request.consistency"))
+            .as(plugin + use)
+            .isEqualTo(used);
+      }
     }
   }
 }

@@ -38,7 +38,7 @@ class LightweightTransactionTest {
         CHANGE,
         once -> {
           assertThat(once.isIdempotent()).isFalse();
-          assertThat(once.getSerialConsistencyLevel()).isEqualTo(ConsistencyLevel.LOCAL_SERIAL);
+          assertThat(once.getSerialConsistencyLevel()).as("the configured level applies").isNull();
           return true;
         },
         () -> false);
