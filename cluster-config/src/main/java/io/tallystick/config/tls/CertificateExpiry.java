@@ -4,19 +4,33 @@ import io.tallystick.base.tls.PemFiles;
 import io.tallystick.config.NodeSettings;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * When the certificate in use expires. Follows renewals like the servers do: a new certificate
  * counts only once its key has arrived too. Thread-safe.
  */
 public final class CertificateExpiry {
-  private final RenewedContext<Instant> expiry;
+  private static final Logger LOG = LoggerFactory.getLogger(CertificateExpiry.class);
+  private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
+
+  private final RenewedContext<Expiry> expiry;
+  private Instant nextLog = Instant.MIN;
+
+  private record Expiry(Path file, X509Certificate certificate) {
+    Instant end() {
+      return certificate.getNotAfter().toInstant();
+    }
+  }
 
   /**
    * @param authorities a file of CAs, which may contain the certificate's issuer
@@ -32,25 +46,48 @@ public final class CertificateExpiry {
 
   /** The earliest end of validity in the certificate's chain, including its CA. */
   public Instant get() {
-    return expiry.current();
+    return expiry.current().end();
   }
 
-  private static Instant read(NodeSettings.Tls files) {
+  /** Names the certificate of the chain that has expired, and its file; empty if none has. */
+  public Optional<String> problem(Instant now) {
+    Expiry first = expiry.current();
+    return now.isAfter(first.end())
+        ? Optional.of(
+            "this node's certificate %s in %s expired at %s"
+                .formatted(
+                    first.certificate().getSubjectX500Principal(), first.file(), first.end()))
+        : Optional.empty();
+  }
+
+  /**
+   * Logs the {@link #problem}, at most once a minute. Only the other end of a failed handshake
+   * learns its cause, so call this for each new connection.
+   */
+  public synchronized void logIfExpired(Instant now) {
+    if (now.isBefore(nextLog)) {
+      return;
+    }
+    Optional<String> problem = problem(now);
+    if (problem.isPresent()) {
+      nextLog = now.plus(LOG_INTERVAL);
+      LOG.error("{}. Renew it: see docs/guides/tls.md", problem.get());
+    }
+  }
+
+  private static Expiry read(NodeSettings.Tls files) {
     ServerTls.read(files);
     List<X509Certificate> chain = PemFiles.certificates(files.certificate());
     X500Principal issuer = chain.get(chain.size() - 1).getIssuerX500Principal();
     // While a CA is being renewed, the file has it twice under the same name.
-    Optional<Instant> authority =
+    Optional<Expiry> authority =
         files.clientCa().map(PemFiles::certificates).orElse(List.of()).stream()
             .filter(ca -> ca.getSubjectX500Principal().equals(issuer))
-            .map(CertificateExpiry::end)
-            .max(Instant::compareTo);
-    return Stream.concat(chain.stream().map(CertificateExpiry::end), authority.stream())
-        .min(Instant::compareTo)
+            .map(ca -> new Expiry(files.clientCa().orElseThrow(), ca))
+            .max(Comparator.comparing(Expiry::end));
+    return Stream.concat(
+            chain.stream().map(one -> new Expiry(files.certificate(), one)), authority.stream())
+        .min(Comparator.comparing(Expiry::end))
         .orElseThrow();
-  }
-
-  private static Instant end(X509Certificate certificate) {
-    return certificate.getNotAfter().toInstant();
   }
 }

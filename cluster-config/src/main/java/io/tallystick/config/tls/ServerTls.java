@@ -7,6 +7,7 @@ import io.tallystick.config.NodeSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -24,6 +25,7 @@ public final class ServerTls implements Supplier<SSLEngine> {
 
   private final NodeSettings.Tls files;
   private final RenewedContext<SSLContext> context;
+  private final CertificateExpiry expiry;
 
   /**
    * @throws TallystickException INVALID: {@code tls_file_malformed}, {@code tls_key_differs}
@@ -37,10 +39,14 @@ public final class ServerTls implements Supplier<SSLEngine> {
     List<Path> read =
         List.of(files.certificate(), files.key(), files.clientCa().orElse(files.key()));
     this.context = new RenewedContext<>(read, () -> read(files), nanoTime);
+    this.expiry =
+        new CertificateExpiry(files.certificate(), files.key(), files.clientCa(), nanoTime);
+    expiry.logIfExpired(Instant.now());
   }
 
   @Override
   public SSLEngine get() {
+    expiry.logIfExpired(Instant.now());
     SSLEngine engine = context.current().createSSLEngine();
     engine.setUseClientMode(false);
     engine.setEnabledProtocols(PROTOCOLS);

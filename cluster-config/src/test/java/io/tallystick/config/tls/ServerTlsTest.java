@@ -179,4 +179,15 @@ final class ServerTlsTest {
               refused -> assertThat(refused.code()).isEqualTo("tls_file_malformed"));
     }
   }
+
+  @Test
+  void anExpiredCertificateIsNamedWithItsFile() {
+    NodeSettings.Tls own = files("node-1", true);
+    CertificateExpiry expiry =
+        new CertificateExpiry(own.certificate(), own.key(), Optional.empty(), () -> 0);
+
+    assertThat(expiry.problem(expiry.get())).isEmpty();
+    assertThat(expiry.problem(expiry.get().plusSeconds(1)).orElseThrow())
+        .contains(own.certificate() + " expired at " + expiry.get());
+  }
 }

@@ -8,11 +8,14 @@ import com.typesafe.config.ConfigFactory;
 import io.tallystick.cluster.membership.NodeAddress;
 import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.tls.DevCertificates;
+import io.tallystick.node.NodeFixture;
 import io.tallystick.node.NodeOptions;
 import io.tallystick.node.NodePeers;
 import io.tallystick.node.NodeRole;
 import io.tallystick.node.launch.NodeSystem;
 import io.tallystick.system.FreePorts;
+import io.tallystick.system.Launcher;
+import io.tallystick.system.Running;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -83,5 +86,35 @@ class PeerReachTest {
 
     assertThat(silence.isListening()).isTrue();
     assertThat(silence.reason()).contains(reason);
+  }
+
+  @Test
+  void anExpiredCertificateIsNamedAtBothEnds() throws Exception {
+    Path expired = folder.resolve("expired");
+    NodeFixture.copyTree(folder.resolve("ours/node-1"), expired);
+    openssl("req -new -key expired/tls.key -subj /CN=tallystick -out request");
+    openssl(
+        "x509 -req -in request -CA ours/ca.crt -CAkey ours/ca.key -set_serial 7 -days 0 -out expired/tls.crt");
+    PeerReach own = new PeerReach(ConfigFactory.load(with("expired", "ours").libraries()));
+    assertThat(own.silence(address).reason()).contains(expired.resolve("tls.crt") + " expired at");
+
+    NodeAddress at = new NodeAddress("127.0.0.1", FreePorts.next());
+    NodePeers peers = NodePeers.parse("1=" + at + ",2=127.0.0.1:" + FreePorts.next());
+    ActorSystem<Void> node =
+        NodeSystem.start(
+            new NodeOptions.Place(1, NodeRole.LEDGER, peers, false, null), with("expired", "ours"));
+    try {
+      PeerReach other = new PeerReach(ConfigFactory.load(with("ours/node-2", "ours").libraries()));
+      assertThat(other.silence(at).reason()).contains("its certificate has expired");
+    } finally {
+      NodeSystem.stop(node);
+    }
+  }
+
+  private static void openssl(String arguments) {
+    try (Running openssl =
+        Launcher.in(folder).startProgram((Object[]) ("openssl " + arguments).split(" "))) {
+      openssl.awaitEnd().ok();
+    }
   }
 }

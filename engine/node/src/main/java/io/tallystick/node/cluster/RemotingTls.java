@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
+import java.security.cert.CertificateExpiredException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -36,6 +38,7 @@ public final class RemotingTls implements SSLEngineProvider {
   private final Config settings;
   private final LongSupplier nanoTime;
   private RenewedContext<MutualTls> files;
+  private CertificateExpiry expiry;
 
   /** Called by Akka, which finds this class by its name in {@code tallystick-tls.conf}. */
   public RemotingTls(ActorSystem system) {
@@ -62,14 +65,16 @@ public final class RemotingTls implements SSLEngineProvider {
 
   /** The expiry of a node's certificate for remoting; empty unless this class provides its TLS. */
   public static Optional<CertificateExpiry> expiry(Config system) {
-    return of(system)
-        .map(
-            tls ->
-                new CertificateExpiry(
-                    tls.path("cert-file"),
-                    tls.path("key-file"),
-                    Optional.of(tls.path("ca-cert-file")),
-                    System::nanoTime));
+    return of(system).map(RemotingTls::ownExpiry);
+  }
+
+  private synchronized CertificateExpiry ownExpiry() {
+    if (expiry == null) {
+      expiry =
+          new CertificateExpiry(
+              path("cert-file"), path("key-file"), Optional.of(path("ca-cert-file")), nanoTime);
+    }
+    return expiry;
   }
 
   /**
@@ -79,6 +84,10 @@ public final class RemotingTls implements SSLEngineProvider {
    * @return why the two nodes cannot connect; empty if TLS is not the cause
    */
   Optional<String> obstacle(Socket connected, NodeAddress at) {
+    return ownExpiry().problem(Instant.now()).or(() -> handshake(connected, at));
+  }
+
+  private Optional<String> handshake(Socket connected, NodeAddress at) {
     try (SSLSocket socket =
         (SSLSocket)
             current()
@@ -97,6 +106,11 @@ public final class RemotingTls implements SSLEngineProvider {
     } catch (SocketTimeoutException quiet) {
       return Optional.empty();
     } catch (IOException failed) {
+      for (Throwable cause = failed; cause != null; cause = cause.getCause()) {
+        if (cause instanceof CertificateExpiredException) {
+          return Optional.of("its certificate has expired (" + cause.getMessage() + ')');
+        }
+      }
       return Optional.of(
           "the TLS handshake fails (%s): the process is stopping, has no TLS, or one of the two nodes lacks the other's CA in ca.crt"
               .formatted(failed.getMessage()));
@@ -123,6 +137,7 @@ public final class RemotingTls implements SSLEngineProvider {
   }
 
   private SSLEngine engine(String hostname, int port, boolean client) {
+    ownExpiry().logIfExpired(Instant.now());
     SSLEngine engine = current().context().createSSLEngine(hostname, port);
     engine.setUseClientMode(client);
     engine.setEnabledProtocols(new String[] {settings.getString("protocol")});
