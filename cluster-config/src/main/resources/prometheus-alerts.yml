@@ -57,6 +57,44 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Leaders keep changing. Check disks, network and pauses of the JVM.
+      # Gateways can be members too, so a node is also compared with the others.
+      - alert: TallystickMemberMissing
+        expr: |
+          tallystick_cluster_members < tallystick_raft_voters
+          or tallystick_cluster_members < on (job) group_left max by (job) (tallystick_cluster_members)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A node is missing from the cluster of account actors. Do not stop another one.
+      - alert: TallystickLinkBroken
+        expr: max by (job) (tallystick_cluster_unreachable) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: Two nodes cannot reach each other. The cluster keeps settling; repair the network.
+      - alert: TallystickLaneDead
+        expr: tallystick_cluster_lane_up == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: The peer does not respond on this lane. Check that node, and the firewalls between the two.
+      # In both half-hours: one outage replaces several connections at once.
+      - alert: TallystickLanesKeepDying
+        expr: |
+          increase(tallystick_cluster_lane_reconnects_total[30m]) > 0
+          and increase(tallystick_cluster_lane_reconnects_total[30m] offset 30m) > 0
+        for: 35m
+        labels: {severity: warning}
+        annotations:
+          summary: Connections between nodes keep dying. Check the firewalls between them.
+      # Restarts within the process, and of the process itself.
+      - alert: TallystickRepeatedRestarts
+        expr: |
+          increase(tallystick_restarts_total[30m]) > 2.5
+          or (changes(process_start_time_seconds[30m]) > 2 and on (job, instance) last_over_time(tallystick_ready[30m]))
+        labels: {severity: warning}
+        annotations:
+          summary: The node has restarted three times in half an hour; its log gives the reasons.
       - alert: TallystickMixedVersions
         expr: count by (job) (count by (job, version, commit) (tallystick_build_info)) > 1
         for: 1h

@@ -164,6 +164,102 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'tallystick_cluster_members{job="t",instance="a"}', values: 2x40}
+      - {series: 'tallystick_raft_voters{job="t",instance="a"}', values: 3x40}
+      - {series: 'tallystick_cluster_members{job="t",instance="b"}', values: 3x40}
+      - {series: 'tallystick_raft_voters{job="t",instance="b"}', values: 3x40}
+      - {series: 'tallystick_cluster_members{job="t",instance="c"}', values: 4x40}
+    alert_rule_test:
+      - alertname: TallystickMemberMissing
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, severity: warning}
+            exp_annotations:
+              summary: A node is missing from the cluster of account actors. Do not stop another one.
+          - exp_labels: {job: t, instance: b, severity: warning}
+            exp_annotations:
+              summary: A node is missing from the cluster of account actors. Do not stop another one.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_cluster_members{job="t",instance="a"}', values: 3x27 2x10}
+      - {series: 'tallystick_raft_voters{job="t",instance="a"}', values: 3x40}
+    alert_rule_test:
+      - {alertname: TallystickMemberMissing, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_cluster_unreachable{job="t",instance="a"}', values: 1x40}
+    alert_rule_test:
+      - alertname: TallystickLinkBroken
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, severity: warning}
+            exp_annotations:
+              summary: Two nodes cannot reach each other. The cluster keeps settling; repair the network.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_cluster_unreachable{job="t",instance="a"}', values: 0x29 1 0x9}
+    alert_rule_test:
+      - {alertname: TallystickLinkBroken, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_cluster_lane_up{job="t",instance="a",peer="2",lane="large"}', values: 1 0x40}
+    alert_rule_test:
+      - alertname: TallystickLaneDead
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, peer: "2", lane: large, severity: warning}
+            exp_annotations:
+              summary: The peer does not respond on this lane. Check that node, and the firewalls between the two.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_cluster_lane_up{job="t",instance="a",peer="2",lane="large"}', values: 1x29 0 1x9}
+    alert_rule_test:
+      - {alertname: TallystickLaneDead, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_cluster_lane_reconnects_total{job="t",instance="a"}', values: 0+1x80}
+    alert_rule_test:
+      - alertname: TallystickLanesKeepDying
+        eval_time: 70m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, severity: warning}
+            exp_annotations:
+              summary: Connections between nodes keep dying. Check the firewalls between them.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_cluster_lane_reconnects_total{job="t",instance="a"}', values: 0x38 3 6 9x40}
+    alert_rule_test:
+      - {alertname: TallystickLanesKeepDying, eval_time: 70m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_restarts_total{job="t",instance="a"}', values: 0x10 1x5 2x5 3x20}
+      - {series: 'process_start_time_seconds{job="t",instance="b"}', values: 1x10 2x5 3x5 4x20}
+      - {series: 'tallystick_ready{job="t",instance="b"}', values: 1x40}
+    alert_rule_test:
+      - alertname: TallystickRepeatedRestarts
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, severity: warning}
+            exp_annotations:
+              summary: The node has restarted three times in half an hour; its log gives the reasons.
+          - exp_labels: {job: t, instance: b, severity: warning}
+            exp_annotations:
+              summary: The node has restarted three times in half an hour; its log gives the reasons.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_restarts_total{job="t",instance="a"}', values: 7x10 8x5 9x25}
+      - {series: 'process_start_time_seconds{job="t",instance="a"}', values: 1x10 2x30}
+      - {series: 'tallystick_ready{job="t",instance="a"}', values: 1x40}
+      - {series: 'process_start_time_seconds{job="t",instance="other-software"}', values: 1+1x40}
+    alert_rule_test:
+      - {alertname: TallystickRepeatedRestarts, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
       - {series: 'tallystick_build_info{job="t",instance="a",version="1",commit="a"}', values: 1x90}
       - {series: 'tallystick_build_info{job="t",instance="b",version="1",commit="b"}', values: 1x90}
     alert_rule_test:
