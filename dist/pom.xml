@@ -200,6 +200,11 @@
                   <symlink>true</symlink>
                 </data>
                 <data>
+                  <src>${project.basedir}/src/main/systemd/tallystick-service</src>
+                  <type>file</type>
+                  <mapper><type>perm</type><prefix>/usr/sbin</prefix><filemode>755</filemode></mapper>
+                </data>
+                <data>
                   <src>${project.basedir}/src/main/systemd/tallystick.service</src>
                   <type>file</type>
                   <mapper><type>perm</type><prefix>/lib/systemd/system</prefix><filemode>644</filemode></mapper>

@@ -350,8 +350,8 @@ run_command() {
       options=$walk_options
       class_path=$(server_class_path)
       ;;
-    # These read the nodes' settings, with the classes that nodes use for them.
-    "log key" | "cluster start" | "cluster restart" | "cluster rolling-restart")
+    # These read the nodes' settings or write their folders, with the classes that nodes use for them.
+    archive | "log key" | "cluster start" | "cluster restart" | "cluster rolling-restart")
       options=$client_options
       class_path=$(whole_class_path)
       ;;

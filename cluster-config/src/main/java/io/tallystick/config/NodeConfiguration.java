@@ -9,6 +9,7 @@ import io.tallystick.base.TallystickException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A node's configuration.
@@ -68,14 +69,30 @@ public record NodeConfiguration(NodeSettings settings, Config libraries) {
   }
 
   private static NodeConfiguration ofFile(Path file, Config over) {
+    return read(
+        file,
+        libraries ->
+            new NodeConfiguration(
+                NodeSettings.of(over.withFallback(ConfigFactory.load(libraries))), libraries));
+  }
+
+  /**
+   * The values below {@code tallystick} that {@link #of(Optional)} would check. They may be valid
+   * only with overrides.
+   */
+  public static Config unchecked(Optional<Path> file) {
+    return file.map(path -> read(path, libraries -> ConfigFactory.load(libraries)))
+        .orElseGet(() -> ConfigFactory.load(NodeSettings.ROOT))
+        .getConfig(NodeSettings.ROOT);
+  }
+
+  private static <T> T read(Path file, Function<Config, T> resolve) {
     try {
       Config operators =
           ConfigFactory.parseFile(
               file.toFile(), ConfigParseOptions.defaults().setAllowMissing(false));
-      Config libraries =
-          operators.withFallback(ConfigFactory.parseResources(NodeSettings.DEFAULTS_FILE));
-      return new NodeConfiguration(
-          NodeSettings.of(over.withFallback(ConfigFactory.load(libraries))), libraries);
+      return resolve.apply(
+          operators.withFallback(ConfigFactory.parseResources(NodeSettings.DEFAULTS_FILE)));
     } catch (ConfigException problem) {
       throw TallystickException.of(
           ErrorKind.INVALID,

@@ -292,6 +292,35 @@ class ClusterRecoveryTest {
   }
 
   @Test
+  void allNodesKeepTheirOptionsIfTheyHaveACopyOfTheEpochsFolder() throws Exception {
+    Keyspace former = SharedCassandra.keyspace();
+    journal = Optional.of(former);
+    begin();
+    group.node(group.awaitLeader()).awaitJournalled();
+    group.stopAll();
+    lose(2, 3);
+    recover(1, "--apply --new-epoch --give-up 2,3 --until 4").ok();
+
+    Payments.pay(group.start(1), 2, 2);
+    group.node(1).awaitJournalled();
+    for (int node : List.of(2, 3)) {
+      FileTree.remove(archives.get(node));
+      NodeFixture.copyTree(
+          group.data(1).resolve("epoch-1000"),
+          Files.createDirectories(group.data(node)).resolve("epoch-1000"));
+      group.start(node);
+    }
+
+    assertAllHave(2);
+    group.stopAll();
+    command("verify --data %s %s", group.data(2), cassandra()).ok();
+    command("verify --archive %s/epoch-1000", archives.get(1)).ok();
+    assertThat(recover(1, "").out())
+        .contains(former.name() + "_e1000")
+        .doesNotContain("cassandra-1000");
+  }
+
+  @Test
   void aNodeWithTheFormerKeyspacesIsRefusedAndARecoveredOneFetchesNothingFromAnEndedEpoch()
       throws Exception {
     Keyspace former = SharedCassandra.keyspace();

@@ -2,6 +2,7 @@ package io.tallystick.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.node.NodeFixture;
 import io.tallystick.system.Launcher;
 import io.tallystick.system.Ran;
 import io.tallystick.system.Running;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("packages")
 class DebianPackageTest {
   @TempDir Path root;
+  private Path deb;
 
   private Ran run(Object... command) {
     try (Running program = Launcher.in(root).startProgram(command)) {
@@ -54,13 +57,14 @@ class DebianPackageTest {
         .endsWith("---");
   }
 
-  @Test
-  void itBringsAUserAndAUnitAndNeverDeletesData() throws Exception {
-    Optional<Path> deb;
+  @BeforeEach
+  void install() throws IOException {
+    Optional<Path> found;
     try (Stream<Path> built = Files.list(Launcher.PACKAGE.getParent())) {
-      deb = built.filter(file -> file.toString().endsWith(".deb")).findFirst();
+      found = built.filter(file -> file.toString().endsWith(".deb")).findFirst();
     }
-    Assumptions.assumeTrue(deb.isPresent(), "no .deb in dist/target: this build did not make one");
+    Assumptions.assumeTrue(
+        found.isPresent(), "no .deb in dist/target: this build did not make one");
     Assumptions.assumeTrue(
         Files.exists(Path.of("/usr/bin/dpkg")) && System.getProperty("user.name").equals("root"),
         "requires dpkg, and root to give files to the package's user");
@@ -69,7 +73,12 @@ class DebianPackageTest {
       Files.createFile(Files.createDirectories(root.resolve("etc")).resolve(file));
     }
 
-    dpkg("--install", deb.get());
+    deb = found.orElseThrow();
+    dpkg("--install", deb);
+  }
+
+  @Test
+  void itBringsAUserAndAUnitAndNeverDeletesData() throws Exception {
     Path data = root.resolve("var/lib/tallystick");
     assertThat(root.resolve("etc/passwd"))
         .content()
@@ -86,7 +95,7 @@ class DebianPackageTest {
     run("chown", "0:0", settings, options).ok();
     run("chmod", "644", settings, options).ok();
 
-    dpkg("--install", deb.get());
+    dpkg("--install", deb);
     assertOnlyTheServiceReadsTheSecrets();
     assertThat(List.of(settings, options))
         .allSatisfy(file -> assertThat(file).hasContent("# edited"));
@@ -95,5 +104,95 @@ class DebianPackageTest {
     assertThat(root.resolve("opt/tallystick/bin/tallystick")).doesNotExist();
     assertThat(ledger).hasContent("a ledger");
     assertThat(root.resolve("etc/passwd")).content().startsWith("tallystick:");
+  }
+
+  /** The package's user exists only in the scratch root, so {@code nobody} takes its place. */
+  private Launcher service(String variables) throws IOException {
+    Files.writeString(
+        root.resolve("etc/default/tallystick"),
+"""
+JAVA_HOME=%s
+TALLYSTICK_WARM_UP=off
+TALLYSTICK_OPTIONS="--port 0 --without-cassandra --archive %s"
+%s
+"""
+            .formatted(
+                System.getProperty("java.home"),
+                Files.createDirectory(root.resolve("archive")),
+                variables));
+    run("sed", "-i", "s/^User=.*/User=nobody/", "lib/systemd/system/tallystick.service").ok();
+    run("chown", "nobody:", "var/lib/tallystick", "etc/tallystick/node.conf", "archive").ok();
+    run("chmod", "755", root).ok();
+    return Launcher.in(root).of(root.resolve("usr/sbin/tallystick-service"));
+  }
+
+  private Running start(Launcher service) {
+    return service.start(
+        "start",
+        "--port",
+        0,
+        "--without-cassandra",
+        "--data",
+        ".",
+        "--archive",
+        root.resolve("archive"));
+  }
+
+  @Test
+  void aCommandGetsTheServicesUserAndItsVariablesUnexpanded() throws Exception {
+    Launcher service =
+        service(
+"""
+#COMMENT=1
+ PLAIN = a$b c'd\\\\e#\s
+SINGLE='a\\ "$b"'
+DOUBLE="a\\"\\n \\
+b"
+""");
+    try (Running node = start(service.with("CALLERS", "1"))) {
+      node.awaitUrl();
+
+      assertThat(node.handle().info().user()).contains("nobody");
+      String environment =
+          run("runuser", "-u", "nobody", "cat", "/proc/" + node.handle().pid() + "/environ")
+              .ok()
+              .out();
+      assertThat(environment.split("\0"))
+          .contains("PLAIN=a$b c'd\\e#", "SINGLE=a\\ \"$b\"", "DOUBLE=a\"\\n b")
+          .doesNotContain("COMMENT=1", "CALLERS=1");
+    }
+  }
+
+  @Test
+  void theServiceContinuesAfterARecoveryByRoot() throws Exception {
+    Launcher service = service("");
+    Path data = root.resolve("var/lib/tallystick");
+    try (Running node = start(service)) {
+      NodeFixture.begin(node.awaitUrl());
+      NodeFixture.transfers(node.awaitUrl(), 0, 1);
+      node.stop();
+    }
+    run("find", data, "-mindepth", 1, "-delete").ok();
+    assertThat(service.run("recover").ok().out()).contains("from archive");
+
+    Launcher.in(root)
+        .line(
+            "recover --without-cassandra --data var/lib/tallystick --archive archive --until 2 --apply")
+        .ok();
+
+    assertThat(root.resolve("archive/epoch-1000")).exists();
+    assertThat(run("find", data, "archive", "-not", "-user", "nobody").ok().out()).isEmpty();
+    try (Running node = start(service)) {
+      assertThat(NodeFixture.transfers(node.awaitUrl(), 0, 1)).contains("created");
+      node.stop();
+    }
+    assertThat(service.run("verify").ok().out()).contains("Intact");
+    service.run("verify", "--archive", root.resolve("archive/epoch-1000")).ok();
+
+    run("chown", "root", data.resolve("checkpoints")).ok();
+    try (Running node = start(service)) {
+      assertThat(node.awaitEnd().exits(10).err())
+          .contains("checkpoints is read-only", "chown -R nobody:");
+    }
   }
 }

@@ -14,6 +14,11 @@ public final class Remedies {
   public static final String MAY_BE_WAITING =
       "If it is waiting for approvals, it is not booked yet: see ./tallystick approval list.";
 
+  /** For a login that Cassandra has refused. */
+  public static final String USE_SERVICE_LOGIN =
+      "Run the command again with valid credentials; sudo tallystick-service COMMAND uses those of"
+          + " the installed service.";
+
   private Remedies() {}
 
   public static Failure explain(Throwable thrown) {
@@ -81,6 +86,7 @@ public final class Remedies {
               + " copy exists, begin again with a new --witness-key and --data.";
       case "log_forked" ->
           "The operator must begin a new origin: see docs/reference/public-log.md.";
+      case "cassandra_login_refused" -> USE_SERVICE_LOGIN;
       case "transfer_not_found" -> MAY_BE_WAITING;
       case "file_not_written" ->
           "Free some space or choose another location. Running the command again settles nothing"

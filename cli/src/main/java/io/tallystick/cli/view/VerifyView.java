@@ -3,6 +3,7 @@ package io.tallystick.cli.view;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cli.console.ProgressLine;
+import io.tallystick.cli.console.Remedies;
 import io.tallystick.node.VerifyOptions;
 import io.tallystick.node.VerifyProgress;
 import io.tallystick.node.VerifyReport;
@@ -66,6 +67,8 @@ public final class VerifyView {
     printCopy("local store", report, out);
     if (report.journalHeight() == VerifyReport.JOURNAL_LEFT_OUT) {
       out.println("Cassandra    skipped");
+    } else if (report.isLoginRefused()) {
+      out.println("Cassandra    refuses the login");
     } else if (report.journalAway()) {
       out.println("Cassandra    does not respond");
     } else {
@@ -102,7 +105,9 @@ public final class VerifyView {
     }
     report.notes().forEach(note -> out.println("note: " + note));
     out.println();
-    if (report.intact() && report.journalAway()) {
+    if (report.intact() && report.isLoginRefused()) {
+      out.println("The local store is intact. " + Remedies.USE_SERVICE_LOGIN);
+    } else if (report.intact() && report.journalAway()) {
       out.println(
           "The local store is intact. Run the command again when Cassandra is available, or with"
               + " --without-cassandra.");

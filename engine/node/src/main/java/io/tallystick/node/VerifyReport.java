@@ -10,8 +10,8 @@ import java.util.List;
  * @param records number of records verified in the local store
  * @param bytes bytes read from the local store
  * @param localMs duration for the local store
- * @param journalHeight last valid height in Cassandra, or {@link #JOURNAL_LEFT_OUT} or {@link
- *     #JOURNAL_AWAY}
+ * @param journalHeight last valid height in Cassandra, or {@link #JOURNAL_LEFT_OUT}, {@link
+ *     #JOURNAL_LOGIN_REFUSED} or {@link #JOURNAL_AWAY}
  * @param journalMs duration for the journal
  * @param ledgers totals by ledger, recomputed from the records
  * @param damages all damage found, in order; empty if there is none
@@ -34,6 +34,9 @@ public record VerifyReport(
   /** Journal height if Cassandra did not respond, or failed before the end. */
   public static final long JOURNAL_AWAY = -2;
 
+  /** Journal height if Cassandra refused the login. */
+  public static final long JOURNAL_LOGIN_REFUSED = -3;
+
   public VerifyReport {
     ledgers = List.copyOf(ledgers);
     damages = List.copyOf(damages);
@@ -47,7 +50,11 @@ public record VerifyReport(
 
   /** Whether the journal should have been verified but was unavailable. */
   public boolean journalAway() {
-    return journalHeight == JOURNAL_AWAY;
+    return journalHeight == JOURNAL_AWAY || isLoginRefused();
+  }
+
+  public boolean isLoginRefused() {
+    return journalHeight == JOURNAL_LOGIN_REFUSED;
   }
 
   /** Totals over all accounts of a ledger in minor units, as decimal digits (128 bits). */

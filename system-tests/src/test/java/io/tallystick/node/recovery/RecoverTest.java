@@ -104,8 +104,7 @@ class RecoverTest {
 
   /** Starts the node as told, and counts the transfers that it has. */
   private long settledAfterStart(long epoch) throws Exception {
-    try (TestNode node =
-            TestNode.in(data).config(data.resolve("epoch-" + epoch + "/node.conf")).embed();
+    try (TestNode node = TestNode.in(data).embed();
         LedgerClient client = node.ledger()) {
       assertThat(RestoreState.read(client.api())).isEqualTo(new RestoreState(epoch, false));
       long settled = node.client("export", "--after", "start").ok().out().lines().count();
@@ -140,7 +139,7 @@ class RecoverTest {
     assertThat(recoverWithArchive(" --keep-source data --apply").ok().out())
         .contains("The segments stay");
     assertThat(recoverWithArchive(" --apply").ok().out())
-        .contains("epoch-1000/node.conf", "Nothing was changed");
+        .contains("Start the node.", "Nothing was changed");
     assertThat(settledAfterStart(1000)).isEqualTo(TRANSFERS);
   }
 

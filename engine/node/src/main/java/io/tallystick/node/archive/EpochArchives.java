@@ -23,7 +23,12 @@ public final class EpochArchives {
    * the only prefix that the node may write.
    */
   public static String place(String former, long epoch) {
-    return former.replaceFirst("(/epoch-[0-9]+)?/*$", "") + "/epoch-" + epoch;
+    return first(former) + "/epoch-" + epoch;
+  }
+
+  /** The archive within which this one and its successors lie; itself if no recovery began it. */
+  public static String first(String address) {
+    return address.replaceFirst("(/epoch-[0-9]+)?/*$", "");
   }
 
   /**

@@ -243,9 +243,7 @@ public final class NodeCassandra implements AutoCloseable {
       if (away instanceof TallystickException known && known.kind() == ErrorKind.DAMAGED) {
         throw known;
       }
-      LOG.warn(
-          "Cassandra does not respond; its history will be checked once it does: {}",
-          away.getMessage());
+      LOG.warn("The history in Cassandra will be checked later: {}", away.getMessage());
     }
   }
 
@@ -261,7 +259,8 @@ public final class NodeCassandra implements AutoCloseable {
           ErrorKind.DAMAGED,
           "journal_moved",
           ("The journal of epoch %d is in keyspace %s, but this node's settings name %s. Copy the folder"
-                  + " epoch-%d of the recovered node here, and include its group.conf at the end of the settings")
+                  + " epoch-%d of the recovered node into the data folder. If it has no start.conf, or"
+                  + " is there already, include its group.conf at the end of the settings")
               .formatted(own.epoch(), moved.keyspace(), here.keyspace(), own.epoch()));
     }
   }

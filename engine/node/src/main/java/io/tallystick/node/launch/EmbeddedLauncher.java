@@ -31,14 +31,18 @@ import io.tallystick.node.offline.ArchiveVerify;
 import io.tallystick.node.offline.OfflineVerify;
 import io.tallystick.node.recovery.ArchiveRestore;
 import io.tallystick.node.recovery.Drill;
+import io.tallystick.node.recovery.EpochSettings;
 import io.tallystick.node.recovery.NamedRecovery;
+import io.tallystick.node.recovery.Ownership;
 import io.tallystick.node.recovery.Rebuild;
 import io.tallystick.node.recovery.Recovery;
 import io.tallystick.node.recovery.Surroundings;
+import io.tallystick.node.store.FolderAccess;
 import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.node.store.NodeFolder;
 import io.tallystick.persistence.file.DataFolderLock;
 import io.tallystick.persistence.file.FileAccess;
+import io.tallystick.persistence.file.NewFiles;
 import io.tallystick.pipeline.WallClock;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +51,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /** Runs nodes in this process, and works on their folders. */
@@ -72,7 +77,17 @@ public final class EmbeddedLauncher implements NodeLauncher {
           "the folder is a drill's: the node runs alone on loopback, without Cassandra, archive or witnesses");
       return start(Drill.confine(options), Drill.configuration(options), progress);
     }
-    return start(options, NodeConfiguration.of(options.config(), options.settings()), progress);
+    NodeOptions current = withEpochSettings(options, progress);
+    return start(current, NodeConfiguration.of(current.config(), current.settings()), progress);
+  }
+
+  private static NodeOptions withEpochSettings(NodeOptions options, StartProgress progress) {
+    if (options.place().role() == NodeRole.GATEWAY || options.clean()) {
+      return options;
+    }
+    EpochSettings epochs = EpochSettings.of(options);
+    epochs.files().forEach(file -> progress.step("loading the settings of a recovery: " + file));
+    return options.with(epochs.over(options.settings()));
   }
 
   private RunningNode start(
@@ -93,6 +108,8 @@ public final class EmbeddedLauncher implements NodeLauncher {
     if (!place.isAlone()) {
       requireOneCassandra(options, configuration.settings().cassandra());
     }
+    FolderAccess.require(
+        new NodeFolder(options.data()), startsChild(options, configuration.settings().cassandra()));
     requirePort(options, configuration.settings().http());
     requireJavaForChild(options, configuration.settings().cassandra());
     WarmUp.run(configuration.settings(), progress);
@@ -215,7 +232,18 @@ public final class EmbeddedLauncher implements NodeLauncher {
 
   @Override
   public VerifyReport verify(VerifyOptions options, VerifyProgress progress) {
-    return new OfflineVerify(options, progress).run();
+    NodeConfiguration configuration =
+        configuration(options.data(), NodeOptions.Place.SINGLE, options.config());
+    // It may start the child Cassandra.
+    try (NewFiles created =
+        NewFiles.in(options.data(), new NodeFolder(options.data()).cassandra())) {
+      return new OfflineVerify(options, progress).run(configuration);
+    }
+  }
+
+  private static NodeConfiguration configuration(
+      Path data, NodeOptions.Place place, Optional<Path> config) {
+    return NodeConfiguration.of(config, new EpochSettings(data, place, config).over(Map.of()));
   }
 
   @Override
@@ -226,17 +254,43 @@ public final class EmbeddedLauncher implements NodeLauncher {
 
   @Override
   public RestoreReport restore(RestoreOptions options, VerifyProgress progress) {
-    return NamedRecovery.run(
+    return recoverFromOneSource(
         options.data(),
-        around(NodeConfiguration.of(options.config()), options.consent(), progress),
+        options.config(),
+        options.consent(),
+        progress,
         recovery -> new ArchiveRestore(recovery).restore(options));
   }
 
   @Override
   public RecoveryReport recover(RecoverOptions options, VerifyProgress progress) {
     NodeOptions node = options.node();
-    NodeConfiguration configuration = NodeConfiguration.of(node.config(), node.settings());
-    return new Recovery(options, around(configuration, options.consent(), progress)).run();
+    // Here --archive names a source, which may be the archive of an ended epoch.
+    Map<String, String> settings = EpochSettings.of(node).over(Map.of());
+    settings.putAll(node.settings());
+    NodeConfiguration configuration = NodeConfiguration.of(node.config(), settings);
+    Recovery recovery = new Recovery(options, around(configuration, options.consent(), progress));
+    if (options.isDrill()) {
+      // Whatever appears in the sources meanwhile is the live node's.
+      try (NewFiles created = NewFiles.in(node.data(), node.data())) {
+        return recovery.run();
+      }
+    }
+    return Ownership.keep(node.data(), options.from(), configuration.settings(), recovery::run);
+  }
+
+  private <T> T recoverFromOneSource(
+      Path data,
+      Optional<Path> config,
+      EpochConsent consent,
+      VerifyProgress progress,
+      Function<NamedRecovery, T> command) {
+    NodeConfiguration configuration = configuration(data, consent.place(), config);
+    return Ownership.keep(
+        data,
+        List.of(),
+        configuration.settings(),
+        () -> NamedRecovery.run(data, around(configuration, consent, progress), command));
   }
 
   private Surroundings around(
@@ -268,7 +322,10 @@ public final class EmbeddedLauncher implements NodeLauncher {
 
   @Override
   public void allowNewArchive(Path folder) {
-    NewArchive.allow(folder);
+    Path owned = Files.exists(folder) ? folder : folder.toAbsolutePath().getParent();
+    try (NewFiles created = NewFiles.in(owned, folder)) {
+      NewArchive.allow(folder);
+    }
   }
 
   @Override
@@ -279,17 +336,21 @@ public final class EmbeddedLauncher implements NodeLauncher {
 
   @Override
   public RebuildReport rebuildSurvivor(RebuildOptions options, VerifyProgress progress) {
-    return NamedRecovery.run(
+    return recoverFromOneSource(
         options.data(),
-        around(NodeConfiguration.of(options.config()), options.consent(), progress),
+        options.config(),
+        options.consent(),
+        progress,
         recovery -> new Rebuild(recovery).fromSurvivor(options));
   }
 
   @Override
   public RebuildReport rebuild(RebuildOptions options, VerifyProgress progress) {
-    return NamedRecovery.run(
+    return recoverFromOneSource(
         options.data(),
-        around(NodeConfiguration.of(options.config()), options.consent(), progress),
+        options.config(),
+        options.consent(),
+        progress,
         recovery -> new Rebuild(recovery).fromJournal(options));
   }
 }

@@ -21,6 +21,7 @@ import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.node.store.NodeFolder;
 import io.tallystick.node.store.OldHistory;
 import io.tallystick.persistence.file.FileAccess;
+import io.tallystick.persistence.journal.JournalSessions;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.commit.BatchLinks;
 import io.tallystick.pipeline.commit.SegmentFamilies;
@@ -52,7 +53,7 @@ public final class OfflineVerify {
   /** Result for one copy of the history. */
   private record Walk(VerifyResult result, Ledger ledger, long bytes, long elapsedMs) {}
 
-  public VerifyReport run() {
+  public VerifyReport run(NodeConfiguration configuration) {
     GroupIdentity identity =
         GroupIdentity.read(FileAccess.standard(), folder.identity())
             .orElseThrow(
@@ -61,7 +62,7 @@ public final class OfflineVerify {
                         ErrorKind.NOT_FOUND,
                         "no_history",
                         "the folder " + options.data() + " contains no settled history"));
-    NodeConfiguration configuration = NodeConfiguration.of(options.config());
+
     OldHistory history = new OldHistory(folder, configuration.settings().archive().folder());
     Walk local;
     try (SealedBatchStore store = history.openForReading()) {
@@ -95,7 +96,10 @@ public final class OfflineVerify {
         throw away;
       }
       // Report the result for the local store anyway, since it may include damage.
-      journalHeight = VerifyReport.JOURNAL_AWAY;
+      journalHeight =
+          away.code().equals(JournalSessions.LOGIN_REFUSED)
+              ? VerifyReport.JOURNAL_LOGIN_REFUSED
+              : VerifyReport.JOURNAL_AWAY;
       notes.add("Cassandra was not verified: " + away.getMessage());
     }
     return new VerifyReport(

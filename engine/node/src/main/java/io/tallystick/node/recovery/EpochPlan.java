@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -141,7 +140,15 @@ final class EpochPlan {
 
   /** Returns the notes. Old batches that leave the folder go to the chosen archive. */
   private List<String> apply(Discards discards) {
-    Map<String, String> overrides = new HashMap<>(options.node().settings());
+    EpochSettings earlier = EpochSettings.of(options.node());
+    List<String> conditions = earlier.conditions(options.node().settings());
+    Runnable writeSettings =
+        () -> {
+          earlier.deleteUnfinished();
+          chosen.write();
+          chosen.writeStartFile(conditions);
+        };
+    Map<String, String> overrides = earlier.over(options.node().settings());
     chosen.archive().ifPresent(root -> overrides.put("archive.folder", root.toString()));
     NodeSettings next = NodeConfiguration.of(options.node().config(), overrides).settings();
     List<String> notes = new ArrayList<>();
@@ -152,7 +159,7 @@ final class EpochPlan {
         chosen.archive().ifPresent(NewArchive::allow);
       }
       NewEpoch writer = new NewEpoch(found, kept, next, epoch.number());
-      writer.begin(terms, discards, space, chosen::write, fences::write);
+      writer.begin(terms, discards, space, writeSettings, fences::write);
       notes.addAll(writer.notes());
     }
     return notes;
@@ -188,13 +195,13 @@ final class EpochPlan {
 
   private List<String> steps() {
     String start =
-        "Start this node with --config "
-            + NewSettings.nodeFile(chosen.folder())
-            + ", without --archive, and then the programs.";
+        "Start this node with its usual options, and then the programs. It loads its new settings from "
+            + chosen.folder()
+            + "; keep a copy of that folder.";
     if (!options.node().place().isAlone()) {
       start +=
           (chosen.changesGroup()
-                  ? " Copy that folder to the other nodes, and include its group.conf at the end of their settings."
+                  ? " The other nodes require its group.conf and keys: copy the folder into their data folders."
                   : "")
               + " Then, on each other node, run recover --apply with its own options and start it as that says.";
     }

@@ -110,6 +110,10 @@ final class FolderSource implements Source {
    * The cluster's node that it belongs to; empty for a single node's, and if that is unreadable.
    */
   Optional<Integer> node() {
+    return node(folder);
+  }
+
+  static Optional<Integer> node(NodeFolder folder) {
     return unlessDamaged(() -> ReplicaFile.read(folder)).map(file -> file.replica().node());
   }
 

@@ -17,7 +17,8 @@ import java.util.Optional;
 
 /**
  * The settings of a new epoch, in the folder {@code epoch-N} of the data folder: {@code group.conf}
- * for every node, and {@code node.conf} for the recovered one.
+ * for every node, {@code start.conf} for {@link EpochSettings}, and {@code node.conf} for a start
+ * with {@code --config}.
  *
  * @param keyspaces the journal's and the policies'; empty if they stay
  * @param archive the node's archive, new or not
@@ -78,7 +79,9 @@ record NewSettings(
     return lines;
   }
 
-  /** Writes both files, and the keys of a new origin. Can be repeated. */
+  /**
+   * Writes {@code group.conf}, {@code node.conf}, and the keys of a new origin. Can be repeated.
+   */
   void write() {
     List<String> group = new ArrayList<>(keyspaceLines());
     group.add(0, "# Include this file at the end of every ledger node's settings.");
@@ -99,6 +102,17 @@ record NewSettings(
     node.addAll(others);
     write(folder.resolve("group.conf"), group);
     write(nodeFile(folder), node);
+  }
+
+  /** Writes the file that a node loads by itself. Can be repeated. */
+  void writeStartFile(List<String> conditions) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "# Loaded from the data folder. A setting applies while the node's own value is listed under \"replaces\".");
+    lines.add("include required(\"group.conf\")");
+    lines.addAll(archiveLines());
+    lines.addAll(conditions);
+    write(folder.resolve(EpochSettings.FILE), lines);
   }
 
   private void write(Path file, List<String> lines) {

@@ -57,7 +57,9 @@ final class Repair {
     Path chosen = NewSettings.nodeFile(NewSettings.folder(found.data(), own.epoch()));
     steps.add(
         "The data folder is intact, and no source has more. Start the node"
-            + (Files.exists(chosen) ? " with the settings of " + chosen : "")
+            + (Files.exists(chosen) && !Files.exists(chosen.resolveSibling(EpochSettings.FILE))
+                ? " with the settings of " + chosen
+                : "")
             + ". If the folder is an old copy, or the node refuses it, repeat this command with"
             + " --keep-source data.");
     return report();
