@@ -30,8 +30,10 @@ public final class HealthServer {
   static final String LIVE = "/health/live";
 
   private final Listener listener;
+  private final BriefConnections connections;
 
-  private HealthServer(Listener listener) {
+  private HealthServer(Listener listener, BriefConnections connections) {
+    this.connections = connections;
     this.listener = listener;
   }
 
@@ -63,7 +65,7 @@ public final class HealthServer {
                     "cannot listen on " + host + ":" + port + " for http.health-port",
                     failure);
               }
-              return new HealthServer(listener);
+              return new HealthServer(listener, connections);
             });
   }
 
@@ -102,8 +104,8 @@ public final class HealthServer {
     return listener.address();
   }
 
-  /** Closes the port. Connections close when their thread ends. */
+  /** Closes the port. A probe that is under way still gets its response. */
   public CompletionStage<Void> stop() {
-    return listener.unbind().thenAccept(unbound -> listener.end());
+    return listener.unbind().thenCompose(unbound -> listener.endWhen(connections::areClosed));
   }
 }

@@ -13,6 +13,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 final class RestartPortsTest {
@@ -32,6 +33,25 @@ final class RestartPortsTest {
     return client.send(
         HttpRequest.newBuilder(url).POST(HttpRequest.BodyPublishers.ofString("[]")).build(),
         HttpResponse.BodyHandlers.ofString());
+  }
+
+  @Test
+  void noProbeFailsWhileOneServerReplacesAnother() throws Exception {
+    KeptPort port = RestartPorts.health(registry);
+    HealthServer first = serve(port);
+    assertThat(post(first, "/health/live").statusCode()).isEqualTo(200);
+    CompletableFuture<Void> restarts =
+        CompletableFuture.runAsync(
+            () -> {
+              first.stop().toCompletableFuture().join();
+              for (int restart = 0; restart < 50; restart++) {
+                serve(port).stop().toCompletableFuture().join();
+              }
+            });
+    do {
+      assertThat(post(first, "/health/live").statusCode()).isEqualTo(200);
+    } while (!restarts.isDone());
+    restarts.thenCompose(done -> port.close()).join();
   }
 
   @Test

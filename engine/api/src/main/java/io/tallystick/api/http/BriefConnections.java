@@ -69,6 +69,10 @@ public final class BriefConnections extends ChannelInitializer<SocketChannel> {
     connection.pipeline().addLast(new HttpServerCodec(Connections.DECODER), new OneRequest());
   }
 
+  public boolean areClosed() {
+    return open.get() == 0;
+  }
+
   private Response responseTo(HttpRequest head) {
     if (head.decoderResult().isFailure()) {
       return HeadProblems.of(head).toResponse();

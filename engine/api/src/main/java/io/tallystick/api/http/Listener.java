@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 
 /** A bound port and the threads that serve its connections. */
@@ -28,6 +29,7 @@ public final class Listener {
   private static final int THREADS_MAX = 4;
 
   private static final long THREADS_END_MS = 1_000;
+  private static final long POLL_MS = 5;
 
   private final Channel channel;
   private final EventLoopGroup threads;
@@ -129,17 +131,36 @@ public final class Listener {
 
   /** Accepts no further connections; open ones continue. */
   public CompletionStage<Void> unbind() {
-    if (giveBack.isPresent()) {
-      giveBack.get().run();
-      return CompletableFuture.completedFuture(null);
-    }
+
     if (!channel.isOpen()) {
       // Its thread may have ended, and then the callback would never run.
       return CompletableFuture.completedFuture(null);
     }
+    if (giveBack.isPresent()) {
+      // On the port's thread, so that no accepted connection is still on its way to this server.
+      return CompletableFuture.runAsync(giveBack.get(), channel.eventLoop());
+    }
     CompletableFuture<Void> unbound = new CompletableFuture<>();
     channel.close().addListener(closed -> unbound.complete(null));
     return unbound;
+  }
+
+  /** As {@link #end}, but first gives open connections a second to finish. */
+  public CompletionStage<Void> endWhen(BooleanSupplier finished) {
+    if (threads.isShuttingDown()) {
+      return CompletableFuture.completedStage(null);
+    }
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    threads.scheduleWithFixedDelay(
+        () -> {
+          if (finished.getAsBoolean()) {
+            done.complete(null);
+          }
+        },
+        POLL_MS,
+        POLL_MS,
+        TimeUnit.MILLISECONDS);
+    return done.completeOnTimeout(null, THREADS_END_MS, TimeUnit.MILLISECONDS).thenRun(this::end);
   }
 
   /** Ends the threads once their connections are closed. */
