@@ -1,6 +1,6 @@
 package io.tallystick.cluster.lanes;
 
-import io.tallystick.ordering.transport.ArteryTransport;
+import java.util.List;
 import java.util.Locale;
 
 /** Artery's three connections from one node to another. Each can fail while the others work. */
@@ -17,12 +17,14 @@ public enum Lane {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** A path whose messages take this lane. Akka responds to a probe even if no actor is there. */
-  String probedPath(String group) {
+  /**
+   * Actors whose messages take this lane. Every replica and gateway has one of them from its start.
+   */
+  List<String> probedPaths(String group) {
     return switch (this) {
-      case CONTROL -> "/system/remote-watcher";
-      case ORDINARY -> "/system/" + ArteryTransport.controlActor(group);
-      case LARGE -> "/system/" + ArteryTransport.appendActor(group);
+      case CONTROL -> List.of("/system/remote-watcher");
+      case ORDINARY -> List.of("/system");
+      case LARGE -> List.of("/system/batches-" + group, "/system/forward-large-" + group);
     };
   }
 }

@@ -92,7 +92,7 @@ final class LaneProber extends AbstractActorWithTimers {
     for (Address node : nodes) {
       check(node, peers.computeIfAbsent(node, added -> new PeerLanes(targets.silentRounds())));
       for (Lane lane : Lane.values()) {
-        probe(node, lane);
+        lane.probedPaths(targets.group()).forEach(path -> probe(node, lane, node + path));
       }
     }
   }
@@ -114,8 +114,7 @@ final class LaneProber extends AbstractActorWithTimers {
   }
 
   /** An actor selection would always take the ordinary lane. */
-  private void probe(Address node, Lane lane) {
-    String path = node + lane.probedPath(targets.group());
+  private void probe(Address node, Lane lane, String path) {
     probes
         .computeIfAbsent(
             path, id -> new Probe(node, lane, provider.resolveActorRef(ActorPaths.fromString(id))))
@@ -128,13 +127,16 @@ final class LaneProber extends AbstractActorWithTimers {
   }
 
   private void identified(ActorIdentity response) {
+    if (response.getActorRef().isEmpty()) {
+      // This node's dead letters also respond so, to a probe that Artery has dropped.
+      return;
+    }
+    ActorRef actor = response.getActorRef().orElseThrow();
     Object purpose = response.correlationId();
     if (purpose instanceof Reconnect reconnect) {
-      response
-          .getActorRef()
-          .ifPresent(connection -> ArteryConnections.abortIfTo(reconnect.peer(), connection));
+      ArteryConnections.abortIfTo(reconnect.peer(), actor);
     } else if (purpose == Timer.KEEPALIVE) {
-      response.getActorRef().ifPresent(ArteryConnections::keepAliveIfIncoming);
+      ArteryConnections.keepAliveIfIncoming(actor);
     } else if (purpose instanceof String id && probes.containsKey(id)) {
       Probe probe = probes.get(id);
       everHeard.add(probe.peer());
