@@ -150,9 +150,7 @@ export class Api {
     const ownMs = areSeveral && isOutage(failure) ? Math.min(backOffMs, FAILOVER_PAUSE_MS) : backOffMs;
     // The clients of a lost node must not all move at once.
     const jitter = areSeveral ? 1 + Math.random() / 2 : 1;
-    // After an unknown outcome the next node can tell at once, whatever this one advises.
-    const advisedMs = areSeveral && failure.status === 504 ? 0 : (failure.retryAfterMs ?? 0);
-    return Math.round(Math.min(LONGEST_PAUSE_MS, Math.max(ownMs, advisedMs)) * jitter);
+    return Math.round(Math.min(LONGEST_PAUSE_MS, Math.max(ownMs, failure.retryAfterMs ?? 0)) * jitter);
   }
 
   /**

@@ -111,9 +111,7 @@ class Api:
     def _pause_after(self, failure: TallystickError, back_off: float) -> float:
         are_several = len(self._nodes.all) > 1
         own = min(back_off, FAILOVER_PAUSE_SECONDS) if are_several and is_outage(failure) else back_off
-        # After an unknown outcome the next node can tell at once, whatever this one advises.
-        advised = 0 if are_several and failure.status == 504 else failure.retry_after or 0
-        pause = min(LONGEST_PAUSE_SECONDS, max(own, advised))
+        pause = min(LONGEST_PAUSE_SECONDS, max(own, failure.retry_after or 0))
         # The clients of a lost node must not all move at once.
         return pause * random.uniform(1, 1.5) if are_several else pause
 

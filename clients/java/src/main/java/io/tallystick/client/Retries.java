@@ -137,10 +137,7 @@ public final class Retries {
   private long pauseAfter(TallystickException failure, long doubledMs) {
     boolean failsOver = hasSeveralNodes && failure.kind() != ErrorKind.TOO_MANY;
     long ownMs = failsOver ? Math.min(doubledMs, FAILOVER_PAUSE_MS) : doubledMs;
-    // After an unknown outcome the next node can tell at once, whatever this one advises.
-    boolean asksNext = hasSeveralNodes && failure.kind() == ErrorKind.OUTCOME_UNKNOWN;
-    long pauseMs =
-        Math.min(LONGEST_PAUSE_MS, Math.max(ownMs, asksNext ? 0 : failure.retryAfterMs()));
+    long pauseMs = Math.min(LONGEST_PAUSE_MS, Math.max(ownMs, failure.retryAfterMs()));
     return pauseMs + (hasSeveralNodes ? ThreadLocalRandom.current().nextLong(pauseMs / 2 + 1) : 0);
   }
 

@@ -133,14 +133,6 @@ final class RetriesTest {
   }
 
   @Test
-  void anUnknownOutcomeGoesToTheNextNodeWithoutTheAdvisedPause() {
-    retries
-        .amongSeveralNodes()
-        .run(failing(1, TallystickException.retry(ErrorKind.OUTCOME_UNKNOWN, "x", "x", 1_000)));
-    assertThat(pauses).singleElement().matches(pauseMs -> pauseMs <= 150);
-  }
-
-  @Test
   void jitterLengthensAPauseByUpToHalf() {
     TallystickException busy = TallystickException.retry(ErrorKind.TOO_MANY, "x", "x", 1_000);
     for (int call = 0; call < 20; call++) {
