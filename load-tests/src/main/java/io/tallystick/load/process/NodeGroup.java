@@ -262,8 +262,8 @@ public final class NodeGroup implements AutoCloseable {
 
   /**
    * Waits until every node sees all nodes up and reachable in the Akka cluster; false on a timeout.
-   * A restarted node accepts transfers some seconds before the split-brain resolvers count it, and
-   * an isolated node may still restart.
+   * A restarted node accepts transfers some seconds before it is a member, and an isolated node may
+   * still restart.
    */
   public boolean awaitWhole(long timeoutMs) {
     return Waiting.until(

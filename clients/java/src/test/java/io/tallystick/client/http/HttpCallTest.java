@@ -3,14 +3,19 @@ package io.tallystick.client.http;
 import static io.tallystick.base.ScriptedServer.HANG_UP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.tallystick.base.ScriptedServer;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +31,29 @@ class HttpCallTest {
     try (HttpCall call = pool.call(server.url())) {
       call.send(HttpRequest.newBuilder(server.url()).build(), ByteBuffer.allocate(0));
       return new String(call.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  @Test
+  void aDamagedResponseIsReadOrFailsAsABrokenConnection() throws IOException {
+    SplittableRandom random = new SplittableRandom(1);
+    AtomicReference<String> next = new AtomicReference<>();
+    List<String> sound =
+        List.of(
+            "HTTP/1.1 200 OK|Connection: close|Content-Length: 3||abc",
+            "HTTP/1.1 200 OK|Transfer-Encoding: chunked||2;x|ab|1|c|0|Sum: 1||");
+    try (ScriptedServer server = new ScriptedServer(request -> next.get())) {
+      for (int round = 0; round < 500; round++) {
+        StringBuilder response = new StringBuilder(sound.get(round % 2).replace("|", "\r\n"));
+        for (int changes = random.nextInt(1, 4); changes > 0; changes--) {
+          response.setCharAt(random.nextInt(response.length()), (char) random.nextInt(256));
+        }
+        next.set(response + HANG_UP);
+        assertThat(Optional.ofNullable(catchThrowable(() -> get(server))).stream())
+            .as(next.get())
+            .allMatch(IOException.class::isInstance);
+        pool.clear();
+      }
     }
   }
 

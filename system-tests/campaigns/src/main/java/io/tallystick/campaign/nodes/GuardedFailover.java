@@ -36,8 +36,8 @@ record GuardedFailover(
   private static final long BACK_MS_MAX = 180_000;
 
   /**
-   * Minimum time for which accounts are observed after a kill: longer than the split-brain resolver
-   * takes to decide.
+   * Minimum time for which accounts are observed after a kill: longer than the leader takes to
+   * remove a node.
    */
   private static final long WATCH_MS = 20_000;
 
@@ -47,8 +47,8 @@ record GuardedFailover(
   /**
    * A node is killed once no account has moved for this time. It exceeds two rounds of Cluster
    * Sharding's rebalancing (5 s each) plus the time for nodes to locate the shards (2 s). A shard
-   * that moves while its coordinator dies is unavailable until the resolver has decided, wherever
-   * it was.
+   * that moves while its coordinator dies is unavailable until that node is removed, wherever it
+   * was.
    */
   private static final long UNMOVED_MS = 12_000;
 
