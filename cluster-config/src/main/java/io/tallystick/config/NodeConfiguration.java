@@ -76,14 +76,10 @@ public record NodeConfiguration(NodeSettings settings, Config libraries) {
                 NodeSettings.of(over.withFallback(ConfigFactory.load(libraries))), libraries));
   }
 
-  /**
-   * The values below {@code tallystick} that {@link #of(Optional)} would check. They may be valid
-   * only with overrides.
-   */
+  /** The values that {@link #of(Optional)} would check. They may be valid only with overrides. */
   public static Config unchecked(Optional<Path> file) {
     return file.map(path -> read(path, libraries -> ConfigFactory.load(libraries)))
-        .orElseGet(() -> ConfigFactory.load(NodeSettings.ROOT))
-        .getConfig(NodeSettings.ROOT);
+        .orElseGet(() -> ConfigFactory.load(NodeSettings.ROOT));
   }
 
   private static <T> T read(Path file, Function<Config, T> resolve) {

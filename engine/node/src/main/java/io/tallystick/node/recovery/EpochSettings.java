@@ -83,8 +83,18 @@ public final class EpochSettings {
         FolderSource.unlessDamaged(() -> GroupIdentity.read(FileAccess.standard(), data.identity()))
             .map(GroupIdentity::epoch)
             .orElse(Long.MAX_VALUE);
-    return List.copyOf(
-        all.headMap(Math.min(current, SetAside.unfinishedEpoch(data) - 1), true).values());
+    Config own = NodeConfiguration.unchecked(config);
+    return all
+        .headMap(Math.min(current, SetAside.unfinishedEpoch(data) - 1), true)
+        .values()
+        .stream()
+        .filter(file -> !own.hasPath(includedMark(file.getParent())))
+        .toList();
+  }
+
+  /** Set by an epoch's {@code node.conf}. An operator who uses that file may override any of it. */
+  static String includedMark(Path folder) {
+    return "included-epochs." + folder.getFileName();
   }
 
   private static NavigableMap<Long, Path> all(NodeFolder data) {
@@ -141,7 +151,7 @@ public final class EpochSettings {
         ConfigFactory.parseFile(file.toFile(), ConfigParseOptions.defaults().setAllowMissing(false))
             .resolve();
     for (String name : names(isNode(epoch.getInt("node")))) {
-      String present = settings.getOrDefault(name, own.getString(name));
+      String present = settings.getOrDefault(name, own.getString("tallystick." + name));
       if (epoch.hasPath("tallystick." + name)
           && epoch.getStringList("replaces." + name).stream()
               .anyMatch(former -> isSame(name, former, present))) {
@@ -189,7 +199,7 @@ public final class EpochSettings {
     for (String name : names(true)) {
       lines.add(
           starts.stream()
-              .map(start -> start.getOrDefault(name, own.getString(name)))
+              .map(start -> start.getOrDefault(name, own.getString("tallystick." + name)))
               .distinct()
               .map(ConfigUtil::quoteString)
               .collect(Collectors.joining(", ", "replaces." + name + " = [", "]")));

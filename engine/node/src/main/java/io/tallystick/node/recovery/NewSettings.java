@@ -100,6 +100,7 @@ record NewSettings(
     node.add("include required(\"group.conf\")");
     node.addAll(archiveLines());
     node.addAll(others);
+    node.add(EpochSettings.includedMark(folder) + " = true");
     write(folder.resolve("group.conf"), group);
     write(nodeFile(folder), node);
   }

@@ -136,4 +136,12 @@ class EpochSettingsTest {
     assertThat(data.root().resolve("epoch-1000/node.conf")).exists();
     assertThat(of(1).over(Map.of())).isEmpty();
   }
+
+  @Test
+  void anOperatorWhoNamesTheEpochsOwnFileCanOverrideAllOfIt() {
+    config = data.root().resolve("epoch-1000/node.conf");
+
+    assertThat(started(1, Map.of("archive.folder", "/archive")).archive().folder())
+        .contains(Path.of("/archive"));
+  }
 }
