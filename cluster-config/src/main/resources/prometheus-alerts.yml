@@ -95,6 +95,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The node has restarted three times in half an hour; its log gives the reasons.
+      - alert: TallystickDataCentresDiffer
+        expr: |
+          count by (job) (count by (job, cassandra_datacenter) (tallystick_cassandra_info{cassandra_datacenter!=""})) > 1
+          and on (job) (tallystick_cassandra_info unless tallystick_cassandra_info{consistency="QUORUM",serial_consistency="SERIAL"})
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: Nodes name different Cassandra data centres under a local level. See docs/guides/three-sites.md.
       - alert: TallystickMixedVersions
         expr: count by (job) (count by (job, version, commit) (tallystick_build_info)) > 1
         for: 1h

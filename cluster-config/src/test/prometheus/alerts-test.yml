@@ -260,6 +260,32 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: 'tallystick_cassandra_info{job="t",instance="a",cassandra_datacenter="dc1",consistency="QUORUM",serial_consistency="SERIAL"}'
+        values: 1x40
+      - series: 'tallystick_cassandra_info{job="t",instance="b",cassandra_datacenter="dc2",consistency="QUORUM",serial_consistency="LOCAL_SERIAL"}'
+        values: 1x40
+    alert_rule_test:
+      - alertname: TallystickDataCentresDiffer
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, severity: critical}
+            exp_annotations:
+              summary: Nodes name different Cassandra data centres under a local level. See docs/guides/three-sites.md.
+  - interval: 1m
+    input_series:
+      - series: 'tallystick_cassandra_info{job="t",instance="a",cassandra_datacenter="dc1",consistency="QUORUM",serial_consistency="SERIAL"}'
+        values: 1x40
+      - series: 'tallystick_cassandra_info{job="t",instance="b",cassandra_datacenter="dc2",consistency="QUORUM",serial_consistency="SERIAL"}'
+        values: 1x40
+      - series: 'tallystick_cassandra_info{job="u",instance="c",cassandra_datacenter="dc1",consistency="LOCAL_QUORUM",serial_consistency="LOCAL_SERIAL"}'
+        values: 1x40
+      - series: 'tallystick_cassandra_info{job="u",instance="d",cassandra_datacenter="dc1",consistency="LOCAL_QUORUM",serial_consistency="LOCAL_SERIAL"}'
+        values: 1x40
+    alert_rule_test:
+      - {alertname: TallystickDataCentresDiffer, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
       - {series: 'tallystick_build_info{job="t",instance="a",version="1",commit="a"}', values: 1x90}
       - {series: 'tallystick_build_info{job="t",instance="b",version="1",commit="b"}', values: 1x90}
     alert_rule_test:

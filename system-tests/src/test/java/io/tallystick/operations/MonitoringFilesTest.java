@@ -7,7 +7,9 @@ import io.tallystick.base.BuildVersion;
 import io.tallystick.config.tls.ClientTls;
 import io.tallystick.config.tls.DevCertificates;
 import io.tallystick.system.FreePorts;
+import io.tallystick.system.Keyspace;
 import io.tallystick.system.Launcher;
+import io.tallystick.system.SharedCassandra;
 import io.tallystick.system.SignedBanks;
 import io.tallystick.system.TestCluster;
 import io.tallystick.system.TestNode;
@@ -63,6 +65,7 @@ class MonitoringFilesTest {
                 .formatted(folder.resolve("log.conf"), tls.resolve("node-1")));
     HttpClient https =
         HttpClient.newBuilder().sslContext(ClientTls.of(tls.resolve("client"))).build();
+    Keyspace journal = SharedCassandra.keyspace();
     try (TestCluster group =
         TestCluster.embed(
             folder,
@@ -70,6 +73,8 @@ class MonitoringFilesTest {
             (number, node) ->
                 node.config(config)
                     .http(https)
+                    .journal(journal)
+                    .set("cassandra.datacenter", "datacenter1")
                     .set("log.witnesses", witnesses)
                     .set(unreachableCopy())
                     .set("archive.folder", folder.resolve("archive-" + number)))) {
@@ -140,6 +145,8 @@ class MonitoringFilesTest {
     assertThat(leader)
         .contains(
             "tallystick_role{role=\"leader\"}", "tallystick_log_fsync_seconds_bucket{le=\"0.01\"}")
+        .contains(
+            "tallystick_cassandra_info{cassandra_datacenter=\"datacenter1\",consistency=\"LOCAL_QUORUM\",serial_consistency=\"LOCAL_SERIAL\"}")
         .contains("tallystick_build_info{commit=\"" + BuildVersion.commit() + "\",version=")
         .contains("tallystick_http_requests_seconds_bucket{method=\"POST\",path=\"/v1/transfers\"");
     for (String use : List.of("http", "remoting")) {

@@ -142,6 +142,10 @@ public final class NodeCassandra implements AutoCloseable {
     return settings;
   }
 
+  boolean isChild() {
+    return child != null;
+  }
+
   Path positionFile() {
     return positionFile;
   }

@@ -11,6 +11,7 @@ import io.tallystick.api.endpoint.batch.PublicLog;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.NodeOptions;
 import io.tallystick.node.Teardown;
+import io.tallystick.node.journal.CassandraMeters;
 import io.tallystick.node.journal.PolicyJournal;
 import io.tallystick.node.publiclog.LogMeters;
 import io.tallystick.node.store.DiscardedPayOuts;
@@ -102,6 +103,7 @@ final class ReplicaApi {
         parts.journal());
     NodeMeters.bindLimits(registry, folder, settings);
     NodeMeters.bind(registry, status);
+    CassandraMeters.bind(registry, parts.cassandra());
     HoldMeters.bind(registry, pipelines);
     PositionMeters.bind(registry, pipelines);
   }
