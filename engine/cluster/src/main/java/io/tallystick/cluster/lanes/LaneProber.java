@@ -17,7 +17,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.ToLongFunction;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,10 +30,7 @@ final class LaneProber extends AbstractActorWithTimers {
   private static final Duration KEEPALIVE_INTERVAL = Duration.ofMinutes(1);
 
   record Targets(
-      String group,
-      ClusterMembers nodes,
-      ToLongFunction<Address> confirmedWork,
-      int silentRounds) {}
+      String group, ClusterMembers nodes, Function<Address, LaneWork> work, int silentRounds) {}
 
   private enum Timer {
     ROUND,
@@ -66,9 +63,7 @@ final class LaneProber extends AbstractActorWithTimers {
 
   @Override
   public void preStart() {
-    getTimers()
-        .startTimerWithFixedDelay(
-            Timer.ROUND, Timer.ROUND, Duration.ZERO, Duration.ofMillis(Lanes.ROUND_MS));
+    getSelf().tell(Timer.ROUND, getSelf());
     getTimers().startTimerWithFixedDelay(Timer.KEEPALIVE, Timer.KEEPALIVE, KEEPALIVE_INTERVAL);
   }
 
@@ -82,6 +77,8 @@ final class LaneProber extends AbstractActorWithTimers {
   }
 
   private void round() {
+    // The rounds of a repeating timer would pile up while this actor gets no thread.
+    getTimers().startSingleTimer(Timer.ROUND, Timer.ROUND, Duration.ofMillis(Lanes.ROUND_MS));
     Set<Address> nodes = new HashSet<>(targets.nodes().others());
     nodes.removeIf(
         node -> node.equals(provider.getDefaultAddress()) || !AkkaAddresses.isUsable(node));
@@ -98,7 +95,7 @@ final class LaneProber extends AbstractActorWithTimers {
   }
 
   private void check(Address node, PeerLanes lanes) {
-    lanes.confirmed(targets.confirmedWork().applyAsLong(node));
+    lanes.carries(targets.work().apply(node));
     if (lanes.nextRound()) {
       if (everHeard.contains(node) && reconnecting.add(node)) {
         LOG.warn(

@@ -10,7 +10,7 @@ import io.tallystick.cluster.membership.ClusterMembers;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.ToLongFunction;
+import java.util.function.Function;
 
 /**
  * The state of every {@link Lane} to every peer. The probes keep firewalls from forgetting idle
@@ -34,17 +34,15 @@ public final class Lanes implements AutoCloseable {
    *
    * @param electionTimeoutMs the longest; a lane is silent after a second more without a response
    * @param nodes the nodes to probe; this one is skipped
-   * @param confirmedWork for each node, a number that grows whenever it confirms an entry or a
-   *     forwarded body
    */
   public Lanes(
       ActorSystem<?> system,
       String group,
       long electionTimeoutMs,
       ClusterMembers nodes,
-      ToLongFunction<Address> confirmedWork) {
+      Function<Address, LaneWork> work) {
     int silentRounds = Math.toIntExact(electionTimeoutMs / ROUND_MS) + EXTRA_ROUNDS;
-    LaneProber.Targets targets = new LaneProber.Targets(group, nodes, confirmedWork, silentRounds);
+    LaneProber.Targets targets = new LaneProber.Targets(group, nodes, work, silentRounds);
     this.prober =
         ((ExtendedActorSystem) system.classicSystem())
             .systemActorOf(

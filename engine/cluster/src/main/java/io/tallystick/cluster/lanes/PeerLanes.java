@@ -34,6 +34,11 @@ final class PeerLanes {
   private long confirmedWork;
 
   /**
+   * Only grows until the large lane responds: a message stays in it after its sender has given up.
+   */
+  private long transitRounds;
+
+  /**
    * @param silentRounds rounds without a response after which a lane is silent
    */
   PeerLanes(int silentRounds) {
@@ -42,18 +47,18 @@ final class PeerLanes {
 
   synchronized void heard(Lane lane) {
     heardInRound.put(lane, round);
+    if (lane == Lane.LARGE) {
+      transitRounds = 0;
+    }
   }
 
-  /**
-   * Confirmed work proves that the large lane delivers, while its probes wait behind more.
-   *
-   * @param work grows whenever the peer confirms a message of that lane
-   */
-  synchronized void confirmed(long work) {
-    if (work > confirmedWork) {
+  /** Confirmed work proves that the large lane delivers, while its probes wait behind more. */
+  synchronized void carries(LaneWork work) {
+    if (work.confirmed() > confirmedWork) {
       heard(Lane.LARGE);
     }
-    confirmedWork = work;
+    confirmedWork = work.confirmed();
+    transitRounds = Math.max(transitRounds, work.transitMs() / Lanes.ROUND_MS);
   }
 
   /** Counts a round; returns whether to reconnect now. */
@@ -75,12 +80,16 @@ final class PeerLanes {
 
   private boolean isDead(Lane lane) {
     long since = Math.max(heardInRound.getOrDefault(lane, 0L), reconnectedInRound);
-    long patience = silentRounds + (lane == Lane.LARGE ? LARGE_RECONNECT_ROUNDS : RECONNECT_ROUNDS);
-    return round - since >= backoff * patience;
+    int patience = silentRounds + (lane == Lane.LARGE ? LARGE_RECONNECT_ROUNDS : RECONNECT_ROUNDS);
+    return round - since >= (long) backoff * patience + transit(lane);
+  }
+
+  private long transit(Lane lane) {
+    return lane == Lane.LARGE ? transitRounds : 0;
   }
 
   synchronized boolean isSilent(Lane lane) {
-    return round - heardInRound.getOrDefault(lane, 0L) >= silentRounds;
+    return round - heardInRound.getOrDefault(lane, 0L) >= silentRounds + transit(lane);
   }
 
   synchronized List<Lane> silent() {

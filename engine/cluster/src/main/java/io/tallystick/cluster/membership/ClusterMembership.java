@@ -164,7 +164,7 @@ public final class ClusterMembership {
     subscriptions.tell(new Subscribe<>(context.getSelf().narrow(), SelfRemoved.class));
     receive(VIEWS, ViewWanted::new);
     receive(REMOVALS, Remove::new);
-    timers.startTimerWithFixedDelay(Step.TICK, Duration.ZERO, timing.tick());
+    context.getSelf().tell(Step.TICK);
     step(Step.ASK_ORDER);
     return Behaviors.receive(Object.class)
         .onMessage(Step.class, step -> after(() -> step(step)))
@@ -214,6 +214,8 @@ public final class ClusterMembership {
   }
 
   private void tick() {
+    // The ticks of a repeating timer would pile up while this actor gets no thread.
+    timers.startSingleTimer(Step.TICK, timing.tick());
     ticks++;
     RaftView raft = parts.raft().get();
     ClusterView own = ClusterView.of(cluster);

@@ -57,7 +57,8 @@ final class LanesTest {
                 LARGE
                     + "akka.remote.artery.advanced.handshake-timeout = 100ms, akka.remote.artery.advanced.outbound-max-restarts = 1000")) {
       Address peer = new Address("akka", "tallystick", "127.0.0.1", mute.port());
-      Lanes lanes = new Lanes(own.start(), "main", 1_000, () -> Set.of(peer), node -> 0);
+      Lanes lanes =
+          new Lanes(own.start(), "main", 1_000, () -> Set.of(peer), node -> LaneWork.NONE);
 
       await(() -> Stream.of(Lane.values()).allMatch(lane -> lanes.isSilent(peer, lane)));
     }
@@ -74,7 +75,8 @@ final class LanesTest {
         TestSystems own = new TestSystems(LARGE)) {
       Address peer = startPeer(first);
       Address other = startPeer(second);
-      Lanes lanes = new Lanes(own.start(), "main", 1_000, () -> Set.of(peer, other), node -> 0);
+      Lanes lanes =
+          new Lanes(own.start(), "main", 1_000, () -> Set.of(peer, other), node -> LaneWork.NONE);
       await(() -> lanes.isConfirmed(peer) && lanes.isConfirmed(other));
       int connections = sound.accepted();
 

@@ -2,6 +2,7 @@ package io.tallystick.cluster.lanes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.ordering.raft.TransitTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -37,9 +38,20 @@ final class PeerLanesTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"128, 10", "1000000, 18", "4194304, 43", "64000000, 44"})
+  void aLargeMessageHasTimeForASlowLinkButADeadLaneIsReplacedWithinHalfAMinute(
+      long bytes, int round) {
+    lanes.carries(new LaneWork(0, TransitTime.ms(bytes)));
+    assertThat(reconnects(60, Set.of(Lane.LARGE), each -> lanes.carries(LaneWork.NONE)))
+        .startsWith(round);
+  }
+
   @Test
   void aLaneWhoseProbesWaitBehindConfirmedWorkIsNotDead() {
-    assertThat(reconnects(1_000, Set.of(Lane.LARGE), round -> lanes.confirmed(round / 9)))
+    assertThat(
+            reconnects(
+                1_000, Set.of(Lane.LARGE), round -> lanes.carries(new LaneWork(round / 9, 0))))
         .isEmpty();
   }
 

@@ -69,7 +69,8 @@ final class Views {
               Character.toLowerCase(one) != 'l',
               one == 'x' ? 0 : 7,
               one == 'x' || Character.isUpperCase(one),
-              false));
+              false,
+              0));
     }
     return RaftView.of(
         new OrderingStatus(Role.LEADER, 1, new ReplicaId(1, 1), 7, 7, 7, 1, 1, followers),

@@ -29,6 +29,9 @@ public final class Formation {
   /** How long a start waits for nodes that accept connections but have not responded, ms. */
   private static final long LISTENING_MS = 5_000;
 
+  /** Allows for one lost packet. Short, since a majority may be waiting for this node's vote. */
+  private static final int CONNECT_MS = 1_200;
+
   private final MemberLink link;
   private final ReplicaId self;
   private final boolean joins;
@@ -99,7 +102,7 @@ public final class Formation {
           || peers.keySet().stream()
               .filter(node -> node != self.node())
               .filter(node -> answers.stream().noneMatch(answer -> answer.from() == node))
-              .noneMatch(node -> PeerReach.isListening(peers.get(node)))) {
+              .noneMatch(node -> PeerReach.isListening(peers.get(node), CONNECT_MS))) {
         return answers;
       }
     }

@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.Tags;
 import io.tallystick.cluster.forward.ForwardingIntake;
 import io.tallystick.cluster.lanes.Connectivity;
 import io.tallystick.cluster.lanes.Lane;
+import io.tallystick.cluster.lanes.LaneWork;
 import io.tallystick.cluster.lanes.Lanes;
 import io.tallystick.cluster.membership.ClusterMembers;
 import io.tallystick.config.NodeSettings;
@@ -16,6 +17,7 @@ import io.tallystick.ordering.OrderingStatus;
 import io.tallystick.ordering.raft.FollowerStatus;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
+import io.tallystick.ordering.raft.TransitTime;
 import io.tallystick.ordering.transport.PeerDirectory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,7 +57,7 @@ final class NodeLinks implements Connectivity, AutoCloseable {
             settings.group().name(),
             settings.log().electionTimeoutMaxMs(),
             this::probed,
-            this::confirmedWork);
+            this::work);
   }
 
   /** Called once the replica orders and forwards. */
@@ -80,17 +82,19 @@ final class NodeLinks implements Connectivity, AutoCloseable {
     return nodes;
   }
 
-  /** Entries that a follower has stored, or bodies that the leader has settled. */
-  private long confirmedWork(Address node) {
+  /** Entries or batches for a follower, or bodies for the leader. */
+  private LaneWork work(Address node) {
     OrderingStatus order = status.get();
     for (FollowerStatus follower : order.followers()) {
       if (isAt(follower.replica(), node)) {
-        return follower.matchIndex();
+        return follower.behind()
+            ? LaneWork.UNKNOWN
+            : new LaneWork(follower.matchIndex(), TransitTime.ms(follower.unconfirmedBytes()));
       }
     }
     return forwarding != null && order.leader() != null && isAt(order.leader(), node)
-        ? forwarding.bodiesConfirmed()
-        : 0;
+        ? new LaneWork(forwarding.bodiesConfirmed(), TransitTime.ms(forwarding.bytesInFlight()))
+        : LaneWork.NONE;
   }
 
   private boolean isAt(ReplicaId replica, Address node) {
@@ -116,9 +120,9 @@ final class NodeLinks implements Connectivity, AutoCloseable {
     return lanes.isConfirmed(node);
   }
 
-  /** Bodies take the large lane, and their responses come back as those to its probes do. */
+  /** Bodies take the large lane, but the ordinary one shows a broken link sooner. */
   boolean carriesBodiesTo(int node) {
-    return isUp(node, Lane.LARGE);
+    return isUp(node, Lane.LARGE) && isUp(node, Lane.ORDINARY);
   }
 
   private boolean isUp(int node, Lane lane) {

@@ -32,17 +32,21 @@ public final class PeerReach {
 
   /** Whether a process accepts connections there. */
   public static boolean isListening(NodeAddress at) {
-    return silence(at, Optional.empty()).isListening();
+    return isListening(at, TIMEOUT_MS);
+  }
+
+  static boolean isListening(NodeAddress at, int connectMs) {
+    return silence(at, Optional.empty(), connectMs).isListening();
   }
 
   /** For a node that has not responded. */
   public Silence silence(NodeAddress at) {
-    return silence(at, tls);
+    return silence(at, tls, TIMEOUT_MS);
   }
 
-  private static Silence silence(NodeAddress at, Optional<RemotingTls> tls) {
+  private static Silence silence(NodeAddress at, Optional<RemotingTls> tls, int connectMs) {
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(at.host(), at.port()), TIMEOUT_MS);
+      socket.connect(new InetSocketAddress(at.host(), at.port()), connectMs);
       socket.setSoTimeout(TIMEOUT_MS);
       return new Silence(
           true,

@@ -5,6 +5,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tallystick.api.client.ReplicaClient;
 import io.tallystick.api.http.ApiSettings;
+import io.tallystick.cluster.lanes.LaneWork;
 import io.tallystick.cluster.lanes.Lanes;
 import io.tallystick.cluster.membership.ClusterMembers;
 import io.tallystick.config.NodeConfiguration;
@@ -70,7 +71,7 @@ final class GatewayNode {
             settings.group().name(),
             settings.log().electionTimeoutMaxMs(),
             probed,
-            peer -> 0));
+            peer -> LaneWork.UNKNOWN));
     NodeHttp http = new NodeHttp(options, settings);
     ApiSettings api = http.settings();
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);

@@ -18,7 +18,7 @@ class LeadershipHandoverTest {
   private long now;
 
   private static FollowerStatus follower(ReplicaId replica, long match) {
-    return new FollowerStatus(replica, true, match, true, false);
+    return new FollowerStatus(replica, true, match, true, false, 0);
   }
 
   private static MemberMessage.Hello hello(ReplicaId replica, boolean fit) {
@@ -49,11 +49,11 @@ class LeadershipHandoverTest {
   void nobodyIsAskedWhoIsUnfitSilentBehindOrALearner() {
     assertThat(next(List.of(follower(TWO, 7)), hello(TWO, false))).isEmpty();
     assertThat(next(List.of(follower(TWO, 7)))).as("it announced nothing").isEmpty();
-    assertThat(next(List.of(new FollowerStatus(TWO, true, 7, false, false)), hello(TWO, true)))
+    assertThat(next(List.of(new FollowerStatus(TWO, true, 7, false, false, 0)), hello(TWO, true)))
         .isEmpty();
-    assertThat(next(List.of(new FollowerStatus(TWO, true, 7, true, true)), hello(TWO, true)))
+    assertThat(next(List.of(new FollowerStatus(TWO, true, 7, true, true, 0)), hello(TWO, true)))
         .isEmpty();
-    assertThat(next(List.of(new FollowerStatus(TWO, false, 7, true, false)), hello(TWO, true)))
+    assertThat(next(List.of(new FollowerStatus(TWO, false, 7, true, false, 0)), hello(TWO, true)))
         .isEmpty();
   }
 

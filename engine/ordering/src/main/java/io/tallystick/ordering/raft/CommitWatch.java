@@ -34,8 +34,9 @@ final class CommitWatch {
   /**
    * @param waits whether entries wait for followers that could elect another leader
    * @param newProgress the highest index that a majority has stored
+   * @param transitMs extra time for large entries
    */
-  boolean givesUp(boolean waits, long newProgress, long nowNanos) {
+  boolean givesUp(boolean waits, long newProgress, long transitMs, long nowNanos) {
     if (!waits || newProgress != progress) {
       progress = newProgress;
       progressNanos = nowNanos;
@@ -43,7 +44,7 @@ final class CommitWatch {
     if (nowNanos - gaveUpNanos >= BACKOFF_KEPT_NANOS) {
       backoff = 1;
     }
-    if (nowNanos - progressNanos < backoff * waitNanos) {
+    if (nowNanos - progressNanos < backoff * waitNanos + TimeUnit.MILLISECONDS.toNanos(transitMs)) {
       return false;
     }
     gaveUpNanos = nowNanos;

@@ -117,7 +117,9 @@ final class Leader {
     boolean waits =
         state.durability.durableIndex() > state.commit()
             && state.members.latest().majority(this::isFresh);
-    return ownDiskHangs() || commits.givesUp(waits, storedByMajority(), state.nowNanos);
+    long bytes = followers.values().stream().mapToLong(Progress::unconfirmedBytes).max().orElse(0);
+    return ownDiskHangs()
+        || commits.givesUp(waits, storedByMajority(), TransitTime.ms(bytes), state.nowNanos);
   }
 
   /** Whether a follower has responded within the shortest election timeout. */
@@ -314,7 +316,8 @@ final class Leader {
                     state.members.latest().isVoter(id),
                     follower.match,
                     isFresh(id),
-                    follower.mode == Progress.Mode.SNAPSHOT)));
+                    follower.mode == Progress.Mode.SNAPSHOT,
+                    follower.unconfirmedBytes())));
     return all;
   }
 

@@ -32,6 +32,9 @@ final class Progress {
   /** Whether a probe is in flight; only in mode PROBE. */
   boolean probeSent;
 
+  /** Its payload. */
+  long probeBytes;
+
   /** Whether it responded since the last quorum check. */
   boolean active = true;
 
@@ -60,6 +63,10 @@ final class Progress {
   void sent(long lastIndex, long bytes) {
     inFlight.add(new InFlight(lastIndex, bytes));
     inFlightBytes += bytes;
+  }
+
+  long unconfirmedBytes() {
+    return inFlightBytes + probeBytes;
   }
 
   boolean windowIsFull(RaftSettings settings) {
@@ -98,6 +105,7 @@ final class Progress {
     mode = newMode;
     next = Math.max(newNext, match + 1);
     probeSent = false;
+    probeBytes = 0;
     inFlight.clear();
     inFlightBytes = 0;
   }

@@ -39,6 +39,7 @@ final class Replication {
             : entries(follower.next, state.settings.appendBytesMax());
     append(id, follower, entries);
     follower.probeSent = true;
+    follower.probeBytes = entries.stream().mapToLong(LogEntry::length).sum();
   }
 
   /** Returns false if nothing could be sent. */
