@@ -46,8 +46,10 @@ export class Client extends PortableClient {
       { plain: new http.Agent(pool), secure: new https.Agent({ .../** @type {https.AgentOptions} */ (tls), ...pool }) });
     // An agent's timeout closes only idle connections.
     const agents = agentsWith({ keepAlive: true, maxSockets: REQUESTS_MAX, timeout: IDLE_MS_MAX });
-    super(url, { transport: transportFor(agents, agentsWith({ keepAlive: false })), ...portable });
-    this.#agents = Object.values(agents);
+    // A TLS handshake for each probe would overload a struggling node.
+    const probeAgents = agentsWith({ keepAlive: true, timeout: IDLE_MS_MAX });
+    super(url, { transport: transportFor(agents, probeAgents), ...portable });
+    this.#agents = [...Object.values(agents), ...Object.values(probeAgents)];
   }
 
   /** @override */

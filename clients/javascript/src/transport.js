@@ -9,7 +9,7 @@
  * @property {number} timeoutMs for the whole exchange
  * @property {AbortSignal} [signal] ends the exchange early, when its node or connection is silent
  * @property {() => void} [onProgress] to be called when a part of a long body has been sent or received
- * @property {boolean} [isProbe] asks for a new connection, which does not keep the process alive
+ * @property {boolean} [isProbe] asks for a connection of its own, which does not keep the process alive
  */
 
 /**

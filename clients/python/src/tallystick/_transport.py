@@ -7,7 +7,6 @@ import socket
 import ssl
 import time
 from collections import deque
-from contextlib import suppress
 from dataclasses import dataclass
 from typing import Literal
 from urllib.parse import urlsplit
@@ -26,6 +25,8 @@ REFUSING_ALERT = re.compile(
 )
 
 Stage = Literal["connecting", "certificate", "sent"]
+# Each with its process and the time since which it is idle.
+Pool = deque[tuple[int, float, socket.socket]]
 
 
 @dataclass(frozen=True)
@@ -67,18 +68,23 @@ class Transport:
         self._host = parts.hostname
         self._port = parts.port or (443 if self._tls else 80)
         self._timeout = timeout
-        self._idle: deque[tuple[int, float, socket.socket]] = deque()
+        self._idle: Pool = deque()
+        # A TLS handshake for each probe would overload a struggling node.
+        self._idle_probes: Pool = deque()
 
     def send(self, request: Request, watch: Watch, brief: bool) -> Response:
         """With brief, a stalled node gets no more time than one that does not accept the connection."""
         briefly = _limited(min(self._timeout, CONNECT_TIMEOUT_SECONDS), watch)
+        return self._exchange(self._idle, request, briefly, briefly if brief else _limited(self._timeout, watch))
+
+    def _exchange(self, pool: Pool, request: Request, connecting: Watch, waiting: Watch) -> Response:
         try:
-            connection = self._idle_connection() or connect(self._host, self._port, self._tls, briefly)
+            connection = self._idle_connection(pool) or connect(self._host, self._port, self._tls, connecting)
         except OSError as failure:
             raise NoResponse("connecting", failure) from failure
         is_kept = False
         try:
-            with self._begin(connection, request, briefly if brief else _limited(self._timeout, watch)) as reply:
+            with self._begin(connection, request, waiting) as reply:
                 response = Response(reply.status, reply.getheader("Retry-After", ""), reply.read())
             is_kept = not reply.will_close
             return response
@@ -89,24 +95,23 @@ class Transport:
             raise NoResponse("sent", failure) from failure
         finally:
             if is_kept:
-                self._idle.append((os.getpid(), time.monotonic(), connection))
+                pool.append((os.getpid(), time.monotonic(), connection))
             else:
                 connection.close()
 
     def probe(self) -> bool:
-        """Asks for readiness on a new connection. A 4xx, as from a proxy that lacks the path, is no outage."""
+        """Asks for readiness on its own connection. A 4xx, as from a proxy that lacks the path, is no outage."""
         watch = _limited(PROBE_TIMEOUT_SECONDS, lambda quiet: None)
-        with (
-            suppress(OSError, http.client.HTTPException),
-            connect(self._host, self._port, self._tls, watch) as connection,
-            self._begin(connection, Request("GET", "/health/ready", {}, None), watch) as reply,
-        ):
-            return reply.status < 500
-        return False
+        try:
+            reply = self._exchange(self._idle_probes, Request("GET", "/health/ready", {}, None), watch, watch)
+        except NoResponse:
+            return False
+        return reply.status < 500
 
     def close(self) -> None:
-        while connection := self._idle_connection():
-            connection.close()
+        for pool in (self._idle, self._idle_probes):
+            while connection := self._idle_connection(pool):
+                connection.close()
 
     def _begin(self, connection: socket.socket, request: Request, watch: Watch) -> http.client.HTTPResponse:
         exchange = http.client.HTTPConnection(self._host, self._port)
@@ -115,10 +120,10 @@ class Transport:
         exchange.request(request.method, self._base_path + request.target, request.body, request.headers)
         return exchange.getresponse()
 
-    def _idle_connection(self) -> socket.socket | None:
+    def _idle_connection(self, pool: Pool) -> socket.socket | None:
         while True:
             try:
-                process, since, connection = self._idle.pop()
+                process, since, connection = pool.pop()
             except IndexError:
                 return None
             # After a fork, two processes on one socket could read each other's responses.

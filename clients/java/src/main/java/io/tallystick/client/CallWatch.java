@@ -6,6 +6,7 @@ import io.tallystick.client.http.ConnectionPool;
 import io.tallystick.client.http.HttpCall;
 import io.tallystick.client.http.HttpCall.Phase;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.ByteBuffer;
@@ -28,7 +29,7 @@ final class CallWatch {
   private static final long TICK_MS = 50;
   private static final int SERVER_ERROR = 500;
   private static final CallLimits PROBE_LIMITS =
-      new CallLimits(3_000, CallLimits.NEVER, CallLimits.NEVER, CallLimits.NEVER);
+      new CallLimits(3_000, 3_000, CallLimits.NEVER, CallLimits.NEVER);
 
   private final NodeList nodes;
   private final LongSupplier clockMs;
@@ -83,7 +84,7 @@ final class CallWatch {
       if (probed(other, pool, nowMs).isReady(nowMs)) {
         nodes.avoid(node, other);
         calls.stream()
-            .filter(watched -> watched.call.server().equals(node) && !watched.isProbe())
+            .filter(watched -> watched.call.server().equals(node))
             .forEach(watched -> watched.abort(Silence.ofNode(other)));
         return;
       }
@@ -107,10 +108,13 @@ final class CallWatch {
 
   /** A proxy that does not route the path responds with 4xx, which is no sign of an outage. */
   private boolean isReady(URI node, ConnectionPool pool) {
-    try (HttpCall probe = pool.callOnNewConnection(node)) {
+    // Pooled under its own URL: a TLS handshake for each probe would overload a struggling node.
+    URI url = URI.create(node + READY_PATH);
+    try (HttpCall probe = pool.call(url)) {
       add(probe, PROBE_LIMITS);
-      HttpRequest request = HttpRequest.newBuilder(URI.create(node + READY_PATH)).build();
-      return probe.send(request, ByteBuffer.allocate(0)).status() < SERVER_ERROR;
+      int status = probe.send(HttpRequest.newBuilder(url).build(), ByteBuffer.allocate(0)).status();
+      probe.transferTo(OutputStream.nullOutputStream());
+      return status < SERVER_ERROR;
     } catch (IOException | RuntimeException failed) {
       return false;
     }

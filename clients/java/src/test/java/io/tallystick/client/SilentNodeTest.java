@@ -14,6 +14,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -74,6 +75,22 @@ class SilentNodeTest {
       assertThat(submit(client(silent.url(), other.url())).followsLoss()).isTrue();
       assertThat(other.requests().subList(0, 3)).containsOnly("GET /health/ready HTTP/1.1");
       assertThat(nowMs).hasValueLessThan(CallLimits.RESEND_AFTER_MS);
+    }
+  }
+
+  @Test
+  void repeatedProbesOfANodeShareOneConnection() throws IOException {
+    // The server has a thread for each connection.
+    List<Thread> probes = new CopyOnWriteArrayList<>();
+    Supplier<String> electing =
+        () -> {
+          probes.add(Thread.currentThread());
+          return probes.size() < 4 ? ScriptedServer.empty("503 Away") : OK;
+        };
+    try (ScriptedServer silent = node(() -> NOT_READY, () -> stall(SILENCE, 20));
+        ScriptedServer other = node(electing, () -> OK)) {
+      submit(client(silent.url(), other.url()));
+      assertThat(probes.subList(0, 4)).containsOnly(probes.get(0));
     }
   }
 

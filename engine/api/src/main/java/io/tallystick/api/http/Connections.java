@@ -11,10 +11,13 @@ import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import io.tallystick.base.DaemonThreads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -36,7 +39,7 @@ public final class Connections extends ChannelInitializer<SocketChannel> {
 
   private final ActorSystem system;
   private final ApiSettings settings;
-  private final Executor elsewhere;
+  private final Executor handshakes = handshakeThreads();
   private final AnswerWriter writer;
   private final HttpConnection.Shared shared;
   private final ConnectionSlots slots;
@@ -51,11 +54,38 @@ public final class Connections extends ChannelInitializer<SocketChannel> {
       Materializer materializer) {
     this.system = system;
     this.settings = settings;
-    this.elsewhere = system.dispatchers().lookup(settings.binding().dispatcher());
+    Executor elsewhere = system.dispatchers().lookup(settings.binding().dispatcher());
     this.writer = new AnswerWriter(materializer);
     this.slots = new ConnectionSlots(settings.limits().connectionsMax());
     this.shared =
         new HttpConnection.Shared(settings.timeouts(), handler, budget, writer, elsewhere);
+  }
+
+  /**
+   * After a fault all clients connect at once. Their TLS handshakes must leave processors and
+   * Akka's threads to the transfers. Each connection has at most one step in the queue.
+   */
+  private static Executor handshakeThreads() {
+    int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    ThreadPoolExecutor pool =
+        new ThreadPoolExecutor(
+            threads,
+            threads,
+            1,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            new DaemonThreads("tls-handshake"));
+    pool.allowCoreThreadTimeOut(true);
+    return pool;
+  }
+
+  private void handshake(SocketChannel channel, Runnable step) {
+    handshakes.execute(
+        () -> {
+          if (channel.isActive()) {
+            step.run();
+          }
+        });
   }
 
   @Override
@@ -64,7 +94,11 @@ public final class Connections extends ChannelInitializer<SocketChannel> {
         .binding()
         .tls()
         .ifPresent(
-            engines -> channel.pipeline().addLast(new SslHandler(engines.get(), false, elsewhere)));
+            engines ->
+                channel
+                    .pipeline()
+                    .addLast(
+                        new SslHandler(engines.get(), false, step -> handshake(channel, step))));
     Optional<ConnectionSlot> slot =
         slots.admit(
             System.nanoTime(), how -> channel.eventLoop().execute(() -> evict(channel, how)));
