@@ -148,13 +148,13 @@ final class DownedNodeTest {
   /** Last, because it damages a node's folder. */
   @Test
   @Order(4)
-  void oneThatCannotStartAgainInPlaceSaysWhyAndEndsWithACodeOfItsOwn() throws IOException {
+  void oneThatCannotStartAgainInPlaceSaysWhyAndEndsWithTheCodeOfThatCause() throws IOException {
     int cut = group.awaitLeader() % 3 + 1;
     Files.writeString(replicaFile(cut), "not a replica's number");
     isolate(cut);
     assertThat(group.process(cut).awaitExit(MS_MAX))
         .as(() -> logged(cut))
-        .hasValue(NodeExit.DOWNED);
+        .hasValue(NodeExit.DAMAGED);
     assertThat(logged(cut))
         .contains(DOWNED, "cannot be restarted within its process")
         .contains(replicaFile(cut) + " is damaged");
