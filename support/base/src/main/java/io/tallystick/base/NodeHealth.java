@@ -1,6 +1,6 @@
 package io.tallystick.base;
 
-/** What the readiness probes of one node have shown, and when the next is due. Not thread-safe. */
+/** Tracks a node's readiness, and schedules its next probe. Not thread-safe. */
 public final class NodeHealth {
   /** A node counts as silent while a probe takes longer. A late response still clears it. */
   private static final long SILENT_AFTER_MS = 1_000;

@@ -4,7 +4,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.tallystick.api.http.Listener;
 import io.tallystick.api.http.PortBinder;
 
-/** What a node gets from its process, and keeps through a restart within it. */
+/** The ports and meters that outlive a restart within the process. */
 record ProcessParts(PortBinder apiPort, PortBinder healthPort, MeterBinder meters) {
   /** For a node that never restarts within its process. */
   static final ProcessParts SINGLE_RUN =
