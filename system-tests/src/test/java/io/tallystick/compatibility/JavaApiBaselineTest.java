@@ -1,6 +1,7 @@
 package io.tallystick.compatibility;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.base.compatibility.JavaSurface;
 import io.tallystick.base.compatibility.Surface;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.toolkit.Toolkit;

@@ -2,6 +2,7 @@ package io.tallystick.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.base.compatibility.JavaSurface;
 import io.tallystick.base.compatibility.Surface;
 import java.io.IOException;
 import java.net.URL;

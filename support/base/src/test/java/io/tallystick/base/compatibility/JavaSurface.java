@@ -1,6 +1,5 @@
-package io.tallystick.compatibility;
+package io.tallystick.base.compatibility;
 
-import io.tallystick.base.compatibility.Surface;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
@@ -19,7 +18,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
  * Describes classes as their users' source code and binaries see them, together with all of
  * Tallystick's types that their signatures expose.
  */
-final class JavaSurface {
+public final class JavaSurface {
   private static final String OWN = "io.tallystick.";
   private static final Pattern OWN_TYPE = Pattern.compile("io\\.tallystick\\.[\\w.$]*\\w");
   private static final Pattern COMMON_PACKAGE = Pattern.compile("java\\.(lang|util)\\.(?=[A-Z])");
@@ -35,7 +34,7 @@ final class JavaSurface {
     this.element = type.getName();
   }
 
-  static Surface of(Collection<Class<?>> types) {
+  public static Surface of(Collection<Class<?>> types) {
     Surface surface = new Surface();
     types.forEach(type -> new JavaSurface(surface, type).describe());
     return surface;
