@@ -23,6 +23,7 @@
     <module>cli/options</module>
     <module>cli</module>
     <module>programs</module>
+    <module>load-tests/common</module>
     <module>load-tests</module>
     <module>system-tests/campaigns</module>
     <module>gatling</module>
@@ -124,6 +125,7 @@
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-tables</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-charts</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-baseline</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-load-common</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-iso8583</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-traffic</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-console</artifactId><version>${project.version}</version></dependency>

@@ -25,7 +25,7 @@ newest_jar() { ls -t "$here/target/tallystick-$artifact"-*.jar 2>/dev/null | sed
 # shellcheck disable=SC2086 # several folders
 is_built() {
   jar="$(newest_jar)"
-  [ -n "$jar" ] && [ -z "$(cd "$here" && find $sources "$root"/{engine,support,clients,cli}/*/src/main "$root/cli/src/main" "$root/programs/traffic/src/main" "$root/persistence/src/main" "$root/cluster-config/src/main" -newer "$jar" -type f -print -quit)" ]
+  [ -n "$jar" ] && [ -z "$(cd "$here" && find $sources "$root"/{engine,support,clients,cli}/*/src/main "$root/cli/src/main" "$root/load-tests/common/src/main" "$root/programs/traffic/src/main" "$root/persistence/src/main" "$root/cluster-config/src/main" -newer "$jar" -type f -print -quit)" ]
 }
 
 build() {

@@ -10,6 +10,7 @@
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-charts</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-baseline</artifactId></dependency>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-load-common</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cli</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-rng-sampling</artifactId></dependency>

@@ -62,6 +62,7 @@
         <include>commons-rng-*.jar</include>
         <include>tallystick-baseline-*.jar</include>
         <include>tallystick-charts-*.jar</include>
+        <include>tallystick-load-common-*.jar</include>
       </includes>
       <outputDirectory>lib/load</outputDirectory>
       <fileMode>0644</fileMode>

@@ -38,6 +38,7 @@ final class BuildScriptTest {
           "clients/java/src/main",
           "engine/ledger/src/main",
           "programs/traffic/src/main",
+          "load-tests/common/src/main",
           "support/base/src/main",
           "persistence/src/main",
           "cluster-config/src/main",
