@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +21,6 @@ import picocli.CommandLine.Spec;
 public final class ComparisonOptions {
   private static final int RUNS_COMPARED = 3;
   private static final int RUNS_MAX = 100;
-  private static final int NAME_WIDTH_MIN = 20;
   private static final int DONE = 0;
   private static final int WORSE = 1;
 
@@ -70,6 +68,17 @@ public final class ComparisonOptions {
      * @return the exit code; if it is not 0, nothing is repeated, saved or compared
      */
     int run(Map<Metric, Double> figures) throws IOException, InterruptedException;
+  }
+
+  public interface RecordedRun {
+    /** As {@link MeasuredRun#run}. */
+    int run(Recording recording) throws IOException, InterruptedException;
+  }
+
+  record Ended(int code, Recording recording) {}
+
+  interface NextRun {
+    Ended run() throws IOException, InterruptedException;
   }
 
   /**
@@ -135,20 +144,57 @@ public final class ComparisonOptions {
    */
   public int run(Kind kind, PrintWriter out, MeasuredRun run)
       throws IOException, InterruptedException {
-    int runs = runs();
-    Map<Metric, List<Double>> values = new LinkedHashMap<>();
+    return runRecorded(
+        kind,
+        out,
+        recording -> {
+          Map<Metric, Double> figures = new LinkedHashMap<>();
+          int code = run.run(figures);
+          figures.forEach(recording::figure);
+          return code;
+        });
+  }
+
+  /** The same for runs that {@code --merge} can merge, and that describe their server. */
+  public int runRecorded(Kind kind, PrintWriter out, RecordedRun run)
+      throws IOException, InterruptedException {
+    return judge(
+        kind,
+        runs(),
+        out,
+        () -> {
+          Recording recording = new Recording();
+          return new Ended(run.run(recording), recording);
+        });
+  }
+
+  int judge(Kind kind, int runs, PrintWriter out, NextRun next)
+      throws IOException, InterruptedException {
+    List<Recording> recorded = new ArrayList<>();
     for (int number = 1; number <= runs; number++) {
       if (runs > 1) {
         out.printf("run %d of %d%n", number, runs);
         out.flush();
       }
-      Map<Metric, Double> figures = new LinkedHashMap<>();
-      int code = run.run(figures);
-      if (code != DONE) {
-        return code;
+      Ended run = next.run();
+      if (run.code() != DONE) {
+        return run.code();
       }
-      figures.forEach(
-          (metric, value) -> values.computeIfAbsent(metric, key -> new ArrayList<>()).add(value));
+      recorded.add(run.recording());
+    }
+    int code = saveAndCompare(kind, recorded, out);
+    out.flush();
+    return code;
+  }
+
+  private int saveAndCompare(Kind kind, List<Recording> recorded, PrintWriter out)
+      throws IOException {
+    Map<Metric, List<Double>> values = new LinkedHashMap<>();
+    for (Recording run : recorded) {
+      run.values()
+          .forEach(
+              (metric, value) ->
+                  values.computeIfAbsent(metric, key -> new ArrayList<>()).add(value));
     }
     Map<Metric, Spread> spreads = new LinkedHashMap<>();
     values.forEach((metric, all) -> spreads.put(metric, Spread.of(all)));
@@ -156,23 +202,28 @@ public final class ComparisonOptions {
     if (problem.isPresent()) {
       objections.add(problem.get());
       out.println(problem.get());
-      out.flush();
       return WORSE;
     }
-    boolean worse = earlier.isPresent() && compare(earlier.get(), spreads, out);
+    Comparison table = new Comparison(spreads, out);
+    if (earlier.isPresent()) {
+      for (String difference : earlier.get().serverDifferences(recorded.get(0).server)) {
+        out.println("warning: the baseline had another server: " + difference);
+      }
+      objections.addAll(table.with(earlier.get(), worsePercent));
+    }
+    boolean worse = !objections.isEmpty();
     if (save != null && worse && Files.exists(save) && Files.isSameFile(save, baseline)) {
       // Otherwise a second try of the same build would pass.
       out.println("not saved: a worse run does not replace its baseline");
     } else if (save != null) {
       Map<String, Spread> named = new LinkedHashMap<>();
       spreads.forEach((metric, spread) -> named.put(metric.name(), spread));
-      new SavedRuns(kind, runs, named).write(save);
+      new SavedRuns(kind, recorded.size(), named, recorded).write(save);
       out.println("saved: " + save);
     }
-    if (earlier.isEmpty() && runs > 1) {
-      show(spreads, out);
+    if (earlier.isEmpty() && recorded.size() > 1) {
+      table.show();
     }
-    out.flush();
     return worse ? WORSE : DONE;
   }
 
@@ -189,65 +240,5 @@ public final class ComparisonOptions {
     return missing.isEmpty()
         ? Optional.empty()
         : Optional.of("the runs lack the baseline's figures: " + String.join(", ", missing));
-  }
-
-  private static String nameColumn(Set<Metric> metrics) {
-    int longest = metrics.stream().mapToInt(one -> one.name().length()).max().orElse(0);
-    return "%-" + Math.max(NAME_WIDTH_MIN, longest) + "s";
-  }
-
-  private static void show(Map<Metric, Spread> spreads, PrintWriter out) {
-    String row = nameColumn(spreads.keySet()) + " %14s   %s%n";
-    out.printf(row, "", "median", "spread");
-    spreads.forEach(
-        (metric, now) -> out.printf(row, metric.name(), number(now.median()), range(now)));
-  }
-
-  private boolean compare(SavedRuns saved, Map<Metric, Spread> spreads, PrintWriter out) {
-    boolean worse = false;
-    String row = nameColumn(spreads.keySet()) + " %14s %-24s %14s %-24s %8s%s%n";
-    out.printf(row, "", "baseline", "  spread", "now", "  spread", "worse", "");
-    for (Map.Entry<Metric, Spread> one : spreads.entrySet()) {
-      Metric metric = one.getKey();
-      Spread before = saved.figures().get(metric.name());
-      if (before == null) {
-        continue;
-      }
-      Spread now = one.getValue();
-      boolean fails = now.isWorse(before, metric, worsePercent);
-      worse |= fails;
-      if (fails) {
-        objections.add(
-            metric.name()
-                + " is "
-                + number(now.median())
-                + ", the baseline's "
-                + number(before.median()));
-      }
-      out.printf(
-          row,
-          metric.name(),
-          number(before.median()),
-          "  " + range(before),
-          number(now.median()),
-          "  " + range(now),
-          String.format(Locale.ROOT, "%+.1f %%", now.worseThan(before, metric)),
-          fails ? "  too much" : metric.judged() ? "" : "  not judged");
-    }
-    out.println(
-        worse
-            ? "worse than the baseline by more than " + number(worsePercent) + " %"
-            : "not worse than the baseline");
-    return worse;
-  }
-
-  private static String range(Spread spread) {
-    return number(spread.lowest()) + " … " + number(spread.highest());
-  }
-
-  private static String number(double value) {
-    return String.format(Locale.ROOT, value >= 1_000 ? "%,.0f" : "%,.2f", value)
-        .replaceAll("(\\.\\d*?)0+$", "$1")
-        .replaceAll("\\.$", "");
   }
 }

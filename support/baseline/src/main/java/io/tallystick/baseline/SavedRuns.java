@@ -2,10 +2,13 @@ package io.tallystick.baseline;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -15,8 +18,9 @@ import java.util.TreeMap;
  * @param kind what was run
  * @param runs number of runs
  * @param figures by the names of their metrics
+ * @param recorded each run; empty in files of 0.6 and earlier, which ignore this field
  */
-record SavedRuns(Kind kind, int runs, Map<String, Spread> figures) {
+record SavedRuns(Kind kind, int runs, Map<String, Spread> figures, List<Recording> recorded) {
   private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final int VERSION = 1;
 
@@ -33,6 +37,8 @@ record SavedRuns(Kind kind, int runs, Map<String, Spread> figures) {
                 .put("lowest", spread.lowest())
                 .put("median", spread.median())
                 .put("highest", spread.highest()));
+    ArrayNode each = root.putArray("recorded");
+    recorded.forEach(run -> each.add(run.toJson()));
     Files.writeString(file, root.toPrettyString() + System.lineSeparator());
   }
 
@@ -55,7 +61,36 @@ record SavedRuns(Kind kind, int runs, Map<String, Spread> figures) {
         .properties()
         .forEach(one -> figures.put(one.getKey(), spread(one.getValue())));
     Kind kind = new Kind(root.path("command").asText(), parameters);
-    return new SavedRuns(kind, root.path("runs").asInt(), figures);
+    List<Recording> recorded = new ArrayList<>();
+    for (JsonNode run : root.path("recorded")) {
+      recorded.add(RecordingJson.read(run));
+    }
+    return new SavedRuns(kind, root.path("runs").asInt(), figures, recorded);
+  }
+
+  /** The resolution with which a metric was measured for this file. */
+  double resolution(Metric metric) {
+    if (recorded.isEmpty()) {
+      // Gatling's times in files without recorded runs are whole milliseconds.
+      boolean coarse = kind.command().startsWith("gatling ") && metric.name().endsWith("_ms");
+      return coarse ? 1 : metric.resolution();
+    }
+    Figure saved = recorded.get(0).figures.get(metric.name());
+    return (saved == null ? metric : saved.metric()).resolution();
+  }
+
+  Map<String, String> server() {
+    return recorded.isEmpty() ? Map.of() : recorded.get(0).server;
+  }
+
+  /** Descriptions of the facts that both sides know, and that differ. */
+  List<String> serverDifferences(Map<String, String> other) {
+    return server().entrySet().stream()
+        .filter(fact -> !other.getOrDefault(fact.getKey(), fact.getValue()).equals(fact.getValue()))
+        .map(
+            fact ->
+                fact.getKey() + ' ' + fact.getValue() + " instead of " + other.get(fact.getKey()))
+        .toList();
   }
 
   private static Spread spread(JsonNode saved) {

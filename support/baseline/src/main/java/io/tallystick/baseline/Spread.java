@@ -38,7 +38,6 @@ record Spread(double lowest, double median, double highest) {
   boolean isWorse(Spread baseline, Metric metric, double percent) {
     return metric.judged()
         && worseThan(baseline, metric) > percent
-        && Math.abs(median - baseline.median) > metric.resolution()
         && !baseline.holds(median)
         && !holds(baseline.median);
   }
