@@ -7,25 +7,30 @@ import io.tallystick.client.RowResult;
 import io.tallystick.client.Submission;
 import io.tallystick.client.Transfer;
 import io.tallystick.protocol.signature.RequestSigner;
+import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLContext;
+import java.util.stream.IntStream;
 
 /**
  * Keeps a fixed number of single calls of the Java client in flight, as an application would. A
- * call's latency includes its wait in the client.
+ * call's latency includes its wait in the client. Each URL has a client that prefers it and its
+ * share of the calls, and fails over as any application's client does.
  */
 final class ClientLoop implements Runnable {
   private static final int OK = 200;
 
   /** Exactly one of {@code answer} and {@code failure} is null. */
-  private record Finished(long startNanos, long doneNanos, Submission answer, Throwable failure) {}
+  private record Finished(
+      LedgerClient client, long startNanos, long doneNanos, Submission answer, Throwable failure) {}
 
   private final DriverOptions options;
+  private final Target target;
   private final RequestSigner signer;
   private final RowSource rows;
   private final Window window;
@@ -38,11 +43,13 @@ final class ClientLoop implements Runnable {
    */
   ClientLoop(
       DriverOptions options,
+      Target target,
       RequestSigner signer,
       RowSource rows,
       Window window,
       WorkerStats stats) {
     this.options = options;
+    this.target = target;
     this.signer = signer;
     this.rows = rows;
     this.window = window;
@@ -52,31 +59,37 @@ final class ClientLoop implements Runnable {
   /** Every call ends by the client's own deadlines, so the loop does, too. */
   @Override
   public void run() {
-    try (LedgerClient ledger = LedgerClient.connect(clientOptions())) {
-      int inFlight = 0;
-      do {
-        for (; inFlight < options.connections() && !window.over(System.nanoTime()); inFlight++) {
-          call(ledger);
-        }
-        Finished call = finished.poll(1, TimeUnit.SECONDS);
-        if (call != null) {
+    List<LedgerClient> clients =
+        IntStream.range(0, target.urls().size())
+            .mapToObj(first -> LedgerClient.connect(clientOptions(first)))
+            .toList();
+    try {
+      int inFlight = options.connections();
+      for (int i = 0; i < inFlight; i++) {
+        call(clients.get(i % clients.size()));
+      }
+      while (inFlight > 0) {
+        Finished call = finished.take();
+        count(call);
+        if (window.over(System.nanoTime())) {
           inFlight--;
-          count(call);
+        } else {
+          call(call.client());
         }
-      } while (inFlight > 0 || !window.over(System.nanoTime()));
+      }
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
+    } finally {
+      clients.forEach(LedgerClient::close);
     }
   }
 
-  private ClientOptions clientOptions() {
+  private ClientOptions clientOptions(int first) {
+    List<URI> order = new ArrayList<>(target.urls());
+    Collections.rotate(order, -first);
     Duration grace = Duration.ofSeconds(options.graceSeconds);
-    ClientOptions client = ClientOptions.of(options.url).answerWithin(grace).retryFor(grace);
-    client = signer == null ? client : client.signedBy(signer);
-    SSLContext tls = options.certificates();
-    if (tls != null) {
-      client = options.byCertificate ? client.byCertificate(tls) : client.over(tls);
-    }
+    ClientOptions client = target.client(order, signer).answerWithin(grace).retryFor(grace);
+    client = options.byCertificate ? client.byCertificate(target.certificates()) : client;
     return options.scenario.encoding() == Scenario.Encoding.COMBINING_CLIENT
         ? client.combining()
         : client.inFlight(options.connections());
@@ -98,7 +111,7 @@ final class ClientLoop implements Runnable {
         .submitAsync(List.of(transfer))
         .whenComplete(
             (answer, failure) ->
-                finished.add(new Finished(startNanos, System.nanoTime(), answer, failure)));
+                finished.add(new Finished(ledger, startNanos, System.nanoTime(), answer, failure)));
   }
 
   private void count(Finished call) {

@@ -3,25 +3,21 @@ package io.tallystick.load.driver;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.TallystickException;
-import io.tallystick.base.process.Waiting;
 import io.tallystick.baseline.Kind;
 import io.tallystick.baseline.Metric;
-import io.tallystick.load.http.JsonClient;
+import io.tallystick.load.process.RunFolder;
 import io.tallystick.load.process.Tool;
 import io.tallystick.load.report.CapacityPage;
 import io.tallystick.load.report.RunPage;
-import io.tallystick.node.crypto.NativeCrypto;
-import io.tallystick.protocol.key.KeyFile;
-import io.tallystick.protocol.key.SigningKey;
-import io.tallystick.protocol.signature.RequestSigner;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.URI;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,7 +51,6 @@ public final class DriverCommand extends Tool {
   private static final int NOT_CLEAN = 1;
 
   private static final int UNREACHABLE = 3;
-  private static final int SETUP_CONNECTIONS = 2;
   private static final double LATENCY_RESOLUTION_MS = 0.1;
 
   @Mixin DriverOptions options = new DriverOptions();
@@ -82,11 +77,11 @@ public final class DriverCommand extends Tool {
         return WRONG_USAGE;
       }
       options.comparison.check(options.kind());
-      return options.url == null ? runOwn(seed) : run(seed);
+      return options.startsNodes() ? runOwn(seed) : run(Target.of(options), seed);
     } catch (SSLException e) {
       err.println(
           "no TLS connection to "
-              + options.url
+              + urls()
               + ": "
               + e.getMessage()
               + ". --tls DIR takes the server's ca.crt, and tls.crt and tls.key if it requires a"
@@ -94,35 +89,42 @@ public final class DriverCommand extends Tool {
       return UNREACHABLE;
     } catch (IOException e) {
       err.println(
-          (options.url == null
-                  ? "no node could be started: "
-                  : "no answer from " + options.url + ": ")
+          (options.startsNodes() ? "no node could be started: " : "no answer from " + urls() + ": ")
               + e.getMessage());
       return UNREACHABLE;
     } catch (TallystickException e) {
       report(e);
-      return options.url == null ? UNREACHABLE : NOT_CLEAN;
+      return options.startsNodes() ? UNREACHABLE : NOT_CLEAN;
     }
   }
 
-  private int runOwn(long seed) throws IOException {
+  private String urls() {
+    return options.urls.stream().map(URI::toString).collect(Collectors.joining(", "));
+  }
 
+  private int runOwn(long seed) throws IOException {
+    String driverOnly = System.getenv("TALLYSTICK_JAVA_OPTS");
+    if (driverOnly != null && !driverOnly.isBlank()) {
+      err()
+          .println(
+              "TALLYSTICK_JAVA_OPTS applies only to the driver; the temporary nodes take"
+                  + " --node-java-options");
+      err().flush();
+    }
     int nodes = options.nodes();
     say(nodes == 1 ? "starting a node for this run" : "starting " + nodes + " nodes for this run");
-    try (OwnServer server = new OwnServer(root, seed)) {
-      server.start(options);
-      return options.serve ? serve() : run(seed);
+    try (OwnServer server = new OwnServer(root, RunFolder.of(null, root, "load", seed))) {
+      server.start(options, options.temporary.javaOptions());
+      boolean spread = options.temporary.spread;
+      return options.temporary.serve
+          ? serve(server.connectionOptions(spread))
+          : run(server.target(spread), seed);
     }
   }
 
   /** Ends with this process, whose shutdown removes the nodes. */
-  private int serve() {
-    out()
-        .println(
-            "Ctrl-C stops and removes the nodes. Options for gatling: --url "
-                + options.url
-                + (options.key == null ? "" : " --key " + options.key)
-                + (options.tls == null ? "" : " --tls " + options.tls));
+  private int serve(String connectionOptions) {
+    out().println("Ctrl-C stops and removes the nodes. Options for gatling: " + connectionOptions);
     out().flush();
     try {
       new CountDownLatch(1).await();
@@ -132,15 +134,10 @@ public final class DriverCommand extends Tool {
     return DONE;
   }
 
-  private int run(long seed) throws IOException {
-    RequestSigner signer = options.key == null ? null : signer(KeyFile.read(options.key));
-
-    ServerMeter meter = ServerMeter.of(options.serverPid, options.url.getHost(), options.port());
-    int ledger = prepare(signer);
+  private int run(Target target, long seed) throws IOException {
     Kind kind = options.kind();
     AtomicLong nextSeed = new AtomicLong(seed);
-    try (ServerView view = new ServerView(options.url, options.certificates(), signer)) {
-      Run run = new Run(options, signer, ledger, meter, view, progress());
+    try (Run run = new Run(options, target, progress())) {
       return options.comparison.run(
           kind, progress(), figures -> runOnce(run, nextSeed.getAndIncrement(), figures));
     } catch (InterruptedException e) {
@@ -149,19 +146,11 @@ public final class DriverCommand extends Tool {
     }
   }
 
-  /** The driver's own signatures must cost little; the Java client signs as in an application. */
-  private RequestSigner signer(SigningKey key) {
-    return options.scenario.usesClient() ? new RequestSigner(key) : NativeCrypto.get().signer(key);
-  }
-
   private int runOnce(Run run, long seed, Map<Metric, Double> compared) {
     if (options.findCapacity) {
-      return findCapacity(
-          seed,
-          step -> CapacitySearch.Measured.of(new RunReport(options, seed, run.run(step))),
-          compared);
+      return findCapacity(seed, step -> CapacitySearch.Measured.of(run.report(step)), compared);
     }
-    RunReport report = new RunReport(options, seed, run.run(seed));
+    RunReport report = run.report(seed);
     ObjectNode figures = report.json();
     new Summary(figures, progress()).print();
     compared.put(
@@ -203,31 +192,5 @@ public final class DriverCommand extends Tool {
       err().println("the page cannot be written to " + options.report + ": " + e);
       return false;
     }
-  }
-
-  private int prepare(RequestSigner signer) throws IOException {
-    int ledger;
-    try (JsonClient client = setupClient(signer)) {
-      ledger = new Setup(client).ledger(options.ledger);
-    }
-    if (!options.noSetup) {
-      long start = System.nanoTime();
-      Setup.accountsInParallel(
-          () -> setupClient(signer),
-          options.scenario,
-          options.ledger,
-          options.accounts(),
-          SETUP_CONNECTIONS);
-      say("%,d accounts ready after %,d ms", options.accounts(), Waiting.msSince(start));
-    }
-    return ledger;
-  }
-
-  private JsonClient setupClient(RequestSigner signer) {
-    return new JsonClient(
-        options.url,
-        options.certificates(),
-        signer,
-        TimeUnit.SECONDS.toMillis(options.graceSeconds));
   }
 }

@@ -9,6 +9,8 @@ import io.tallystick.settlement.Body;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -37,9 +39,12 @@ public final class DriverOptions {
   @Option(
       names = "--url",
       paramLabel = "URL",
+      split = "\\s*,\\s*",
+      splitSynopsisLabel = ",",
       description =
-          "Server to test (default: a temporary node, which is removed with its data at the end).")
-  public URI url;
+          "Server to test, or several nodes separated by commas, which share the load (default: a"
+              + " temporary node, which is removed with its data at the end).")
+  public List<URI> urls = new ArrayList<>();
 
   @Option(
       names = "--scenario",
@@ -180,7 +185,7 @@ public final class DriverOptions {
       names = "--server-pid",
       paramLabel = "PID",
       description =
-          "Server process to measure (default: the one that listens on the URL's port on this"
+          "Server process to measure (default: the one that listens on the first URL's port on this"
               + " machine).")
   public Long serverPid;
 
@@ -190,17 +195,7 @@ public final class DriverOptions {
   @Option(names = "--report", paramLabel = "FILE", description = "Write an HTML page with charts.")
   public Path report;
 
-  @Option(
-      names = "--without-cassandra",
-      description = "Start the temporary node without Cassandra. Not with --url.")
-  public boolean withoutCassandra;
-
-  @Option(
-      names = "--signed",
-      description =
-          "The temporary node requires signed requests, and a temporary operator's key signs them."
-              + " With --url use --key.")
-  public boolean signed;
+  @Mixin TemporaryNodeOptions temporary = new TemporaryNodeOptions();
 
   @Option(
       names = "--by-certificate",
@@ -209,25 +204,8 @@ public final class DriverOptions {
               + " with --url, the certificate is the one in --tls.")
   public boolean byCertificate;
 
-  @Option(
-      names = "--serve",
-      description =
-          "Send no load: start the temporary nodes, print the options with which Gatling reaches"
-              + " them, and run until Ctrl-C.")
-  public boolean serve;
-
-  @Option(
-      names = "--nodes",
-      paramLabel = "N",
-      description =
-          "Number of temporary nodes, 1 or 3. Three form a cluster, with the load on its leader"
-              + " (default: the scenario's).")
-  public Integer nodes;
-
   @Option(names = "--quiet", description = "Do not print progress every second.")
   public boolean quiet;
-
-  private SSLContext context;
 
   public enum Ids {
     random,
@@ -288,7 +266,7 @@ public final class DriverOptions {
 
   /** Whether every request is signed. */
   boolean signed() {
-    return !byCertificate && (signed || scenario.signed() || key != null);
+    return !byCertificate && (temporary.signed || scenario.signed() || key != null);
   }
 
   /** Whether the nodes that a run without {@code --url} starts use TLS. */
@@ -298,30 +276,27 @@ public final class DriverOptions {
 
   /** Number of nodes that a run without {@code --url} starts. */
   int nodes() {
-    return nodes == null ? scenario.nodes() : nodes;
+    return temporary.nodes == null ? scenario.nodes() : temporary.nodes;
   }
 
   boolean open() {
     return rate != null;
   }
 
-  int port() {
-    return ServerAddress.port(url);
+  /** Whether the run starts its own nodes. */
+  boolean startsNodes() {
+    return urls.isEmpty();
   }
 
   private boolean isSecure() {
-    return "https".equals(url.getScheme());
+    return "https".equals(urls.get(0).getScheme());
   }
 
-  /** TLS settings of connections; null without TLS. */
+  /** TLS settings for {@code --url}; null without TLS. */
   SSLContext certificates() {
-    if (!isSecure()) {
-      return null;
-    }
-    if (context == null) {
-      context = ClientTls.of(Optional.ofNullable(tls), Optional.empty(), Optional.empty());
-    }
-    return context;
+    return isSecure()
+        ? ClientTls.of(Optional.ofNullable(tls), Optional.empty(), Optional.empty())
+        : null;
   }
 
   /** Identifies comparable runs. */
@@ -343,8 +318,11 @@ public final class DriverOptions {
     if (findCapacity) {
       parameters.put("find-capacity", "p99 " + p99MsMax() + " ms");
     }
-    if (url == null) {
-      parameters.put("nodes", nodes() + (withoutCassandra ? " without Cassandra" : ""));
+    if (startsNodes()) {
+      parameters.put("nodes", nodes() + (temporary.withoutCassandra ? " without Cassandra" : ""));
+    }
+    if (temporary.spread) {
+      parameters.put("spread", "true");
     }
     return new Kind("load " + scenario.name(), parameters);
   }
@@ -361,20 +339,28 @@ public final class DriverOptions {
     if (nodes() != 1 && nodes() != 3) {
       return "--nodes must be 1 or 3";
     }
-    if (byCertificate && (signed || key != null || (url != null && tls == null))) {
+    if (byCertificate && (temporary.signed || key != null || (!startsNodes() && tls == null))) {
       return "--by-certificate replaces --signed and --key; with --url it requires --tls";
     }
-    if (url == null) {
+    if (startsNodes()) {
       return key == null && serverPid == null
-          ? null
+          ? temporary.problem(nodes())
           : "--key and --server-pid require --url; for a temporary node use --signed";
     }
-    boolean http = "http".equals(url.getScheme()) || isSecure();
-    if (url.getHost() == null || !http || !isPort(port())) {
-      return "--url must be http://HOST:PORT or https://HOST:PORT, the port 1 … "
-          + PORT_MAX
-          + ", not "
-          + url;
+    for (URI url : urls) {
+      boolean http = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
+      if (url.getHost() == null || !http || !isPort(ServerAddress.port(url))) {
+        return "--url must be http://HOST:PORT or https://HOST:PORT, the port 1 … "
+            + PORT_MAX
+            + ", not "
+            + url;
+      }
+      if (!url.getScheme().equals(urls.get(0).getScheme())) {
+        return "--url must not mix http:// and https://";
+      }
+      if (urls.indexOf(url) != urls.lastIndexOf(url)) {
+        return "--url names " + url + " twice";
+      }
     }
     if (tls != null && !isSecure()) {
       return "--tls requires an address that starts with https://";
@@ -382,9 +368,9 @@ public final class DriverOptions {
     if (signed() && key == null) {
       return "--key must name the private key that signs the requests to --url";
     }
-    return withoutCassandra || serve || nodes() != 1
+    return temporary.withoutCassandra || temporary.serve || nodes() != 1
         ? "--without-cassandra, --serve and several nodes are only for temporary nodes, not for --url"
-        : null;
+        : temporary.problemWithUrl();
   }
 
   /** An error message for an option out of range, or null. */

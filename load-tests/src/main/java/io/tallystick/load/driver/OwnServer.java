@@ -4,6 +4,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Launcher;
 import io.tallystick.base.process.NodeProcess;
+import io.tallystick.config.tls.ClientTls;
 import io.tallystick.config.tls.DevCertificates;
 import io.tallystick.load.process.GroupPlan;
 import io.tallystick.load.process.Network;
@@ -14,25 +15,35 @@ import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.PublicKeyInfo;
 import io.tallystick.protocol.key.SigningKey;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
 
 /**
  * A temporary node or group for a run, with its data in a new folder. It is stopped and removed at
- * the end. In a group the load goes to the leader, and the server's figures exclude the followers
- * and Cassandra.
+ * the end. In a group the report's "server" is the leader.
  */
 final class OwnServer implements AutoCloseable {
   private final Launcher launcher;
   private final Path folder;
   private final RunFiles files;
-  private Runnable stop = () -> {};
+  private NodeProcess node;
+  private NodeGroup group;
+  private Path key;
+  private Path tls;
 
-  OwnServer(Path root, long seed) {
-    launcher = Launcher.in(root);
-    folder = RunFolder.of(null, launcher.folder(), "load", seed);
+  /**
+   * @param root the checkout whose nodes run
+   * @param folder must not exist
+   */
+  OwnServer(Path root, Path folder) {
+    this.launcher = Launcher.in(root);
+    this.folder = folder;
     String problem = RunFolder.problem(folder);
     if (problem != null) {
       throw TallystickException.of(ErrorKind.UNPROCESSABLE, "folder_exists", problem);
@@ -40,68 +51,109 @@ final class OwnServer implements AutoCloseable {
     files = RunFiles.of(folder);
   }
 
-  /** Starts what the options require, and sets their URL, process id, key and TLS folder. */
-  void start(DriverOptions options) throws IOException {
+  /**
+   * Starts what the options require.
+   *
+   * @param javaOptions of every node
+   */
+  void start(DriverOptions options, List<String> javaOptions) throws IOException {
     Files.createDirectories(folder);
+    SigningKey operator = SigningKey.generate();
+    if (options.signed()) {
+      key = folder.resolve("operator.pem");
+      KeyFile.write(key, operator);
+    }
     if (options.nodes() == 1 && !options.startsWithTls()) {
-      startNode(options);
+      startNode(options.temporary, javaOptions);
     } else {
-      startGroup(options);
+      startGroup(options, operator, javaOptions);
     }
   }
 
-  private void startNode(DriverOptions options) throws IOException {
+  private void startNode(TemporaryNodeOptions options, List<String> javaOptions) {
     List<String> more =
         new ArrayList<>(options.withoutCassandra ? List.of("--without-cassandra") : List.of());
-    Path key = options.signed() ? folder.resolve("operator.pem") : null;
     if (key != null) {
-      KeyFile.write(key, SigningKey.generate());
       more.addAll(List.of("--security", "signed", "--operator-key", key.toString()));
     }
-    NodeProcess node =
-        NodeProcess.start(launcher, folder.resolve("data"), 0, folder.resolve("node.log"), more)
+    if (options.config != null) {
+      more.addAll(List.of("--config", options.config.toAbsolutePath().toString()));
+    }
+    Launcher own = launcher.withJavaOptions(javaOptions);
+    node =
+        NodeProcess.start(own, folder.resolve("data"), 0, folder.resolve("node.log"), more)
             .requireReady();
-    stop = node::close;
-    options.url = node.url();
-    options.serverPid = node.pid();
-    options.key = key;
   }
 
-  private void startGroup(DriverOptions options) throws IOException {
-    GroupPlan plan = GroupPlan.of(options.nodes(), 0, folder);
+  private void startGroup(DriverOptions options, SigningKey operator, List<String> javaOptions)
+      throws IOException {
+    GroupPlan plan = GroupPlan.of(options.nodes(), 0, folder).with(javaOptions);
     if (options.signed() || options.byCertificate) {
-      SigningKey operator = SigningKey.generate();
       plan = plan.signedBy(operator);
-      if (options.signed()) {
-        options.key = folder.resolve("operator.pem");
-        KeyFile.write(options.key, operator);
-      }
       if (options.startsWithTls()) {
-        options.tls = createCertificates(operator);
-        plan = plan.over(options.tls);
+        createCertificates(operator);
+        plan = plan.over(tls);
       }
     }
-    NodeGroup group = NodeGroup.start(plan, launcher, Network.LOOPBACK, !options.withoutCassandra);
-    stop = group::close;
-    int leader = group.awaitLeader();
-    options.url = plan.url(leader);
-    options.serverPid = group.process(leader).pid();
+    group =
+        NodeGroup.start(
+            plan,
+            launcher,
+            Network.LOOPBACK,
+            !options.temporary.withoutCassandra,
+            Optional.ofNullable(options.temporary.config));
   }
 
-  /** Returns the folder that {@link GroupPlan#over} requires. */
-  private Path createCertificates(SigningKey operator) throws IOException {
-    Path tls = folder.resolve("tls");
+  /** Creates the folder that {@link GroupPlan#over} requires. */
+  private void createCertificates(SigningKey operator) throws IOException {
+    tls = folder.resolve("tls");
     DevCertificates certificates = new DevCertificates();
     certificates.make(tls, 1, List.of());
     KeyFile.write(tls.resolve("tls.key"), operator);
     certificates.issue(
         tls, PublicKeyInfo.of(operator.publicKey()), "operator", tls.resolve("tls.crt"));
-    return tls;
+  }
+
+  /**
+   * The nodes, the current leader first.
+   *
+   * @param spread whether all of them receive load, or only the leader
+   */
+  Target target(boolean spread) {
+    List<Target.Node> nodes = new ArrayList<>();
+    if (group == null) {
+      nodes.add(new Target.Node("node 1", node.url(), OptionalLong.of(node.pid())));
+    } else {
+      int leader = group.awaitLeader();
+      for (int number : group.plan().numbers()) {
+        nodes.add(
+            number == leader ? 0 : nodes.size(),
+            new Target.Node(
+                "node " + number + (number == leader ? " (leader)" : ""),
+                group.plan().url(number),
+                OptionalLong.of(group.process(number).pid())));
+      }
+    }
+    List<URI> urls = nodes.stream().limit(spread ? nodes.size() : 1).map(Target.Node::url).toList();
+    return new Target(urls, nodes, key, tls == null ? null : ClientTls.of(tls));
+  }
+
+  /** The options with which another program reaches the nodes. */
+  String connectionOptions(boolean spread) {
+    return "--url "
+        + target(spread).urls().stream().map(URI::toString).collect(Collectors.joining(","))
+        + (key == null ? "" : " --key " + key)
+        + (tls == null ? "" : " --tls " + tls);
   }
 
   @Override
   public void close() throws IOException {
-    stop.run();
+    if (node != null) {
+      node.close();
+    }
+    if (group != null) {
+      group.close();
+    }
     files.close();
     files.remove();
   }

@@ -1,9 +1,11 @@
 package io.tallystick.load.driver;
 
-import io.tallystick.load.http.RequestHead;
 import io.tallystick.load.process.Sleep;
-import io.tallystick.load.wire.SplitMix64;
+import io.tallystick.node.crypto.NativeCrypto;
+import io.tallystick.protocol.key.KeyFile;
+import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.signature.RequestSigner;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.HdrHistogram.Histogram;
 
 /** One run: starts, monitors and stops the connections, and returns the measurements. */
-final class Run {
+final class Run implements AutoCloseable {
   static final int TRANSFER_CODE = 1;
 
   /** Processors per connection thread: most are left to the server. */
@@ -34,6 +36,7 @@ final class Run {
       Histogram processorWaitMicros) {}
 
   private final DriverOptions options;
+  private final Target target;
   private final int ledgerNumber;
   private final ServerMeter meter;
   private final ServerView view;
@@ -41,24 +44,32 @@ final class Run {
   private final RequestSigner signer;
   private final AccountIds accountIds;
 
-  /**
-   * @param signer signs every request; null for none
-   */
-  Run(
-      DriverOptions options,
-      RequestSigner signer,
-      int ledgerNumber,
-      ServerMeter meter,
-      ServerView view,
-      PrintWriter progressOut) {
+  /** Creates the ledger and the accounts, unless the options say that they exist. */
+  Run(DriverOptions options, Target target, PrintWriter progressOut) throws IOException {
     this.options = options;
-    this.signer = signer;
-    this.ledgerNumber = ledgerNumber;
-    this.meter = meter;
-    this.view = view;
+    this.target = target;
+    this.signer = target.key() == null ? null : signer(KeyFile.read(target.key()));
+    this.ledgerNumber = Setup.prepare(options, target, signer, progressOut);
+    this.meter = new ServerMeter(target);
+    this.view = new ServerView(target, signer);
     this.progressOut = progressOut;
     accountIds =
         AccountIds.of(options.participant, options.scenario.firstAccount(), options.accounts());
+  }
+
+  /** The driver's own signatures must cost little; the Java client signs as in an application. */
+  private RequestSigner signer(SigningKey key) {
+    return options.scenario.usesClient() ? new RequestSigner(key) : NativeCrypto.get().signer(key);
+  }
+
+  /** Runs once and reports. */
+  RunReport report(long seed) {
+    return new RunReport(options, target, seed, run(seed));
+  }
+
+  @Override
+  public void close() {
+    view.close();
   }
 
   Measured run(long seed) {
@@ -67,29 +78,22 @@ final class Run {
     List<WorkerStats> stats = new ArrayList<>();
     AtomicLong nextIndex = new AtomicLong();
     SecondLatency.Gathering latencies = new SecondLatency.Gathering();
-    long graceEndNanos = window.endNanos() + options.graceSeconds * Window.NANOS_PER_SECOND;
-    List<WorkerLoop> loops = new ArrayList<>();
-    for (List<RequestWriter> requests : requestsOfThreads(seed)) {
-      // One per thread: it takes 0.5 MB, and there may be 1,000 connections.
-      WorkerStats measured = new WorkerStats(window, options.open(), latencies);
-      stats.add(measured);
-      loops.add(
-          new WorkerLoop(
-              options.url,
-              options.certificates(),
-              requests.stream()
-                  .map(one -> new Worker(pacing(window, nextIndex), one, measured))
-                  .toList(),
-              graceEndNanos));
-    }
+    Workload workload = new Workload(options, signer, accountIds, ledgerNumber, seed);
+    Routes routes = new Routes(target.urls());
+    List<WorkerLoop> loops = loops(workload, routes, window, nextIndex, latencies, stats);
     List<Thread> threads = new ArrayList<>();
     for (WorkerLoop loop : loops) {
       threads.add(new Thread(loop, "connections-" + threads.size()));
     }
     if (options.scenario.usesClient()) {
       stats.add(new WorkerStats(window, false, latencies));
-      RowSource rows = rowSource(seed, 0, new AtomicLong(1));
-      threads.add(new Thread(new ClientLoop(options, signer, rows, window, stats.get(0)), "calls"));
+      ClientLoop calls =
+          new ClientLoop(options, target, signer, workload.rows(0), window, stats.get(0));
+      threads.add(new Thread(calls, "calls"));
+    } else if (routes.size() > 1) {
+      Runnable watch =
+          new RecoveryWatch(routes, view::isReady, () -> window.over(System.nanoTime()));
+      threads.add(new Thread(watch, "recovery-watch"));
     }
     ProcessorWait processorWait = new ProcessorWait(window);
     threads.add(new Thread(processorWait, "processor-wait"));
@@ -107,7 +111,7 @@ final class Run {
     Threads.join(threads.toArray(new Thread[0]));
     rethrow(loops);
     if (options.open()) {
-      stats.add(neverSent(window, nextIndex.get(), graceEndNanos));
+      stats.add(neverSent(window, nextIndex.get(), graceEndNanos(window)));
     }
     return new Measured(
         window,
@@ -132,20 +136,34 @@ final class Run {
     return stats;
   }
 
-  /** Request writers of all connections, grouped by the thread that serves them. */
-  private List<List<RequestWriter>> requestsOfThreads(long seed) {
-    AtomicLong nextOrderedId = new AtomicLong(1);
+  /** Divides the connections among threads, and adds each thread's statistics to {@code stats}. */
+  private List<WorkerLoop> loops(
+      Workload workload,
+      Routes routes,
+      Window window,
+      AtomicLong nextIndex,
+      SecondLatency.Gathering latencies,
+      List<WorkerStats> stats) {
     int connections = options.scenario.usesClient() ? 0 : options.connections();
     int processors = Runtime.getRuntime().availableProcessors();
     int threads = Math.min(Math.max(1, processors / PROCESSORS_PER_THREAD), connections);
-    List<List<RequestWriter>> all = new ArrayList<>();
+    List<WorkerLoop> loops = new ArrayList<>();
     for (int thread = 0; thread < threads; thread++) {
-      all.add(new ArrayList<>());
+      // One per thread: it takes 0.5 MB, and there may be 1,000 connections.
+      WorkerStats measured = new WorkerStats(window, options.open(), latencies);
+      stats.add(measured);
+      List<Worker> workers = new ArrayList<>();
       for (int i = thread; i < connections; i += threads) {
-        all.get(thread).add(requests(seed, i, nextOrderedId));
+        RequestWriter requests = workload.requests(i, routes.url(routes.home(i)));
+        workers.add(new Worker(pacing(window, nextIndex), requests, measured, routes, i));
       }
+      loops.add(new WorkerLoop(routes, target.certificates(), workers, graceEndNanos(window)));
     }
-    return all;
+    return loops;
+  }
+
+  private long graceEndNanos(Window window) {
+    return window.endNanos() + options.graceSeconds * Window.NANOS_PER_SECOND;
   }
 
   private static void rethrow(List<WorkerLoop> loops) {
@@ -154,59 +172,6 @@ final class Run {
         throw loop.failure();
       }
     }
-  }
-
-  private AccountDraw accountDraw(long seed) {
-    Scenario scenario = options.scenario;
-    return AccountDraw.of(
-        scenario.firstAccount(), options.accounts(), scenario.zipfExponent(), seed);
-  }
-
-  private RowSource rowSource(long seed, int index, AtomicLong nextOrderedId) {
-    long own = SplitMix64.derive(seed, index);
-    IdSource ids =
-        options.ids == DriverOptions.Ids.ordered
-            ? IdSource.ordered(SplitMix64.derive(seed, -1) >>> 1, nextOrderedId)
-            : IdSource.random(SplitMix64.derive(own, 1));
-    int rows = options.rows();
-    Scenario scenario = options.scenario;
-    RowSource source =
-        new UniformRows(
-            ids, SplitMix64.derive(own, 2), scenario.firstAccount(), options.accounts());
-    source =
-        scenario.zipfExponent() == 0
-            ? source
-            : new DrawnRows(source, accountDraw(SplitMix64.derive(own, 3)));
-    return switch (scenario.shape()) {
-      case SINGLE_PHASE -> source;
-      case TWO_PHASE -> new TwoPhaseRows(source, rows);
-      case ESCROW ->
-          new EscrowRows(
-              new TwoPhaseRows(source, rows), scenario.chainRows(), scenario.firstAccount());
-      case LINKED -> new LinkedRows(source, scenario.chainRows());
-    };
-  }
-
-  private RequestWriter requests(long seed, int index, AtomicLong nextOrderedId) {
-    long own = SplitMix64.derive(seed, index);
-    Scenario scenario = options.scenario;
-    RowSource source = rowSource(seed, index, nextOrderedId);
-    int rows = options.rows();
-    RequestWriter writes =
-        scenario.encoding() == Scenario.Encoding.BINARY
-            ? new BinaryRequests(options.url, source, accountIds, rows, ledgerNumber, TRANSFER_CODE)
-            : new JsonRequests(options.url, source, rows, options.ledger, TRANSFER_CODE);
-    if (signer != null) {
-      return new SignedRequests(writes, signer, RequestHead.PATH);
-    }
-    return scenario.reads()
-        ? new MixedRequests(
-            writes,
-            options.url,
-            scenario.readPercent(),
-            accountDraw(SplitMix64.derive(own, 5)),
-            SplitMix64.derive(own, 4))
-        : writes;
   }
 
   private Pacing pacing(Window window, AtomicLong nextIndex) {

@@ -31,12 +31,14 @@ final class RunReport {
 
   private final DriverOptions options;
   private final Run.Measured measured;
+  private final Target target;
   private final long seed;
   private final WorkerStats total;
   private final ResultCounts whole = new ResultCounts();
 
-  RunReport(DriverOptions options, long seed, Run.Measured measured) {
+  RunReport(DriverOptions options, Target target, long seed, Run.Measured measured) {
     this.options = options;
+    this.target = target;
     this.seed = seed;
     this.measured = measured;
     total = new WorkerStats(measured.window(), options.open(), new SecondLatency.Gathering());
@@ -124,6 +126,8 @@ final class RunReport {
     addAnswers(root);
     addHeights(root);
     addProcesses(root);
+    new NodeFigures(target, measured.before(), measured.after())
+        .addTo(root, total.steadyResults().created() / seconds);
     ArrayNode perSecond = root.putArray("transfers_by_second");
     for (int second = 0; second < measured.window().seconds(); second++) {
       perSecond.add(measured.progress().settled(second));
@@ -139,11 +143,13 @@ final class RunReport {
     if (options.open()) {
       root.put("rate", options.rate);
     }
-    root.put("signed", options.signed());
+    root.put("signed", target.key() != null);
     root.put("by_certificate", options.byCertificate);
     if (options.nodes() > 1) {
       root.put("nodes", options.nodes());
     }
+    ArrayNode urls = root.putArray("urls");
+    target.urls().forEach(url -> urls.add(url.toString()));
     root.put("connections", options.connections());
     root.put("rows_per_request", options.rows());
     root.put("accounts", options.accounts());
@@ -192,6 +198,7 @@ final class RunReport {
     ObjectNode codes = root.putObject("http_problems");
     total.problems().forEach(codes::put);
     root.put("connection_errors", total.connectionErrors());
+    root.put("failovers", total.failovers());
     root.put("unanswered_requests", total.unansweredRequests());
     if (options.open()) {
       root.put("never_sent_requests", total.neverSentRequests());

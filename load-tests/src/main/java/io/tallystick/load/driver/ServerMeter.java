@@ -3,45 +3,42 @@ package io.tallystick.load.driver;
 import com.sun.management.OperatingSystemMXBean;
 import io.tallystick.load.process.ProcFs;
 import java.lang.management.ManagementFactory;
+import java.util.List;
 import java.util.OptionalLong;
 
-/** Measures the driver itself, the server and its Cassandra child. */
+/** Measures the driver itself, the nodes, and the first node's Cassandra child. */
 final class ServerMeter {
   /**
-   * One sample of all three.
+   * One sample of all of them.
    *
    * @param nanos when, {@link System#nanoTime()}
+   * @param nodes in the order of {@link Target#nodes}
    */
-  record Reading(long nanos, long driverCpuNanos, ProcessUse server, ProcessUse cassandra) {}
+  record Reading(long nanos, long driverCpuNanos, List<ProcessUse> nodes, ProcessUse cassandra) {
+    ProcessUse server() {
+      return nodes.get(0);
+    }
+  }
 
   private final OperatingSystemMXBean system =
       ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-  private final OptionalLong server;
+  private final List<OptionalLong> pids;
 
-  ServerMeter(OptionalLong server) {
-    this.server = server;
-  }
-
-  /** The meter of the server with a process id, otherwise of the one listening on a local port. */
-  static ServerMeter of(Long pid, String host, int port) {
-    if (pid != null) {
-      return new ServerMeter(OptionalLong.of(pid));
-    }
-    boolean local = host.equals("localhost") || host.equals("::1") || host.startsWith("127.");
-    return new ServerMeter(local ? ProcFs.listener(port) : OptionalLong.empty());
+  ServerMeter(Target target) {
+    this.pids = target.nodes().stream().map(Target.Node::pid).toList();
   }
 
   Reading read() {
     OptionalLong cassandra =
-        server.isPresent() ? ProcFs.cassandraOf(server.getAsLong()) : OptionalLong.empty();
+        server().isPresent() ? ProcFs.cassandraOf(server().getAsLong()) : OptionalLong.empty();
     return new Reading(
         System.nanoTime(),
         system.getProcessCpuTime(),
-        ProcessUse.of(server),
+        pids.stream().map(ProcessUse::of).toList(),
         ProcessUse.of(cassandra));
   }
 
   OptionalLong server() {
-    return server;
+    return pids.get(0);
   }
 }

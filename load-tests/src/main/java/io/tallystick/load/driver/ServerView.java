@@ -1,49 +1,76 @@
 package io.tallystick.load.driver;
 
-import io.tallystick.load.http.JsonClient;
+import io.tallystick.base.TallystickException;
+import io.tallystick.client.LedgerClient;
 import io.tallystick.load.process.Sleep;
 import io.tallystick.protocol.signature.RequestSigner;
-import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLContext;
 
-/** Queries a server under load. An overloaded, frozen or stopped server leaves gaps. */
+/** Queries the servers under load. An overloaded, frozen or stopped server leaves gaps. */
 final class ServerView implements AutoCloseable {
   /**
    * Less than the sampling interval of a second, so that a frozen server does not delay the run.
    */
-  private static final long ANSWER_MS_MAX = 900;
+  private static final Duration ANSWER_MAX = Duration.ofMillis(900);
 
   private static final long POLL_MS = 50;
 
-  private final JsonClient client;
+  private final List<URI> urls;
+  private final Map<URI, LedgerClient> clients = new HashMap<>();
+  private int asked;
 
   /**
-   * @param certificates for TLS; null for none
    * @param signer signs every request; null for none
    */
-  ServerView(URI server, SSLContext certificates, RequestSigner signer) {
-    this.client = new JsonClient(server, certificates, signer, ANSWER_MS_MAX);
+  ServerView(Target target, RequestSigner signer) {
+    urls = target.nodes().stream().map(Target.Node::url).toList();
+    for (URI url : urls) {
+      clients.put(
+          url,
+          LedgerClient.connect(
+              target
+                  .client(List.of(url), signer)
+                  .answerWithin(ANSWER_MAX)
+                  .retryFor(Duration.ZERO)));
+    }
   }
 
-  /** The server's heights and lag; null if it does not respond in time. */
+  /** A node's heights and lag; null if it does not respond in time, and the next is asked then. */
   NodeStatus status() {
     try {
-      JsonClient.Answer answer = client.get("/v1/status");
-      return answer.ok() ? NodeStatus.of(answer.body()) : null;
-    } catch (IOException e) {
+      return NodeStatus.of(clients.get(urls.get(asked)).api().get("/v1/status"));
+    } catch (TallystickException refusedOrSilent) {
+      asked = (asked + 1) % urls.size();
       return null;
     }
   }
 
-  /** Total garbage collection pauses since its start, in seconds. */
+  /** Any thread. */
+  boolean isReady(URI node) {
+    return text(node, "/health/ready").isPresent();
+  }
+
+  /** The first node's total garbage collection pauses since its start, in seconds. */
   OptionalDouble pausedSeconds() {
+    return asked == 0
+        ? text(urls.get(0), "/metrics").map(GcPauses::total).orElse(OptionalDouble.empty())
+        : OptionalDouble.empty();
+  }
+
+  private Optional<String> text(URI node, String path) {
     try {
-      return client.text("/metrics").map(GcPauses::total).orElse(OptionalDouble.empty());
-    } catch (IOException e) {
-      return OptionalDouble.empty();
+      return Optional.of(
+          new String(clients.get(node).api().getBytes(path, "*/*"), StandardCharsets.UTF_8));
+    } catch (TallystickException refusedOrSilent) {
+      return Optional.empty();
     }
   }
 
@@ -70,6 +97,6 @@ final class ServerView implements AutoCloseable {
 
   @Override
   public void close() {
-    client.close();
+    clients.values().forEach(LedgerClient::close);
   }
 }

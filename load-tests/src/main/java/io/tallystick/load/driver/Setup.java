@@ -3,11 +3,15 @@ package io.tallystick.load.driver;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.base.process.Waiting;
 import io.tallystick.load.http.JsonClient;
 import io.tallystick.load.process.Required;
 import io.tallystick.load.process.Sleep;
+import io.tallystick.protocol.signature.RequestSigner;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.function.Supplier;
 
 /** Declares the ledger and creates the accounts of a run, unless they exist. */
@@ -25,6 +29,31 @@ public record Setup(JsonClient client) {
       "{\"version\":0,\"transfer_max\":1000000,\"windows\":["
           + "{\"seconds\":60,\"count_max\":1000000000},"
           + "{\"seconds\":86400,\"amount_max\":1000000000000000}]}";
+
+  /** Prepares a run, and returns the number of its ledger. */
+  static int prepare(
+      DriverOptions options, Target target, RequestSigner signer, PrintWriter progress)
+      throws IOException {
+    Supplier<JsonClient> clients =
+        () ->
+            new JsonClient(
+                target.urls().get(0), target.certificates(), signer, options.graceSeconds * 1000L);
+    int ledger;
+    try (JsonClient client = clients.get()) {
+      ledger = new Setup(client).ledger(options.ledger);
+    }
+    if (!options.noSetup) {
+      long start = System.nanoTime();
+      accountsInParallel(clients, options.scenario, options.ledger, options.accounts(), 2);
+      progress.printf(
+          Locale.ROOT,
+          "%,d accounts ready after %,d ms%n",
+          options.accounts(),
+          Waiting.msSince(start));
+      progress.flush();
+    }
+    return ledger;
+  }
 
   /** Declares a currency ledger of scale 2 and returns its number. */
   public int ledger(String code) throws IOException {

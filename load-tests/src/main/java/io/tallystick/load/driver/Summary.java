@@ -33,10 +33,14 @@ record Summary(JsonNode figures, PrintWriter out) {
     if (!figures.path("http_problems").isEmpty()) {
       line("               requests refused as %s", figures.path("http_problems"));
     }
+    if (number("failovers") > 0) {
+      line("               %,d requests were resent to another node", number("failovers"));
+    }
     heights();
     process("driver");
     process("server");
     process("cassandra");
+    nodes();
     line(
         "  processors   an idle thread waits for one p99 %.2f ms   p99.9 %.2f ms   max %.2f ms",
         decimal("processor_wait_p99_ms"),
@@ -66,6 +70,21 @@ record Summary(JsonNode figures, PrintWriter out) {
           figures.path("rate_held").asBoolean() ? "held" : "not held",
           number("behind_at_end_requests"),
           number("never_sent_requests"));
+    }
+  }
+
+  private void nodes() {
+    for (JsonNode node : figures.path("by_node")) {
+      if (node.has("cpu_cores")) {
+        String name = node.path("node").asText();
+        line(
+            "  CPU time     %,.2f µs a transfer on %s%s",
+            node.path("cpu_us_per_transfer").asDouble(),
+            name,
+            figures.path("by_node").size() > 1 && name.equals(text("busiest_node"))
+                ? ", the busiest"
+                : "");
+      }
     }
   }
 

@@ -1,6 +1,7 @@
 package io.tallystick.load.driver;
 
 import io.tallystick.load.http.PolledConnection;
+import io.tallystick.load.http.RequestHead;
 import io.tallystick.load.http.ResponseParser;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -10,6 +11,9 @@ import java.util.concurrent.TimeUnit;
  * One connection: sends, waits, counts. After a 429, a 5xx or a broken connection, a request is
  * resent with the same ids until it succeeds; its latency counts from its first attempt. It never
  * waits itself: {@link WorkerLoop} calls it when there is something to do.
+ *
+ * <p>With several URLs it moves to another node after a 5xx, a broken connection or silence, and
+ * returns when its own node is ready again.
  */
 final class Worker {
   private static final long FIRST_BACK_OFF_MS = 5;
@@ -17,6 +21,9 @@ final class Worker {
 
   /** An older request is signed again, since servers accept signatures for a minute. */
   private static final long AGE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+
+  /** Doubles with each silence of one request, so that a slow cluster can still answer it. */
+  private static final long FIRST_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private static final int OK = 200;
   private static final int TOO_MANY_REQUESTS = 429;
@@ -26,6 +33,12 @@ final class Worker {
   private final Pacing pacing;
   private final RequestWriter requests;
   private final WorkerStats stats;
+  private final Routes routes;
+  private final int number;
+  private int node;
+  private boolean inFlight;
+  private long sentNanos;
+  private long patienceNanos;
   private PolledConnection connection;
   private ByteBuffer request;
   private long madeNanos;
@@ -34,10 +47,22 @@ final class Worker {
   private long wakeNanos;
   private long backOffMs;
 
-  Worker(Pacing pacing, RequestWriter requests, WorkerStats stats) {
+  /**
+   * @param requests addressed to the connection's {@link Routes#home}
+   * @param number of the connection in its run
+   */
+  Worker(Pacing pacing, RequestWriter requests, WorkerStats stats, Routes routes, int number) {
+    this.routes = routes;
+    this.number = number;
+    this.node = routes.home(number);
     this.pacing = pacing;
     this.requests = requests;
     this.stats = stats;
+  }
+
+  /** The node that it currently sends to. */
+  int node() {
+    return node;
   }
 
   /** Prepares the first request; returns whether there is one. */
@@ -47,7 +72,12 @@ final class Worker {
   }
 
   private boolean prepare() {
+    int home = routes.home(number);
+    if (node != home && !routes.isAvoided(home)) {
+      moveTo(home);
+    }
     request = requests.next();
+    patienceNanos = FIRST_PATIENCE_NANOS;
     madeNanos = System.nanoTime();
     meantNanos = pacing.next();
     wakeNanos = meantNanos;
@@ -73,10 +103,16 @@ final class Worker {
       madeNanos = nowNanos;
     }
     try {
-      connection.send(request);
+      connection.send(
+          node == routes.home(number)
+              ? request
+              : RequestHead.readdressed(request, routes.url(node)));
+      inFlight = true;
+      sentNanos = nowNanos;
       return true;
     } catch (IOException e) {
       stats.connectionError();
+      moveOn();
       backOff(0);
       return false;
     }
@@ -98,16 +134,51 @@ final class Worker {
       }
       return answered(answer, System.nanoTime());
     } catch (IOException e) {
+      inFlight = false;
       stats.connectionError();
+      moveOn();
       backOff(0);
       return Progress.WAITS_FOR_TIME;
     }
   }
 
+  /**
+   * Moves on if the request in flight has waited too long at a node that answers no other request
+   * either. Returns whether it did; {@link #wakeNanos} has changed then.
+   *
+   * @param heardNanos when that node last answered a connection of this thread
+   */
+  boolean leavesSilentNode(long nowNanos, long heardNanos) {
+    if (!inFlight || Math.min(nowNanos - sentNanos, nowNanos - heardNanos) < patienceNanos) {
+      return false;
+    }
+    inFlight = false;
+    patienceNanos *= 2;
+    moveOn();
+    backOff(0);
+    return true;
+  }
+
+  private void moveOn() {
+    if (routes.size() > 1) {
+      stats.failover();
+      moveTo(routes.leave(node, number));
+    }
+  }
+
+  private void moveTo(int other) {
+    node = other;
+    connection.moveTo(routes.url(other));
+  }
+
   private Progress answered(ResponseParser answer, long doneNanos) {
+    inFlight = false;
     stats.status(answer.status());
     if (answer.status() != OK) {
       stats.problem(ProblemCode.of(answer.bodyText()));
+    }
+    if (answer.status() >= SERVER_ERROR) {
+      moveOn();
     }
     if (again(answer.status())) {
       backOff(Math.min(answer.retryAfterMs(), BACK_OFF_MS_MAX));

@@ -1,5 +1,6 @@
 package io.tallystick.load.driver;
 
+import io.tallystick.base.process.Waiting;
 import io.tallystick.load.http.PolledConnection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -7,6 +8,7 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -33,12 +35,13 @@ final class WorkerLoop implements Runnable {
   /** A selector waits whole milliseconds; shorter waits are short sleeps. */
   private static final long SELECT_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(2);
 
-  /** How often it checks for the end of the run. */
+  /** How often it checks for the end of the run and for silent nodes. */
   private static final long LOOK_MS = 100;
 
   private static final int READ_BYTES = 256 * 1024;
 
-  private final URI server;
+  private final Routes routes;
+  private final long[] heardNanos;
   private final SSLContext certificates;
   private final List<Worker> workers;
   private final long graceEndNanos;
@@ -51,8 +54,9 @@ final class WorkerLoop implements Runnable {
    * @param certificates for TLS; null for none
    * @param graceEndNanos when unanswered requests are given up
    */
-  WorkerLoop(URI server, SSLContext certificates, List<Worker> workers, long graceEndNanos) {
-    this.server = server;
+  WorkerLoop(Routes routes, SSLContext certificates, List<Worker> workers, long graceEndNanos) {
+    this.routes = routes;
+    this.heardNanos = new long[routes.size()];
     this.certificates = certificates;
     this.workers = workers;
     this.graceEndNanos = graceEndNanos;
@@ -68,14 +72,21 @@ final class WorkerLoop implements Runnable {
     try (Selector selector = Selector.open()) {
       ByteBuffer in = ByteBuffer.allocateDirect(READ_BYTES);
       for (Worker worker : workers) {
+        URI server = routes.url(worker.node());
         if (worker.begin(new PolledConnection(server, certificates, selector, in, worker))) {
           active.add(worker);
           waiting.add(worker);
         }
       }
+      long checkedNanos = System.nanoTime();
+      Arrays.fill(heardNanos, checkedNanos);
       while (!active.isEmpty() && System.nanoTime() - graceEndNanos < 0) {
         sendWhatIsDue();
         select(selector);
+        if (routes.size() > 1 && Waiting.msSince(checkedNanos) >= LOOK_MS) {
+          checkedNanos = System.nanoTime();
+          leaveSilentNodes(checkedNanos);
+        }
       }
       active.forEach(Worker::giveUp);
     } catch (IOException e) {
@@ -84,6 +95,14 @@ final class WorkerLoop implements Runnable {
       failure = e;
     } finally {
       workers.forEach(Worker::close);
+    }
+  }
+
+  private void leaveSilentNodes(long nowNanos) {
+    for (Worker worker : active) {
+      if (worker.leavesSilentNode(nowNanos, heardNanos[worker.node()])) {
+        waiting.add(worker);
+      }
     }
   }
 
@@ -117,6 +136,9 @@ final class WorkerLoop implements Runnable {
 
   private void goOn(SelectionKey key) {
     Worker worker = (Worker) key.attachment();
+    if (key.isReadable()) {
+      heardNanos[worker.node()] = System.nanoTime();
+    }
     switch (worker.goOn()) {
       case WAITS_FOR_TIME -> waiting.add(worker);
       case OVER -> active.remove(worker);

@@ -32,6 +32,7 @@ final class WorkerStats {
   private long steadyRequests;
   private long steadyReads;
   private long connectionErrors;
+  private long failovers;
   private long unanswered;
   private long neverSent;
   private long sentAfterEnd;
@@ -106,6 +107,11 @@ final class WorkerStats {
     connectionErrors++;
   }
 
+  /** Counts a request that is resent to another node. */
+  void failover() {
+    failovers++;
+  }
+
   /**
    * Records a request that was sent and given up without a response.
    *
@@ -149,6 +155,7 @@ final class WorkerStats {
     steadyRequests += other.steadyRequests;
     steadyReads += other.steadyReads;
     connectionErrors += other.connectionErrors;
+    failovers += other.failovers;
     unanswered += other.unanswered;
     neverSent += other.neverSent;
     sentAfterEnd += other.sentAfterEnd;
@@ -214,6 +221,10 @@ final class WorkerStats {
 
   long connectionErrors() {
     return connectionErrors;
+  }
+
+  long failovers() {
+    return failovers;
   }
 
   /** Requests sent but unanswered at the end of the run. */

@@ -15,13 +15,13 @@ import javax.net.ssl.SSLContext;
  * so that one thread serves many connections. Confined to that thread.
  */
 public final class PolledConnection implements AutoCloseable {
-  private final URI server;
   private final SSLContext certificates;
-  private final InetSocketAddress address;
   private final Selector selector;
   private final ByteBuffer in;
   private final Object owner;
   private final ResponseParser response = new ResponseParser();
+  private URI server;
+  private InetSocketAddress address;
   private ByteBuffer request;
   private SelectionKey key;
   private TlsChannel tls;
@@ -66,6 +66,13 @@ public final class PolledConnection implements AutoCloseable {
       close();
       throw e;
     }
+  }
+
+  /** Closes the socket and abandons its request; the next request goes to another server. */
+  public void moveTo(URI other) {
+    close();
+    server = other;
+    address = ServerAddress.of(other);
   }
 
   private void open() throws IOException {

@@ -1,6 +1,8 @@
 package io.tallystick.load.http;
 
+import io.tallystick.base.Checks;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
@@ -17,6 +19,11 @@ public final class RequestHead {
 
   /** Path for submitting transfers. */
   public static final String PATH = "/v1/transfers";
+
+  private static final String HOST_FIELD = "\r\nHost: ";
+
+  /** The host is the first field, and a name has at most 253 characters. */
+  private static final int HOST_WITHIN_BYTES = 1_024;
 
   private RequestHead() {}
 
@@ -65,6 +72,23 @@ public final class RequestHead {
             + "\r\n"
             + lines(more)
             + "\r\n");
+  }
+
+  /** A copy of a whole request, addressed to another server. Signatures do not cover the host. */
+  public static ByteBuffer readdressed(ByteBuffer request, URI server) {
+    byte[] all = new byte[request.limit()];
+    request.get(0, all);
+    String start =
+        new String(all, 0, Math.min(all.length, HOST_WITHIN_BYTES), StandardCharsets.ISO_8859_1);
+    int from = start.indexOf(HOST_FIELD) + HOST_FIELD.length();
+    int to = start.indexOf('\r', from);
+    Checks.that(from >= HOST_FIELD.length() && to > 0, "a request names its host");
+    byte[] host = bytes(host(server));
+    return ByteBuffer.allocate(all.length - (to - from) + host.length)
+        .put(all, 0, from)
+        .put(host)
+        .put(all, to, all.length - to)
+        .flip();
   }
 
   /** Headers as text. */

@@ -19,6 +19,7 @@ import io.tallystick.config.tls.ClientTls;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,8 +83,12 @@ public final class NodeGroup implements AutoCloseable {
         .api();
   }
 
-  private static String settings(GroupPlan plan) {
+  private static String settings(GroupPlan plan, Optional<Path> config) {
     return SETTINGS
+        + config
+            .map(file -> ConfigUtil.quoteString(file.toAbsolutePath().toString()))
+            .map("include required(file(%s))\n"::formatted)
+            .orElse("")
         + plan.tls()
             .map(tls -> ConfigUtil.quoteString(tls.resolve("node-1").toString()))
             .map(TLS_SETTINGS::formatted)
@@ -98,8 +103,19 @@ public final class NodeGroup implements AutoCloseable {
   public static NodeGroup start(
       GroupPlan plan, Launcher launcher, Network network, boolean withCassandra)
       throws IOException {
+    return start(plan, launcher, network, withCassandra, Optional.empty());
+  }
+
+  /** The same with a settings file, which overrides the defaults of a cluster on one machine. */
+  public static NodeGroup start(
+      GroupPlan plan,
+      Launcher launcher,
+      Network network,
+      boolean withCassandra,
+      Optional<Path> config)
+      throws IOException {
     Files.createDirectories(plan.folder().root());
-    Files.writeString(plan.folder().settings(), settings(plan));
+    Files.writeString(plan.folder().settings(), settings(plan, config));
     SharedCassandra cassandra =
         withCassandra
             ? SharedCassandra.start(

@@ -12,7 +12,7 @@ import picocli.CommandLine;
 @Tag("ci")
 final class RunTest {
   @Test
-  void aSecondsLatenciesExcludeTheWaitForAMissingStatus() {
+  void aSecondsLatenciesExcludeTheWaitForAMissingStatus() throws Exception {
     try (FakeServer server = new FakeServer(0)) {
       server.silentStatus();
       DriverCommand command = new DriverCommand();
@@ -22,9 +22,7 @@ final class RunTest {
                   .concat(" --warm-up 0 --seconds 2 --accounts 20")
                   .split(" "));
       DriverOptions options = command.options;
-      try (ServerView view = new ServerView(options.url, null, null)) {
-        ServerMeter meter = ServerMeter.of(null, options.url.getHost(), options.port());
-        Run run = new Run(options, null, 978, meter, view, new PrintWriter(new StringWriter()));
+      try (Run run = new Run(options, Target.of(options), new PrintWriter(new StringWriter()))) {
         Run.Measured measured = run.run(1);
         long first = measured.samples().get(1).latency().count();
         long second = measured.samples().get(2).latency().count();

@@ -71,12 +71,12 @@ final class SaturationTest {
 
   private static ObjectNode figures(
       MachineUse before, MachineUse after, NodeStatus first, NodeStatus last) {
-    ServerMeter.Reading start = new ServerMeter.Reading(0, 0, NONE, NONE);
+    ServerMeter.Reading start = new ServerMeter.Reading(0, 0, List.of(NONE), NONE);
     ServerMeter.Reading end =
         new ServerMeter.Reading(
             10 * SECOND,
             SECOND / 2,
-            new ProcessUse(1, 12 * SECOND, 0, 0),
+            List.of(new ProcessUse(1, 12 * SECOND, 0, 0)),
             new ProcessUse(1, SECOND, 0, 0));
     ObjectNode figures = new ObjectMapper().createObjectNode();
     new Saturation(

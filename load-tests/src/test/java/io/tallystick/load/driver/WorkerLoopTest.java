@@ -66,18 +66,22 @@ final class WorkerLoopTest {
   }
 
   /** A connection whose requests are due at these times after the start. */
-  private WorkerStats connection(String name, long... dueNanos) {
+  private WorkerStats connection(ScriptedServer server, String name, long... dueNanos) {
     WorkerStats measured = new WorkerStats(window, true, new SecondLatency.Gathering());
     int[] drawn = {0};
     Pacing pacing =
         () -> drawn[0] == dueNanos.length ? Pacing.OVER : startNanos + dueNanos[drawn[0]++];
-    workers.add(new Worker(pacing, new Numbered(name), measured));
+    workers.add(new Worker(pacing, new Numbered(name), measured, routes(server), 0));
     stats.add(measured);
     return measured;
   }
 
+  private static Routes routes(ScriptedServer server) {
+    return new Routes(List.of(server.url()));
+  }
+
   private WorkerLoop run(ScriptedServer server, long graceNanos) {
-    WorkerLoop loop = new WorkerLoop(server.url(), null, workers, startNanos + graceNanos);
+    WorkerLoop loop = new WorkerLoop(routes(server), null, workers, startNanos + graceNanos);
     loop.run();
     return loop;
   }
@@ -88,7 +92,7 @@ final class WorkerLoopTest {
       empty("503 Away"), HANG_UP, empty("429 Full"), empty("504 Unknown"), OK, empty("400 Bad"), OK
     };
     try (ScriptedServer server = new ScriptedServer(script)) {
-      WorkerStats measured = connection("a", 0, 0, 0);
+      WorkerStats measured = connection(server, "a", 0, 0, 0);
       assertThat(run(server, 30 * SECOND).failure()).isNull();
       String first = "GET /a-1 HTTP/1.1";
       assertThat(server.requests())
@@ -108,7 +112,7 @@ final class WorkerLoopTest {
     try (ScriptedServer server = new ScriptedServer(OK)) {
       TreeSet<String> expected = new TreeSet<>();
       for (int i = 0; i < connections; i++) {
-        connection("c" + i, SECOND / 50, SECOND / 20);
+        connection(server, "c" + i, SECOND / 50, SECOND / 20);
         expected.add("GET /c" + i + "-1 HTTP/1.1");
         expected.add("GET /c" + i + "-2 HTTP/1.1");
       }
@@ -127,7 +131,7 @@ final class WorkerLoopTest {
   void whatWasPreparedLongBeforeItLeavesIsRenewed() throws Exception {
     try (ScriptedServer server = new ScriptedServer(OK);
         Selector selector = Selector.open()) {
-      connection("slow", 0, 30 * SECOND);
+      connection(server, "slow", 0, 30 * SECOND);
       Worker worker = workers.get(0);
       worker.begin(
           new PolledConnection(
@@ -153,7 +157,7 @@ final class WorkerLoopTest {
   void aConnectionThatIsClosedWhileItRestsAnswersNothing() throws Exception {
     try (ScriptedServer server = new ScriptedServer(OK + HANG_UP);
         Selector selector = Selector.open()) {
-      WorkerStats measured = connection("rests", 0, 0, 0);
+      WorkerStats measured = connection(server, "rests", 0, 0, 0);
       Worker worker = workers.get(0);
       worker.begin(
           new PolledConnection(
@@ -176,7 +180,7 @@ final class WorkerLoopTest {
   @Test
   void aLatencyCountsFromWhenTheRequestWasDueHoweverOftenItWasSent() throws Exception {
     try (ScriptedServer server = new ScriptedServer(empty("503 Away\r\nRetry-After: 1"), OK)) {
-      WorkerStats measured = connection("late", 0);
+      WorkerStats measured = connection(server, "late", 0);
       assertThat(run(server, 30 * SECOND).failure()).isNull();
       assertThat(measured.latencyMicros().getMinValue()).isGreaterThanOrEqualTo(1_000_000);
     }
@@ -185,7 +189,7 @@ final class WorkerLoopTest {
   @Test
   void whatIsNotAnsweredInTimeIsGivenUpAndCounted() throws Exception {
     try (ScriptedServer server = new ScriptedServer(SILENCE)) {
-      WorkerStats silent = connection("silent", 0, 0);
+      WorkerStats silent = connection(server, "silent", 0, 0);
       assertThat(run(server, 5 * SECOND).failure()).isNull();
       assertThat(System.nanoTime() - startNanos).isGreaterThanOrEqualTo(5 * SECOND);
       assertThat(silent.unansweredRequests()).isEqualTo(1);
@@ -196,7 +200,7 @@ final class WorkerLoopTest {
   @Test
   void anAnswerThatIsNotHttpEndsTheRunWithItsReason() throws Exception {
     try (ScriptedServer server = new ScriptedServer(empty("nonsense"))) {
-      connection("a", 0);
+      connection(server, "a", 0);
       assertThat(run(server, 30 * SECOND).failure())
           .isInstanceOf(TallystickException.class)
           .hasMessageContaining("nonsense");
