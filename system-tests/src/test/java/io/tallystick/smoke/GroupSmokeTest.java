@@ -30,6 +30,21 @@ class GroupSmokeTest {
             () -> assertThat(node.get("/health/ready").body()).contains("\"status\":\"ready\""));
   }
 
+  /** A profile must tell the threads apart by the 15 characters that Linux keeps of a name. */
+  private static void assertDistinct(ThreadNames threads) {
+    assertThat(threads.kinds())
+        .contains("akka-default", "akka-internal", "akka-cluster", "akka-selector", "http")
+        .contains("ring-ingress", "ring-apply", "ring-seal", "raft-actor", "raft-log")
+        .contains("journal-writer", "journal-cql", "cassandra-io");
+    assertThat(threads.names())
+        .filteredOn(name -> name.matches("(tallystick|pool|Thread)-.*"))
+        .as("threads with a library's default name")
+        .containsExactly("tallystick-sche");
+    assertThat(threads.names())
+        .filteredOn(name -> name.matches("(akka|ring|raft|http)-.*"))
+        .doesNotHaveDuplicates();
+  }
+
   @Test
   void theSurvivorsOfAKilledLeaderKeepItsTransferAndSettleMore() throws Exception {
     Keyspace journal = SharedCassandra.keyspace();
@@ -63,6 +78,7 @@ class GroupSmokeTest {
               () ->
                   group.node(group.awaitLeader()).status().path("journalled_height").asLong()
                       >= height);
+      ThreadNames.of(next.process().handle()).ifPresent(GroupSmokeTest::assertDistinct);
     }
   }
 }

@@ -83,9 +83,7 @@ public final class OrderingNode {
       SettledElsewhere settled) {
     settings.check(transport);
     OrderingState state = new OrderingState(settings.initialMembers());
-    ExecutorService background =
-        Executors.newSingleThreadExecutor(
-            new DaemonThreads("ordering-files-" + settings.owner().group()));
+    ExecutorService background = Executors.newSingleThreadExecutor(new DaemonThreads("raft-files"));
     ActorRef<OrderingCommand> actor =
         system.systemActorOf(
             OrderingActor.create(settings, state, transport, background),

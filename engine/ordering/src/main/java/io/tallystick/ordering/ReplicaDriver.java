@@ -58,7 +58,7 @@ final class ReplicaDriver {
         events,
         new GroupCommitter(
             store,
-            "ordering-log-" + settings.owner().group(),
+            "raft-log",
             nanos -> state.onForced.accept(nanos),
             events::durable,
             events::failed),

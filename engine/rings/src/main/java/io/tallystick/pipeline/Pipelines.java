@@ -78,8 +78,8 @@ public final class Pipelines implements AutoCloseable {
     this.parts = parts;
     PipelineSettings settings = parts.settings();
     long logIndex = parts.recovered().logIndex();
-    ThreadFactory threads = new RingThreads();
-    background = Executors.newScheduledThreadPool(1, new DaemonThreads("background"));
+    ThreadFactory threads = new RingThreads("ring-apply", "ring-seal", "ring-ingress");
+    background = Executors.newScheduledThreadPool(1, new DaemonThreads("ring-background"));
     commitRing = new CommitRing(settings.commitSlots(), wait(settings), threads, failures);
     stages =
         new Stages(

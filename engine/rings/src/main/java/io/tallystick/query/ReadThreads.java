@@ -32,7 +32,7 @@ final class ReadThreads implements AutoCloseable {
             30,
             TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(waitingMax),
-            new DaemonThreads(name));
+            DaemonThreads.numbered(name));
     pool.allowCoreThreadTimeOut(true);
     return pool;
   }

@@ -45,7 +45,7 @@ final class ReadAhead {
             IDLE_S_MAX,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
-            new DaemonThreads("archive-fetch"));
+            DaemonThreads.numbered("archive-get"));
     threads.allowCoreThreadTimeOut(true);
   }
 

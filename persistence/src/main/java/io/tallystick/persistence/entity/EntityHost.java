@@ -213,8 +213,7 @@ public final class EntityHost implements AutoCloseable {
       try (CqlSession session = JournalSessions.open(settings)) {
         JournalSchema.createEntities(session, settings);
       }
-      system =
-          ActorSystem.create(guardian(), "tallystick-entities", JournalConfig.ownSystem(settings));
+      system = ActorSystem.create(guardian(), "entities", JournalConfig.ownSystem(settings));
     }
     return system;
   }

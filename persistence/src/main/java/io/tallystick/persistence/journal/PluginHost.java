@@ -30,8 +30,7 @@ final class PluginHost implements AutoCloseable {
   private final ActorSystem<Open> system;
 
   PluginHost(JournalSettings settings) {
-    system =
-        ActorSystem.create(guardian(), "tallystick-journal", JournalConfig.ownSystem(settings));
+    system = ActorSystem.create(guardian(), "journal", JournalConfig.ownSystem(settings));
   }
 
   /** Starts a persistent actor that replaces the previous one. */

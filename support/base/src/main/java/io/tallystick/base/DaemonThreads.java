@@ -1,11 +1,12 @@
 package io.tallystick.base;
 
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Creates daemon threads, which do not keep the process alive.
  *
- * @param name shown in thread dumps and profiles
+ * @param name shown in thread dumps and profiles; Linux shows only its first 15 characters
  * @param priority {@link Thread#MIN_PRIORITY} to {@link Thread#MAX_PRIORITY}
  */
 public record DaemonThreads(String name, int priority) implements ThreadFactory {
@@ -16,6 +17,12 @@ public record DaemonThreads(String name, int priority) implements ThreadFactory 
   /** Low-priority threads for background work. */
   public static DaemonThreads behindTheScenes(String name) {
     return new DaemonThreads(name, Thread.MIN_PRIORITY);
+  }
+
+  /** For a pool: appends "-1", "-2" and so on to the name. */
+  public static ThreadFactory numbered(String name) {
+    AtomicInteger count = new AtomicInteger();
+    return work -> new DaemonThreads(name + "-" + count.incrementAndGet()).newThread(work);
   }
 
   @Override

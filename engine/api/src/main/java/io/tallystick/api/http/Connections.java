@@ -74,7 +74,7 @@ public final class Connections extends ChannelInitializer<SocketChannel> {
             1,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
-            new DaemonThreads("tls-handshake"));
+            DaemonThreads.numbered("handshake"));
     pool.allowCoreThreadTimeOut(true);
     return pool;
   }

@@ -24,7 +24,7 @@ public final class KeptPort implements PortBinder {
   public synchronized CompletionStage<Listener> bind(
       EventLoopGroup threads, String host, int port, IntFunction<ChannelHandler> serving) {
     if (bound == null) {
-      bound = Listener.bindPaused(Listener.newThread("port"), host, port);
+      bound = Listener.bindPaused(Listener.newThread("kept-port"), host, port);
     }
     return bound
         .whenComplete(

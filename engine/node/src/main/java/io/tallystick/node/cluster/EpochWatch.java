@@ -31,7 +31,7 @@ final class EpochWatch implements AutoCloseable {
   private final Map<Integer, EpochVerdict> verdicts = new HashMap<>();
 
   private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(new DaemonThreads("epochs"));
+      Executors.newSingleThreadScheduledExecutor(new DaemonThreads("epoch-watch"));
 
   /**
    * @param listed number of nodes in the list of peers

@@ -48,7 +48,7 @@ final class MemberAnnouncer implements AutoCloseable {
   private final FormatsFile formats;
   private final Departures departures;
   private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(new DaemonThreads("members"));
+      Executors.newSingleThreadScheduledExecutor(new DaemonThreads("member-announce"));
   private volatile Ordering ordering;
   private volatile MembershipManager manager;
   private volatile LeaderFitness fitness;

@@ -92,7 +92,7 @@ final class ReplicaService implements MemberService, AutoCloseable {
             0,
             TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(READS_WAITING_MAX),
-            new DaemonThreads("batches-for-peers"));
+            DaemonThreads.numbered("peer-batches"));
   }
 
   void founded(Founding newFounding) {

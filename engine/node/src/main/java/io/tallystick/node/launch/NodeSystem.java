@@ -103,6 +103,7 @@ public final class NodeSystem {
     Config own =
         ConfigFactory.parseString(
             """
+            include required(classpath("tallystick-dispatchers.conf"))
             akka {
               loglevel = WARNING
               loggers = ["akka.event.slf4j.Slf4jLogger"]

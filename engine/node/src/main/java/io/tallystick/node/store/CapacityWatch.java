@@ -44,7 +44,7 @@ public final class CapacityWatch implements AutoCloseable {
     this.admission = admission;
     this.backlogBytes = backlogBytes;
     this.ledgerBytes = ledgerBytes;
-    this.timer = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("watch"));
+    this.timer = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("capacity-watch"));
     // The first check runs immediately, so that a node that starts with a full disk neither accepts
     // bodies nor leads.
     look();

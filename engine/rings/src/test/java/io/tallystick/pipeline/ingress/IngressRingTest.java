@@ -26,7 +26,7 @@ class IngressRingTest {
           new Admission(),
           flight,
           new ParkingWaitStrategy(),
-          new RingThreads(),
+          new RingThreads("ring-ingress"),
           (slot, sequence, endOfBatch) -> seen.add(slot.body.rows() + (endOfBatch ? " end" : "")),
           failures);
 
