@@ -25,8 +25,7 @@ record NodeInterval(ServerMetrics.Node before, ServerMetrics.Node after) {
     }
     if (Stream.of(STAGE_COUNT, ROWS_COUNT, MESSAGES).noneMatch(this::has)) {
       return Optional.of(
-          "/metrics has no stage times; releases up to 0.6 and gateways that forward over HTTP"
-              + " record none");
+          "/metrics has no stage times; gateways and releases up to 0.6 record none");
     }
     return Optional.empty();
   }

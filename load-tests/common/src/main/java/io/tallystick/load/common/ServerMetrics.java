@@ -3,6 +3,7 @@ package io.tallystick.load.common;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.ApiClient;
+import io.tallystick.client.Retries;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +30,8 @@ public record ServerMetrics(List<Node> nodes) {
 
   /**
    * Reads all nodes at the same time, so that a silent one does not delay the others' readings. A
-   * node that cannot be read is returned with its problem.
+   * node that cannot be read is returned with its problem, and is not retried: a late reading would
+   * be of another moment.
    *
    * @param clients one for each node, each with a single URL; their timeouts bound the wait
    */
@@ -50,7 +52,7 @@ public record ServerMetrics(List<Node> nodes) {
   private static Node node(ApiClient client) {
     String url = client.base().toString();
     try {
-      byte[] text = client.getBytes("/metrics", "text/plain");
+      byte[] text = client.askingAgain(Retries.of(0)).getBytes("/metrics", "text/plain");
       return Node.of(url, new String(text, StandardCharsets.UTF_8));
     } catch (TallystickException failure) {
       boolean refused =

@@ -62,7 +62,8 @@ public final class Stages {
         (problem, urls) -> notes.add(leftOut + String.join(", ", urls) + ": " + problem + "."));
     if (meanMs(Stage.RESPONSE.label()).isEmpty()) {
       if (!nodes.isEmpty() || notes.isEmpty()) {
-        notes.add(0, "The nodes that were read timed no request with transfers during the run.");
+        notes.add(
+            0, "The nodes that were read timed no request with transfers; gateways time none.");
       }
       return json.put("unavailable", String.join(" ", notes));
     }

@@ -2,10 +2,12 @@ package io.tallystick.load.common;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.sun.net.httpserver.HttpServer;
-import io.tallystick.client.ApiClient;
+import io.tallystick.client.ClientOptions;
+import io.tallystick.client.LedgerClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -35,7 +37,11 @@ final class ServerMetricsTest {
     server.start();
     try {
       URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-      return ServerMetrics.read(List.of(new ApiClient(url)));
+      ClientOptions options =
+          ClientOptions.of(url).onRetry((failure, pauseMs) -> fail("a reading is not retried"));
+      try (LedgerClient client = LedgerClient.connect(options)) {
+        return ServerMetrics.read(List.of(client.api()));
+      }
     } finally {
       server.stop(0);
     }
