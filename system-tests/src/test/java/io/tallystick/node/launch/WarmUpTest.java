@@ -65,6 +65,7 @@ class WarmUpTest {
       assertThat(operator.get("/v1/status").body()).contains("\"records\":2,\"accounts\":0,");
       assertThat(operator.get("/metrics").body())
           .contains("tallystick_transfers_total{result=\"created\"} 0.0")
+          .contains("tallystick_warmed_up 1.0")
           .doesNotContain("method=\"POST\"");
     }
   }

@@ -1,6 +1,7 @@
 package io.tallystick.node.launch;
 
 import akka.actor.typed.ActorSystem;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import io.tallystick.api.ApiServer;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
@@ -112,11 +113,12 @@ public final class EmbeddedLauncher implements NodeLauncher {
         new NodeFolder(options.data()), startsChild(options, configuration.settings().cassandra()));
     requirePort(options, configuration.settings().http());
     requireJavaForChild(options, configuration.settings().cassandra());
-    WarmUp.run(configuration.settings(), progress);
+    MeterBinder warmUp = WarmUp.run(configuration.settings(), progress);
     if (!place.isAlone()) {
-      return ReplicaNode.start(options, configuration, wallNanos, progress);
+      return ReplicaNode.start(options, configuration, wallNanos, progress, warmUp);
     }
-    return LocalNode.start(options, configuration, wallNanos, progress, false);
+    return LocalNode.start(
+        options, configuration, wallNanos, progress, false, ProcessParts.SINGLE_RUN.with(warmUp));
   }
 
   /** A gateway with URLs of ledger nodes forwards everything and is not part of the cluster. */
@@ -128,8 +130,7 @@ public final class EmbeddedLauncher implements NodeLauncher {
       requireUnsigned(settings.security());
       requirePeers(member);
       requireCa(settings);
-      WarmUp.run(settings, progress);
-      return GatewayNode.start(options, configuration, progress);
+      return GatewayNode.start(options, configuration, progress, WarmUp.run(settings, progress));
     }
     if (member) {
       throw TallystickException.of(
@@ -138,8 +139,7 @@ public final class EmbeddedLauncher implements NodeLauncher {
           "a gateway with URLs of ledger nodes (--ledger, gateway.ledger-urls) is not part of"
               + " their cluster: omit either --peers or the URLs");
     }
-    WarmUp.run(settings, progress);
-    return RelayNode.start(options, configuration, progress);
+    return RelayNode.start(options, configuration, progress, WarmUp.run(settings, progress));
   }
 
   /**

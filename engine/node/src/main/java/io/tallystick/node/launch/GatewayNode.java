@@ -1,6 +1,7 @@
 package io.tallystick.node.launch;
 
 import akka.actor.typed.ActorSystem;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tallystick.api.client.ReplicaClient;
@@ -41,12 +42,19 @@ final class GatewayNode {
 
   /** Starts the node; if a part fails, stops those already started. */
   static RunningNode start(
-      NodeOptions options, NodeConfiguration configuration, StartProgress progress) {
-    return EdgeNode.start(node -> run(node, options, configuration, progress));
+      NodeOptions options,
+      NodeConfiguration configuration,
+      StartProgress progress,
+      MeterBinder warmUp) {
+    return EdgeNode.start(node -> run(node, options, configuration, progress, warmUp));
   }
 
   private static void run(
-      EdgeNode node, NodeOptions options, NodeConfiguration configuration, StartProgress progress) {
+      EdgeNode node,
+      NodeOptions options,
+      NodeConfiguration configuration,
+      StartProgress progress,
+      MeterBinder warmUp) {
     NodeSettings settings = configuration.settings();
     NodeOptions.Place place = options.place();
     ActorSystem<Void> system = NodeSystem.start(place, configuration);
@@ -75,6 +83,7 @@ final class GatewayNode {
     NodeHttp http = new NodeHttp(options, settings);
     ApiSettings api = http.settings();
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    warmUp.bindTo(registry);
     ServedEdge gateway =
         NodeHttp.opened(
             Gateway.start(

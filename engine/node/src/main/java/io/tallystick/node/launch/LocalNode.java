@@ -91,22 +91,14 @@ public final class LocalNode implements RunningNode {
   /** Starts a node; if a part fails, stops those already started. */
   public static LocalNode start(
       NodeOptions options, NodeConfiguration configuration, StartProgress progress) {
-    return start(options, configuration, WallClock::nowNanos, progress, false);
+    return start(
+        options, configuration, WallClock::nowNanos, progress, false, ProcessParts.SINGLE_RUN);
   }
 
   /**
    * @param wallNanos clock for timestamps, nanoseconds since 1970
    * @param behind whether this replica was told that the leader's log no longer covers its position
    */
-  public static LocalNode start(
-      NodeOptions options,
-      NodeConfiguration configuration,
-      LongSupplier wallNanos,
-      StartProgress progress,
-      boolean behind) {
-    return start(options, configuration, wallNanos, progress, behind, ProcessParts.SINGLE_RUN);
-  }
-
   static LocalNode start(
       NodeOptions options,
       NodeConfiguration configuration,

@@ -149,6 +149,14 @@ final class NodeMeters {
         settings.journal()::backlogBytesMax);
   }
 
+  static void bindWarmUp(MeterRegistry registry, boolean completed) {
+    gauge(
+        registry,
+        "tallystick.warmed.up",
+        "1 if the process had its warm-up before it began to serve",
+        () -> completed ? 1 : 0);
+  }
+
   static void bind(MeterRegistry registry, NodeStatus status) {
     gauge(
         registry,

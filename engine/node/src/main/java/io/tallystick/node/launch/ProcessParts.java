@@ -9,4 +9,14 @@ record ProcessParts(PortBinder apiPort, PortBinder healthPort, MeterBinder meter
   /** For a node that never restarts within its process. */
   static final ProcessParts SINGLE_RUN =
       new ProcessParts(Listener::bind, Listener::bind, registry -> {});
+
+  ProcessParts with(MeterBinder more) {
+    return new ProcessParts(
+        apiPort,
+        healthPort,
+        registry -> {
+          meters.bindTo(registry);
+          more.bindTo(registry);
+        });
+  }
 }

@@ -1,6 +1,7 @@
 package io.tallystick.node.launch;
 
 import akka.actor.typed.ActorSystem;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tallystick.api.client.ReplicaClient;
@@ -23,12 +24,19 @@ final class RelayNode {
 
   /** Starts the node; if a part fails, stops those already started. */
   static RunningNode start(
-      NodeOptions options, NodeConfiguration configuration, StartProgress progress) {
-    return EdgeNode.start(node -> run(node, options, configuration, progress));
+      NodeOptions options,
+      NodeConfiguration configuration,
+      StartProgress progress,
+      MeterBinder warmUp) {
+    return EdgeNode.start(node -> run(node, options, configuration, progress, warmUp));
   }
 
   private static void run(
-      EdgeNode node, NodeOptions options, NodeConfiguration configuration, StartProgress progress) {
+      EdgeNode node,
+      NodeOptions options,
+      NodeConfiguration configuration,
+      StartProgress progress,
+      MeterBinder warmUp) {
     NodeSettings settings = configuration.settings();
     ActorSystem<Void> system = NodeSystem.startWithoutRemoting(configuration);
     node.stopLater("actor system", () -> NodeSystem.stop(system));
@@ -36,6 +44,7 @@ final class RelayNode {
     NodeHttp http = new NodeHttp(options, settings);
     ApiSettings api = http.settings();
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    warmUp.bindTo(registry);
     ServedEdge relay =
         NodeHttp.opened(
             Relay.start(

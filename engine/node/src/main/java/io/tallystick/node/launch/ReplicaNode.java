@@ -1,5 +1,6 @@
 package io.tallystick.node.launch;
 
+import io.micrometer.core.instrument.binder.MeterBinder;
 import io.tallystick.config.NodeConfiguration;
 import io.tallystick.node.NodeExit;
 import io.tallystick.node.NodeOptions;
@@ -50,12 +51,13 @@ final class ReplicaNode implements RunningNode {
       NodeOptions options,
       NodeConfiguration configuration,
       LongSupplier wallNanos,
-      StartProgress progress) {
+      StartProgress progress,
+      MeterBinder warmUp) {
     Restarts restarts = new Restarts(new NodeHttp(options, configuration.settings()));
+    ProcessParts process = restarts.process().with(warmUp);
     LocalNode first;
     try {
-      first =
-          LocalNode.start(options, configuration, wallNanos, progress, false, restarts.process());
+      first = LocalNode.start(options, configuration, wallNanos, progress, false, process);
     } catch (RuntimeException | Error problem) {
       restarts.close();
       throw problem;
@@ -70,7 +72,7 @@ final class ReplicaNode implements RunningNode {
               wallNanos,
               step -> LOG.info("restarting: {}", step),
               behind,
-              restarts.process());
+              process);
         };
     return new ReplicaNode(first, again, restarts::close);
   }

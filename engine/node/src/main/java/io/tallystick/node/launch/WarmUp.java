@@ -3,6 +3,7 @@ package io.tallystick.node.launch;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.NodeConfiguration;
@@ -50,6 +51,7 @@ final class WarmUp {
   private final NodeSettings real;
   private final CountDownLatch removed = new CountDownLatch(1);
   private volatile boolean stopping;
+  private boolean completed;
 
   private WarmUp(NodeSettings real) {
     this.real = real;
@@ -58,14 +60,18 @@ final class WarmUp {
   /**
    * Warms this process up, unless that is turned off or pointless.
    *
+   * @return the gauge that shows whether it did
    * @throws TallystickException {@code stopped_at_start} if the process is ending
    */
-  static void run(NodeSettings real, StartProgress progress) {
+  static MeterBinder run(NodeSettings real, StartProgress progress) {
+    WarmUp warmUp = new WarmUp(real);
     if (real.start().warmUpMs() > 0
         && isUseful(Runtime.getRuntime().maxMemory(), highestCompilerTier())) {
       progress.step("warming up (TALLYSTICK_WARM_UP=off skips this; see start.warm-up)");
-      new WarmUp(real).runUntilSignal(progress);
+      warmUp.runUntilSignal(progress);
     }
+    boolean completed = warmUp.completed;
+    return registry -> NodeMeters.bindWarmUp(registry, completed);
   }
 
   static boolean isUseful(long heapBytes, int highestCompilerTier) {
@@ -120,6 +126,7 @@ final class WarmUp {
     Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
     try (WarmUpFolder folder = WarmUpFolder.in(temporary)) {
       progress.step("warmed up with " + settle(folder.path()));
+      completed = true;
     } catch (IOException | RuntimeException problem) {
       LOG.warn("the warm-up in {} failed; starting without it: {}", temporary, problem.toString());
     } finally {
