@@ -5,8 +5,9 @@ import io.tallystick.base.process.LogEnd;
 import io.tallystick.base.process.NodeProcess;
 import io.tallystick.base.process.Waiting;
 import io.tallystick.campaign.history.Findings;
+import io.tallystick.campaign.history.NodeClients;
 import io.tallystick.cli.cluster.NodeView;
-import io.tallystick.load.http.JsonClient;
+import io.tallystick.client.LedgerClient;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -36,9 +37,9 @@ public record NodeCheck(Findings findings) {
    */
   public long awaitCaughtUp(String when, URI node, boolean journal) throws IOException {
     long start = System.nanoTime();
-    try (JsonClient client = new JsonClient(node)) {
+    try (LedgerClient client = NodeClients.of(node)) {
       while (true) {
-        NodeView view = new NodeView(1, node, 0, client.require("/v1/status"), "");
+        NodeView view = new NodeView(1, node, 0, client.api().get("/v1/status"), "");
         long passedMs = Waiting.msSince(start);
         if (view.sealed() == view.settled() && (!journal || view.journalled() == view.settled())) {
           return passedMs;

@@ -3,8 +3,9 @@ package io.tallystick.campaign.fault;
 import io.tallystick.base.process.NodeProcess;
 import io.tallystick.campaign.history.HistoryCheck;
 import io.tallystick.campaign.history.LoadSession;
+import io.tallystick.campaign.history.NodeClients;
+import io.tallystick.client.LedgerClient;
 import io.tallystick.load.driver.NodeStatus;
-import io.tallystick.load.http.JsonClient;
 import io.tallystick.load.process.ProcFs;
 import io.tallystick.load.process.Programs;
 import io.tallystick.load.process.Sleep;
@@ -29,7 +30,7 @@ final class CassandraPaused implements FaultCase {
     List<FaultResult> results = new ArrayList<>();
     try (NodeProcess node = bench.start(data);
         LoadSession session = bench.load(node, record);
-        JsonClient client = new JsonClient(node.url())) {
+        LedgerClient client = NodeClients.of(node.url())) {
       Sleep.forMs(bench.options().seconds * 1_000L);
       OptionalLong cassandra = ProcFs.cassandraOf(node.pid());
       if (cassandra.isEmpty()) {
@@ -47,14 +48,15 @@ final class CassandraPaused implements FaultCase {
   }
 
   private static FaultResult pause(
-      FaultBench bench, JsonClient client, LoadSession session, long cassandra) throws IOException {
+      FaultBench bench, LedgerClient client, LoadSession session, long cassandra)
+      throws IOException {
     String what = "Cassandra suspended for " + bench.options().pausedSeconds + " s";
-    NodeStatus before = NodeStatus.read(client);
+    NodeStatus before = status(client);
     Programs.freeze(cassandra);
     NodeStatus during;
     try {
       Sleep.forMs(bench.options().pausedSeconds * 1_000L);
-      during = NodeStatus.read(client);
+      during = status(client);
     } finally {
       Programs.thaw(cassandra);
     }
@@ -78,7 +80,11 @@ final class CassandraPaused implements FaultCase {
     return new FaultResult(what, good ? FaultResult.WENT_ON : FaultResult.WRONG, detail);
   }
 
-  private static FaultResult catchUp(FaultBench bench, NodeProcess node, JsonClient client)
+  private static NodeStatus status(LedgerClient client) {
+    return NodeStatus.of(client.api().get("/v1/status"));
+  }
+
+  private static FaultResult catchUp(FaultBench bench, NodeProcess node, LedgerClient client)
       throws IOException {
     String what = "Cassandra resumed";
     long before = bench.findings().count();
@@ -89,7 +95,7 @@ final class CassandraPaused implements FaultCase {
         String.format(
             Locale.ROOT,
             "journalled through %,d after %,d ms",
-            NodeStatus.read(client).journalledHeight(),
+            status(client).journalledHeight(),
             passedMs));
   }
 }

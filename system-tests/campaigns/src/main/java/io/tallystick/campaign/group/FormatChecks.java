@@ -31,7 +31,8 @@ record FormatChecks(GroupPlan plan, Findings findings) {
   private static final int OK = 200;
   private static final int UNAVAILABLE = 503;
 
-  JsonClient operator(int node) {
+  /** Not the Java client, which would hide the HTTP statuses that are checked here. */
+  private JsonClient operator(int node) {
     return new JsonClient(plan.url(node), plan.operator().orElse(null));
   }
 

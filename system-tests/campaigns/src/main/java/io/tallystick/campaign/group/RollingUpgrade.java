@@ -7,7 +7,8 @@ import io.tallystick.campaign.history.Findings;
 import io.tallystick.campaign.history.HistoryCheck;
 import io.tallystick.campaign.history.LoadPlan;
 import io.tallystick.campaign.history.LoadSession;
-import io.tallystick.load.http.JsonClient;
+import io.tallystick.campaign.history.NodeClients;
+import io.tallystick.client.LedgerClient;
 import io.tallystick.load.process.GroupPlan;
 import io.tallystick.load.process.NodeGroup;
 import java.io.IOException;
@@ -156,7 +157,7 @@ final class RollingUpgrade implements AutoCloseable {
     check.awaitWhole(when);
     check.awaitLevel(when);
     HistoryCheck history = HistoryCheck.ofGroup(record(), findings, false);
-    try (JsonClient client = formats.operator(1)) {
+    try (LedgerClient client = NodeClients.of(plan.url(1), plan.operator())) {
       history.check(plan.data(1), client);
     }
     tell(history.rowsChecked() + " acknowledged rows exist, " + history.records() + " records");

@@ -2,27 +2,25 @@ package io.tallystick.campaign.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.tallystick.load.driver.Setup;
-import io.tallystick.load.http.JsonClient;
+import io.tallystick.client.ApiClient;
 import io.tallystick.protocol.Id;
-import java.io.IOException;
 import java.util.Map;
 
 /** Compares the balances that the server reports with those of the replay, and their totals. */
-record BalanceCheck(JsonClient client, Findings findings) {
+record BalanceCheck(ApiClient client, Findings findings) {
   private static final String[] FIELDS = {
     "debits_pending", "debits_posted", "credits_pending", "credits_posted"
   };
 
   /** Checks every account and the ledger's totals. No request may be in flight. */
-  void check(NaiveReplay model, String ledger) throws IOException {
+  void check(NaiveReplay model, String ledger) {
     long[] sums = new long[FIELDS.length];
     for (Map.Entry<Id, NaiveReplay.Account> account : model.accounts().entrySet()) {
       NaiveReplay.Account is = account.getValue();
       long[] expected = {is.debitsPending, is.debitsPosted, is.creditsPending, is.creditsPosted};
       compare(
           "account " + account.getKey(),
-          client.require("/v1/accounts/" + account.getKey().toHex()),
+          client.get("/v1/accounts/" + account.getKey().toHex()),
           expected);
       for (int i = 0; i < sums.length; i++) {
         sums[i] += expected[i];
@@ -34,8 +32,8 @@ record BalanceCheck(JsonClient client, Findings findings) {
     compare("ledger " + ledger, ledger(ledger), sums);
   }
 
-  private JsonNode ledger(String code) throws IOException {
-    for (JsonNode row : Setup.rows(client.require("/v1/ledgers"))) {
+  private JsonNode ledger(String code) {
+    for (JsonNode row : client.get("/v1/ledgers").path("ledgers")) {
       if (row.path("code").asText().equals(code)) {
         return row;
       }

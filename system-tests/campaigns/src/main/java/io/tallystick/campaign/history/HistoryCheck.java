@@ -1,7 +1,7 @@
 package io.tallystick.campaign.history;
 
+import io.tallystick.client.LedgerClient;
 import io.tallystick.load.driver.NodeStatus;
-import io.tallystick.load.http.JsonClient;
 import io.tallystick.load.process.Sleep;
 import io.tallystick.protocol.Id;
 import java.io.IOException;
@@ -52,13 +52,13 @@ public final class HistoryCheck {
 
   /** Checks everything since the last call, on a node that runs on the given folder. */
   public NodeStatus check(Path data, URI server) throws IOException {
-    try (JsonClient client = new JsonClient(server)) {
+    try (LedgerClient client = NodeClients.of(server)) {
       return check(data, client);
     }
   }
 
   /** The same with a client of that node. */
-  public NodeStatus check(Path data, JsonClient client) throws IOException {
+  public NodeStatus check(Path data, LedgerClient client) throws IOException {
     memory.readOn(record);
     NodeStatus status = walkAndCompareBalances(data, client);
     answers.check();
@@ -67,17 +67,17 @@ public final class HistoryCheck {
   }
 
   /** Holds expire even while balances are read, so this starts again if there is a new batch. */
-  private NodeStatus walkAndCompareBalances(Path data, JsonClient client) throws IOException {
+  private NodeStatus walkAndCompareBalances(Path data, LedgerClient client) throws IOException {
     for (int attempt = 1; ; attempt++) {
-      NodeStatus before = NodeStatus.read(client);
+      NodeStatus before = NodeStatus.of(client.api().get("/v1/status"));
       walkedHeight = new SegmentOrder(data).read(walkedHeight, replay);
       Findings differences = new Findings();
       if (walkedHeight < before.settledHeight()) {
         differences.add(
             "settled height is " + before.settledHeight() + ", height on disk is " + walkedHeight);
       }
-      new BalanceCheck(client, differences).check(replay.model(), LoadSession.LEDGER);
-      NodeStatus after = NodeStatus.read(client);
+      new BalanceCheck(client.api(), differences).check(replay.model(), LoadSession.LEDGER);
+      NodeStatus after = NodeStatus.of(client.api().get("/v1/status"));
       boolean still =
           before.settledHeight() == walkedHeight && after.settledHeight() == walkedHeight;
       if (still || attempt == ATTEMPTS_MAX) {

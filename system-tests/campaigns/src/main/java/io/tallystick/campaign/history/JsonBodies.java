@@ -4,13 +4,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.client.Json;
+import io.tallystick.load.common.TransferEncoder;
+import io.tallystick.load.common.TransferRow;
 import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.AccountRequest;
 import io.tallystick.protocol.Id;
-import io.tallystick.protocol.TransferFlags;
-import io.tallystick.protocol.TransferRequest;
 import io.tallystick.settlement.BodyKind;
-import java.util.List;
 
 /** Writes request records as the equivalent JSON. */
 final class JsonBodies {
@@ -23,14 +22,23 @@ final class JsonBodies {
   }
 
   static byte[] write(ClientBody body) {
+    return body.kind() == BodyKind.ACCOUNTS ? accounts(body) : transfers(body);
+  }
+
+  private static byte[] transfers(ClientBody body) {
+    TransferEncoder encoder = TransferEncoder.json();
+    TransferRow row = new TransferRow();
+    for (int i = 0; i < body.rows(); i++) {
+      row.readRecord(body.records(), i * ClientBody.ROW_BYTES);
+      encoder.add(row);
+    }
+    return encoder.toBytes();
+  }
+
+  private static byte[] accounts(ClientBody body) {
     ArrayNode rows = JsonNodeFactory.instance.arrayNode();
     for (int i = 0; i < body.rows(); i++) {
-      int at = i * ClientBody.ROW_BYTES;
-      if (body.kind() == BodyKind.ACCOUNTS) {
-        account(rows.addObject(), body.records(), at);
-      } else {
-        transfer(rows.addObject(), body.records(), at);
-      }
+      account(rows.addObject(), body.records(), i * ClientBody.ROW_BYTES);
     }
     return Json.bytes(rows);
   }
@@ -41,54 +49,9 @@ final class JsonBodies {
     row.put("id", name == 0 ? id.toDecimal() : accountName(name));
     row.put("ledger", Integer.toUnsignedLong(AccountRequest.ledger(b, at)));
     row.put("code", AccountRequest.code(b, at));
-    names(row, AccountFlags.names(AccountRequest.flags(b, at)));
+    AccountFlags.names(AccountRequest.flags(b, at)).forEach(row.putArray("flags")::add);
     if (name != 0) {
       row.put("user_data_64", Long.toUnsignedString(name));
     }
-  }
-
-  private static void transfer(ObjectNode row, byte[] b, int at) {
-    int flags = TransferRequest.flags(b, at);
-    boolean resolves =
-        (flags & (TransferFlags.POST_PENDING_TRANSFER | TransferFlags.VOID_PENDING_TRANSFER)) != 0;
-    row.put("id", new Id(TransferRequest.idHigh(b, at), TransferRequest.idLow(b, at)).toUuid());
-    reference(
-        row,
-        "debit_account_id",
-        TransferRequest.debitAccountIdHigh(b, at),
-        TransferRequest.debitAccountIdLow(b, at));
-    reference(
-        row,
-        "credit_account_id",
-        TransferRequest.creditAccountIdHigh(b, at),
-        TransferRequest.creditAccountIdLow(b, at));
-    row.put("amount", Long.toString(TransferRequest.amount(b, at)));
-    reference(
-        row,
-        "pending_id",
-        TransferRequest.pendingIdHigh(b, at),
-        TransferRequest.pendingIdLow(b, at));
-    if (!resolves || TransferRequest.ledger(b, at) != 0) {
-      row.put("ledger", Integer.toUnsignedLong(TransferRequest.ledger(b, at)));
-    }
-    if (!resolves || TransferRequest.code(b, at) != 0) {
-      row.put("code", TransferRequest.code(b, at));
-    }
-    row.put("timeout", Integer.toUnsignedLong(TransferRequest.timeout(b, at)));
-    row.put("user_data_64", Long.toUnsignedString(TransferRequest.userData64(b, at)));
-    row.put("user_data_32", Integer.toUnsignedLong(TransferRequest.userData32(b, at)));
-    names(row, TransferFlags.names(flags));
-  }
-
-  /** Accounts and pending transfers that already exist can be referenced by their internal ids. */
-  private static void reference(ObjectNode row, String field, long high, long low) {
-    if ((high | low) != 0) {
-      row.put(field, high == 0 ? new Id(high, low).toDecimal() : new Id(high, low).toHex());
-    }
-  }
-
-  private static void names(ObjectNode row, List<String> flags) {
-    ArrayNode names = row.putArray("flags");
-    flags.forEach(names::add);
   }
 }

@@ -1,7 +1,6 @@
 package io.tallystick.campaign.history;
 
-import io.tallystick.load.driver.Setup;
-import io.tallystick.load.http.JsonClient;
+import io.tallystick.client.LedgerClient;
 import io.tallystick.load.process.Sleep;
 import io.tallystick.load.wire.SplitMix64;
 import io.tallystick.protocol.Id;
@@ -92,9 +91,9 @@ public final class LoadSession implements AutoCloseable {
         accounts.guarded(), account -> setup.debit(account, payee), recorder, plan);
   }
 
-  private void prepare() throws IOException {
-    try (JsonClient client = new JsonClient(plan.servers().get(0), plan.operator().orElse(null))) {
-      new Setup(client).ledger(LEDGER);
+  private void prepare() {
+    try (LedgerClient client = NodeClients.of(plan.servers().get(0), plan.operator())) {
+      client.createLedger(LEDGER);
     }
     deliver(setup.accounts(ACCOUNTS));
   }

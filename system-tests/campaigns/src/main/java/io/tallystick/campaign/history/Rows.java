@@ -1,8 +1,8 @@
 package io.tallystick.campaign.history;
 
+import io.tallystick.load.common.TransferRow;
 import io.tallystick.protocol.AccountRequest;
 import io.tallystick.protocol.Id;
-import io.tallystick.protocol.TransferRequest;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
@@ -37,14 +37,19 @@ final class Rows {
 
   /** Adds a transfer with a new random id; returns its offset in {@link #array}. */
   int transfer(RandomGenerator random, Id debit, Id credit, long amount, int flags) {
+    TransferRow row = new TransferRow();
+    row.idHigh = random.nextLong() >>> 1;
+    row.idLow = random.nextLong() | 1;
+    row.debitHigh = debit.high();
+    row.debitLow = debit.low();
+    row.creditHigh = credit.high();
+    row.creditLow = credit.low();
+    row.amount = amount;
+    row.ledger = EURO;
+    row.code = CODE;
+    row.flags = flags;
     int at = next();
-    TransferRequest.id(records, at, random.nextLong() >>> 1, random.nextLong() | 1);
-    TransferRequest.debitAccountId(records, at, debit.high(), debit.low());
-    TransferRequest.creditAccountId(records, at, credit.high(), credit.low());
-    TransferRequest.amount(records, at, amount);
-    TransferRequest.ledger(records, at, EURO);
-    TransferRequest.code(records, at, CODE);
-    TransferRequest.flags(records, at, flags);
+    row.writeRecord(records, at);
     return at;
   }
 

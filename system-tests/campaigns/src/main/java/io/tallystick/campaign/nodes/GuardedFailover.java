@@ -1,5 +1,8 @@
 package io.tallystick.campaign.nodes;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Launcher;
 import io.tallystick.base.process.Waiting;
 import io.tallystick.campaign.bench.GroupCheck;
@@ -9,7 +12,8 @@ import io.tallystick.campaign.history.GuardedClient;
 import io.tallystick.campaign.history.HistoryCheck;
 import io.tallystick.campaign.history.LoadPlan;
 import io.tallystick.campaign.history.LoadSession;
-import io.tallystick.load.http.JsonClient;
+import io.tallystick.client.ClientOptions;
+import io.tallystick.client.LedgerClient;
 import io.tallystick.load.process.GroupPlan;
 import io.tallystick.load.process.Network;
 import io.tallystick.load.process.NodeGroup;
@@ -19,6 +23,7 @@ import io.tallystick.protocol.Id;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -104,12 +109,15 @@ record GuardedFailover(
   }
 
   private void setPolicies(List<Id> accounts) {
-    try (JsonClient client = new JsonClient(group.url(1))) {
+    try (LedgerClient client = withoutRetries(group.url(1))) {
       for (int account = 0; account < accounts.size(); account++) {
         String path = policyPath(accounts.get(account));
-        String policy =
-            "{\"version\":0,\"windows\":[{\"seconds\":86400,\"amount_max\":\"%d\"}]}"
-                .formatted(limit(account));
+        ObjectNode policy = JsonNodeFactory.instance.objectNode().put("version", 0);
+        policy
+            .putArray("windows")
+            .addObject()
+            .put("seconds", 86_400)
+            .put("amount_max", Long.toString(limit(account)));
         Required.that(
             Waiting.until(() -> set(client, path, policy), SETTLED_MS_MAX),
             "setup_refused",
@@ -118,13 +126,19 @@ record GuardedFailover(
     }
   }
 
-  private static boolean set(JsonClient client, String path, String policy) {
+  private static boolean set(LedgerClient client, String path, ObjectNode policy) {
     try {
-      JsonClient.Answer answer = client.post(path, policy);
-      return answer.ok() || answer.body().toString().contains("version_conflict");
-    } catch (IOException e) {
-      return false;
+      client.api().post(path, policy);
+      return true;
+    } catch (TallystickException refused) {
+      // An earlier attempt has set it.
+      return refused.code().equals("version_conflict");
     }
+  }
+
+  /** The callers poll, each with a deadline of its own. */
+  private static LedgerClient withoutRetries(URI node) {
+    return LedgerClient.connect(ClientOptions.of(node).retryFor(Duration.ZERO));
   }
 
   private GuardedRun kill(NodeGroup nodes, GuardedClient load, int number) {
@@ -196,7 +210,7 @@ record GuardedFailover(
   private int[] awaitShare(GuardedClient load, URI node, int victim) {
     int[] homes = new int[options.accounts];
     AtomicLong movedNanos = new AtomicLong(System.nanoTime());
-    try (JsonClient client = new JsonClient(node)) {
+    try (LedgerClient client = withoutRetries(node)) {
       boolean shared =
           Waiting.until(
               () -> {
@@ -218,15 +232,15 @@ record GuardedFailover(
   }
 
   private static int home(URI node, Id account) {
-    try (JsonClient client = new JsonClient(node)) {
+    try (LedgerClient client = withoutRetries(node)) {
       return home(client, account);
     }
   }
 
-  private static int home(JsonClient client, Id account) {
+  private static int home(LedgerClient client, Id account) {
     try {
-      return client.get(policyPath(account)).body().path("node").asInt();
-    } catch (IOException e) {
+      return client.api().get(policyPath(account)).path("node").asInt();
+    } catch (TallystickException unavailable) {
       return 0;
     }
   }
