@@ -3643,6 +3643,27 @@ components:
         open_pending_transfers: {type: integer, format: int64}
         heap_used_bytes: {type: integer, format: int64}
         disk_free_bytes: {type: integer, format: int64}
+        stages: {$ref: '#/components/schemas/ActivityStages'}
+    ActivityStages:
+      type: object
+      additionalProperties: true
+      description: |
+        Means since the previous sample, only for callers who may read `/metrics`. A field is absent if this node
+        measured nothing for it.
+      properties:
+        mean_us:
+          type: object
+          additionalProperties: {type: number, format: double}
+          description: |
+            Microseconds that a request with transfers spent in each stage: `authentication`, `decode`, `to_actor`,
+            `to_leader`, `ingress`, `log_fsync`, `log_majority`, `apply` and `response`.
+        seal_us: {type: number, format: double, description: Per batch. No caller waits for it.}
+        journal_us: {type: number, format: double, description: Per batch. No caller waits for it.}
+        rows_per_batch: {type: number, format: double, description: Measured by the leader.}
+        messages_per_transfer:
+          type: number
+          format: double
+          description: Messages that this node sent to other nodes, for each transfer that the cluster settled.
     NewMember:
       type: object
       additionalProperties: false

@@ -3,9 +3,10 @@ import { h, patch, table } from './view.js';
 import { date, fullTime, time } from './format.js';
 
 const HEIGHT = 180;
+const STACKED_HEIGHT = 240;
 const MINUTE = 60;
 const DAY = 86_400;
-const COLOURS = ['--first', '--second', '--third'];
+const TONES = ['first', 'second', 'third'];
 
 /** Seconds between the ticks of a time line. */
 const STEPS = [60, 300, 900, 1800, 3600, 7200, 14_400, 21_600, 43_200, DAY, 2 * DAY, 7 * DAY, 28 * DAY];
@@ -30,7 +31,8 @@ const TICK_SHARE_MIN = 0.17;
  * @property {string} name of the table behind it
  * @property {string} title
  * @property {string[]} times RFC 3339, oldest first
- * @property {Line[]} lines at most three
+ * @property {Line[]} lines at most three, or nine if they are stacked
+ * @property {boolean} [stacked] the lines are parts of a whole, drawn as columns with the first at the bottom
  * @property {number} [least] the value axis reaches at least this, so that small noise stays small
  * @property {number} [minutes] time shown up to now; without it, that of the data, and lines are steps
  */
@@ -48,10 +50,20 @@ export function lineChart(chart) {
     }))];
   return h('section', { class: 'chart', 'data-key': `chart ${name}` },
     h('div', { class: 'caption' }, h('h2', null, title),
-      lines.length > 1 && legend(lines.map((line, i) => ({ label: line.label, tone: COLOURS[i].slice(2) })))),
-    Object.assign(h('line-plot', { role: 'img', 'aria-label': title }), { chart }),
+      lines.length > 1 && legend(lines.map((line, i) => ({ label: line.label, tone: lineTone(chart, i) })))),
+    Object.assign(h('line-plot', { role: 'img', 'aria-label': title, style: { height: `${plotHeight(chart)}px` } }), { chart }),
     h('details', null, h('summary', null, 'Table'),
       table(name, columns, times.map((at, i) => i).reverse(), 'Nothing was measured yet.', { pageRows: 8 })));
+}
+
+const lineTone = (chart, i) => (chart.stacked ? `part${i + 1}` : TONES[i]);
+const plotHeight = (chart) => (chart.stacked ? STACKED_HEIGHT : HEIGHT);
+
+/** The values of the plot's series. A stack is drawn from its top down, so that each part covers those above it. */
+function plotted({ lines, stacked }) {
+  if (!stacked) return lines.map((line) => line.values);
+  const top = (part, i) => lines.slice(0, part + 1).reduce((sum, line) => sum + line.values[i], 0);
+  return lines.map((line, part) => line.values.map((value, i) => (value === null ? null : top(part, i)))).reverse();
 }
 
 const valueText = (line, i) => line.exact?.[i] ?? (line.values[i] === null ? '' : line.text(line.values[i]));
@@ -90,9 +102,9 @@ class LinePlot extends HTMLElement {
 
   draw() {
     if (!this.clientWidth) return;
-    const data = [this.chart.times.map((at) => Date.parse(at) / 1000), ...this.chart.lines.map((line) => line.values)];
+    const data = [this.chart.times.map((at) => Date.parse(at) / 1000), ...plotted(this.chart)];
     if (this.plot) {
-      if (this.plot.width !== this.clientWidth) this.plot.setSize({ width: this.clientWidth, height: HEIGHT });
+      if (this.plot.width !== this.clientWidth) this.plot.setSize({ width: this.clientWidth, height: plotHeight(this.chart) });
       this.plot.setData(data);
     } else {
       this.tip = this.appendChild(h('div', { class: 'tip', hidden: true }));
@@ -112,7 +124,7 @@ class LinePlot extends HTMLElement {
 customElements.define('line-plot', LinePlot);
 
 function plotOptions(element) {
-  const { lines, least = 1, minutes = 0 } = element.chart;
+  const { lines, stacked, least = 1, minutes = 0 } = element.chart;
   const style = getComputedStyle(document.body);
   const colour = (name) => style.getPropertyValue(name).trim();
   const axis = {
@@ -125,22 +137,26 @@ function plotOptions(element) {
   };
   const values = (plot, low, high) => [Math.min(0, (low ?? 0) * 1.1), Math.max(least, (high ?? 0) * 1.1)];
   const width = (plot, labels) => 16 + 6.2 * Math.max(4, ...(labels ?? []).map((label) => label.length));
+  const colours = lines.map((line, i) => colour(`--${lineTone(element.chart, i)}`));
+  const curve = (stroke) => ({
+    stroke, fill: `${stroke}1f`, width: 1.6, points: { show: false },
+    // A balance stays as it is until the next transfer.
+    ...(minutes ? {} : { paths: globalThis.uPlot.paths.stepped({ align: 1 }) }),
+  });
+  // A sample covers the time before it.
+  const column = (fill) => ({ fill, width: 0, points: { show: false }, paths: globalThis.uPlot.paths.bars({ align: -1, size: [0.9, 90] }) });
   return {
     width: element.clientWidth,
-    height: HEIGHT,
+    height: plotHeight(element.chart),
     legend: { show: false },
-    cursor: { y: false, drag: { x: false } },
+    cursor: { y: false, drag: { x: false }, ...(stacked ? { points: { show: false } } : {}) },
     hooks: { setCursor: [(plot) => element.point(plot.cursor)] },
     scales: { x: { range: times }, y: { range: values } },
     axes: [
       { ...axis, size: 26, space: 80, values: (plot, ticks) => ticks.map((at) => clock(at, (ticks[1] ?? at + MINUTE) - ticks[0])) },
       { ...axis, size: width, values: (plot, ticks) => ticks.map((value) => element.chart.lines[0].text(value)) },
     ],
-    series: [{}, ...lines.map((line, i) => ({
-      stroke: colour(COLOURS[i]), fill: `${colour(COLOURS[i])}1f`, width: 1.6, points: { show: false },
-      // A balance stays as it is until the next transfer.
-      ...(minutes ? {} : { paths: globalThis.uPlot.paths.stepped({ align: 1 }) }),
-    }))],
+    series: [{}, ...(stacked ? colours.map(column).reverse() : colours.map(curve))],
   };
 }
 

@@ -2,6 +2,7 @@
 import { get } from './api.js';
 import { lineChart } from './chart.js';
 import { amount, bytes, count, millis, rate } from './format.js';
+import { stages } from './stages.js';
 import { badge, columns, figure, figures, h, heading, table } from './view.js';
 
 export const title = 'Overview';
@@ -38,7 +39,7 @@ export function show(page) {
     const isGateway = status.role === 'gateway';
     const charts = CHARTS.filter(([name]) => !(isGateway && STORED.includes(name))).map((one) => chart(one, samples));
     page.draw(heading(title, { below: `This node, over up to ${MINUTES} minutes.` }), figures(newest(status, samples.at(-1), isGateway)),
-      columns(charts.slice(0, 2)), ledgerTable(ledgers), h('h2', null, 'Node'), columns(charts.slice(2, 4)),
+      columns(charts.slice(0, 2)), stages(samples, MINUTES), ledgerTable(ledgers), h('h2', null, 'Node'), columns(charts.slice(2, 4)),
       charts.length > 4 && columns(charts.slice(4)));
   });
 }

@@ -57,7 +57,7 @@ public final class Activity {
   }
 
   /** Counts since the node's start. */
-  private record Totals(long timeNs, long transfers, double[] requestsWithin) {}
+  private record Totals(long timeNs, long transfers, double[] requestsWithin, StageTotals stages) {}
 
   /** Starts sampling; cancel the result to stop. */
   public Cancellable begin(ActorSystem system) {
@@ -84,7 +84,8 @@ public final class Activity {
     for (int i = 0; i < within.length; i++) {
       within[i] = buckets[i].count();
     }
-    Totals totals = new Totals(timeNs, status.records() - status.accounts(), within);
+    Totals totals =
+        new Totals(timeNs, status.records() - status.accounts(), within, StageTotals.of(registry));
     if (before != null && timeNs > before.timeNs) {
       double seconds = (timeNs - before.timeNs) / (double) TimeUnit.SECONDS.toNanos(1);
       // After a rebuild, a replica starts with fewer records than before.
@@ -96,7 +97,8 @@ public final class Activity {
               settled / seconds,
               latencies.atMicros(0.5),
               latencies.atMicros(0.99),
-              status));
+              status,
+              totals.stages.since(before.stages, settled)));
     }
     before = totals;
   }
@@ -131,6 +133,9 @@ public final class Activity {
       wanted = new ArrayList<>(samples);
     }
     wanted.removeIf(sample -> sample.timeNs() <= afterNs);
-    return Answers.jsonNow(json -> ActivityJson.write(json, INTERVAL.toSeconds(), wanted));
+    // Stage times show the timing of other members' requests, so they require the role of /metrics.
+    boolean withStages = request.submitter().may(Roles.AUDITOR);
+    return Answers.jsonNow(
+        json -> ActivityJson.write(json, INTERVAL.toSeconds(), wanted, withStages));
   }
 }
