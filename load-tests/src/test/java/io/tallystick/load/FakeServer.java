@@ -42,6 +42,7 @@ public final class FakeServer implements AutoCloseable {
   private final HttpServer server;
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Set<String> ids = ConcurrentHashMap.newKeySet();
+  private final Set<InetSocketAddress> senders = ConcurrentHashMap.newKeySet();
   private final AtomicInteger requests = new AtomicInteger();
   private final AtomicLong accounts = new AtomicLong();
   private final AtomicLong guarded = new AtomicLong();
@@ -77,6 +78,10 @@ public final class FakeServer implements AutoCloseable {
     server.createContext("/v1/accounts", unlessFrozen(this::accounts));
     server.createContext("/v1/transfers", unlessFrozen(this::transfers));
     server.createContext("/v1/status", unlessFrozen(this::status));
+    server.createContext("/health/ready", unlessFrozen(exchange -> json(exchange, "{}")));
+    server.createContext(
+        "/v1/identity",
+        unlessFrozen(exchange -> json(exchange, "{\"cluster_id\":\"1\",\"epoch\":1}")));
     server.setExecutor(threads);
     server.start();
   }
@@ -87,6 +92,12 @@ public final class FakeServer implements AutoCloseable {
         frozen.await();
       } catch (InterruptedException closed) {
         Thread.currentThread().interrupt();
+        return;
+      }
+      // As a node does, so that a request which was meant for another one is refused.
+      if (!url().getAuthority().equals(exchange.getRequestHeaders().getFirst("Host"))) {
+        exchange.sendResponseHeaders(403, -1);
+        exchange.close();
         return;
       }
       handler.handle(exchange);
@@ -151,6 +162,11 @@ public final class FakeServer implements AutoCloseable {
     return ids.size();
   }
 
+  /** Number of connections that have sent transfers. */
+  public int connections() {
+    return senders.size();
+  }
+
   /** Number of transfer requests that it had accepted when each status request arrived. */
   public List<Long> heightsAtStatus() {
     return List.copyOf(heightsAtStatus);
@@ -161,8 +177,8 @@ public final class FakeServer implements AutoCloseable {
     json(
         exchange,
         exchange.getRequestMethod().equals("GET")
-            ? "[{\"code\":\"EUR\",\"id\":978,\"scale\":2}]"
-            : "[{\"code\":\"EUR\",\"result\":\"created\"}]");
+            ? "{\"ledgers\":[{\"code\":\"EUR\",\"id\":978,\"scale\":2}]}"
+            : "{\"code\":\"EUR\",\"result\":\"created\"}");
   }
 
   private void accounts(HttpExchange exchange) throws IOException {
@@ -199,6 +215,7 @@ public final class FakeServer implements AutoCloseable {
 
   private void transfers(HttpExchange exchange) throws IOException {
     byte[] body = exchange.getRequestBody().readAllBytes();
+    senders.add(exchange.getRemoteAddress());
     serve();
     if (refuseEvery > 0 && requests.getAndIncrement() % refuseEvery == 0) {
       exchange.getResponseHeaders().set("Retry-After", "0");

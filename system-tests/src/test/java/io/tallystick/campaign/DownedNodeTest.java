@@ -9,7 +9,6 @@ import io.tallystick.base.process.Waiting;
 import io.tallystick.campaign.bench.LinkMesh;
 import io.tallystick.campaign.bench.LinkProxy;
 import io.tallystick.cli.cluster.ClusterPorts;
-import io.tallystick.load.driver.Setup;
 import io.tallystick.load.http.JsonClient;
 import io.tallystick.load.process.Gauges;
 import io.tallystick.load.process.GroupPlan;
@@ -125,7 +124,7 @@ final class DownedNodeTest {
   void aNodeThatTheOthersTookForLostStartsAgainInPlaceAsTheSameReplica() throws IOException {
     int cut = group.awaitLeader();
     try (JsonClient client = new JsonClient(group.plan().url(cut))) {
-      new Setup(client).ledger("EUR");
+      assertThat(client.post("/v1/ledgers", "{\"code\":\"EUR\"}").status()).isEqualTo(200);
       assertThat(client.post("/v1/accounts", guardedAccounts()).status()).isEqualTo(200);
     }
     await("guarded accounts are available", () -> reached(cut) == ACCOUNTS);

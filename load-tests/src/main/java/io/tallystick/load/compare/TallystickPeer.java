@@ -5,7 +5,6 @@ import io.tallystick.base.process.Launcher;
 import io.tallystick.base.process.NodeProcess;
 import io.tallystick.base.process.Waiting;
 import io.tallystick.load.driver.DriverFigures;
-import io.tallystick.load.driver.Setup;
 import io.tallystick.load.http.JsonClient;
 import io.tallystick.load.process.ProcFs;
 import io.tallystick.load.process.Required;
@@ -70,7 +69,7 @@ record TallystickPeer(CompareOptions options, long seed, Launcher command, Path 
         figures.path("refused").toString(),
         "{}");
     try (JsonClient client = new JsonClient(node.url())) {
-      JsonNode ledger = Setup.rows(client.require("/v1/ledgers")).iterator().next();
+      JsonNode ledger = client.require("/v1/ledgers").path("ledgers").get(0);
       PeerCheck.same(
           Peer.TALLYSTICK,
           "the sum of debits",

@@ -11,10 +11,13 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
@@ -25,9 +28,11 @@ import java.util.stream.IntStream;
 final class ClientLoop implements Runnable {
   private static final int OK = 200;
 
+  /** How often it checks for an interruption. */
+  private static final long LOOK_MS = 100;
+
   /** Exactly one of {@code answer} and {@code failure} is null. */
-  private record Finished(
-      LedgerClient client, long startNanos, long doneNanos, Submission answer, Throwable failure) {}
+  private record Finished(int caller, long doneNanos, Submission answer, Throwable failure) {}
 
   private final DriverOptions options;
   private final Target target;
@@ -35,6 +40,11 @@ final class ClientLoop implements Runnable {
   private final RowSource rows;
   private final Window window;
   private final WorkerStats stats;
+  private final RunState state;
+
+  /** When each call in flight began, by its caller's number. */
+  private final Map<Integer, Long> inFlight = new HashMap<>();
+
   private final Row row = new Row();
   private final BlockingQueue<Finished> finished = new LinkedBlockingQueue<>();
 
@@ -47,7 +57,9 @@ final class ClientLoop implements Runnable {
       RequestSigner signer,
       RowSource rows,
       Window window,
-      WorkerStats stats) {
+      WorkerStats stats,
+      RunState state) {
+    this.state = state;
     this.options = options;
     this.target = target;
     this.signer = signer;
@@ -64,23 +76,26 @@ final class ClientLoop implements Runnable {
             .mapToObj(first -> LedgerClient.connect(clientOptions(first)))
             .toList();
     try {
-      int inFlight = options.connections();
-      for (int i = 0; i < inFlight; i++) {
-        call(clients.get(i % clients.size()));
+      for (int caller = 0; caller < options.connections(); caller++) {
+        call(clients, caller);
       }
-      while (inFlight > 0) {
-        Finished call = finished.take();
-        count(call);
-        if (window.over(System.nanoTime())) {
-          inFlight--;
-        } else {
-          call(call.client());
+      while (!inFlight.isEmpty() && !state.interruption().isRequested()) {
+        Finished call = finished.poll(LOOK_MS, TimeUnit.MILLISECONDS);
+        if (call != null) {
+          count(call, inFlight.remove(call.caller()));
+          if (!window.over(System.nanoTime())) {
+            call(clients, call.caller());
+          }
         }
       }
+      inFlight.values().forEach(start -> stats.unanswered(start, start, System.nanoTime(), 1));
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
     } finally {
-      clients.forEach(LedgerClient::close);
+      // Closing waits for calls in flight. After an interruption the process ends anyway.
+      if (inFlight.isEmpty()) {
+        clients.forEach(LedgerClient::close);
+      }
     }
   }
 
@@ -95,7 +110,7 @@ final class ClientLoop implements Runnable {
         : client.inFlight(options.connections());
   }
 
-  private void call(LedgerClient ledger) {
+  private void call(List<LedgerClient> clients, int caller) {
     rows.beginRequest(1);
     rows.next(row);
     Transfer transfer =
@@ -106,26 +121,30 @@ final class ClientLoop implements Runnable {
             .ledger(options.ledger)
             .code(Run.TRANSFER_CODE)
             .build();
-    long startNanos = System.nanoTime();
-    ledger
+    inFlight.put(caller, System.nanoTime());
+    state.pause().sent();
+    clients
+        .get(caller % clients.size())
         .submitAsync(List.of(transfer))
         .whenComplete(
             (answer, failure) ->
-                finished.add(new Finished(ledger, startNanos, System.nanoTime(), answer, failure)));
+                finished.add(new Finished(caller, System.nanoTime(), answer, failure)));
   }
 
-  private void count(Finished call) {
+  private void count(Finished call, long startNanos) {
     if (call.failure() != null) {
+      state.pause().failed();
       stats.problem(
           call.failure().getCause() instanceof TallystickException known
               ? known.code()
               : "client_failed");
-      stats.unanswered(call.startNanos(), call.startNanos(), call.doneNanos(), 1);
+      stats.unanswered(startNanos, startNanos, call.doneNanos(), 1);
       return;
     }
     RowResult result = call.answer().rows().get(0);
+    state.pause().settled();
     stats.status(OK);
-    stats.answered(call.startNanos(), call.startNanos(), call.doneNanos(), 1);
+    stats.answered(startNanos, startNanos, call.doneNanos(), 1);
     if (result.isCreated()) {
       stats.results(call.doneNanos()).created(1);
     } else {

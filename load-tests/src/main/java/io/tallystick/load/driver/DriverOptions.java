@@ -26,6 +26,9 @@ public final class DriverOptions {
   /** The first unguarded account; all numbers have ten digits. */
   public static final long FIRST_ACCOUNT = 1_000_000_000L;
 
+  /** The command of saved runs, before the scenario's name. */
+  static final String KIND = "load ";
+
   private static final int PORT_MAX = 65_535;
 
   private static final double RATE_MAX = 1e9;
@@ -126,7 +129,8 @@ public final class DriverOptions {
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "Seed of ids, accounts and amounts (default: the clock's milliseconds).")
+      description =
+          "Seed of ids, accounts and amounts (default: random). Generators that load one ledger need different seeds.")
   public Long seed;
 
   @Option(
@@ -321,10 +325,13 @@ public final class DriverOptions {
     if (startsNodes()) {
       parameters.put("nodes", nodes() + (temporary.withoutCassandra ? " without Cassandra" : ""));
     }
+    if (urls.size() > 1) {
+      parameters.put("urls", Integer.toString(urls.size()));
+    }
     if (temporary.spread) {
       parameters.put("spread", "true");
     }
-    return new Kind("load " + scenario.name(), parameters);
+    return new Kind(KIND + scenario.name(), parameters);
   }
 
   private static boolean isPort(int port) {

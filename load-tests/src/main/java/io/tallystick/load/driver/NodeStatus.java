@@ -1,8 +1,6 @@
 package io.tallystick.load.driver;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.load.http.JsonClient;
-import java.io.IOException;
 
 /** Heights and lag from {@code /v1/status}; 0 if not reported. */
 public record NodeStatus(
@@ -12,11 +10,6 @@ public record NodeStatus(
     long journalLagBytes,
     long journalLagBatches,
     long records) {
-
-  /** Asks a node, which must respond. */
-  public static NodeStatus read(JsonClient client) throws IOException {
-    return of(client.require("/v1/status"));
-  }
 
   /** Reads a status document. Its numbers may be strings, so that no client loses digits. */
   public static NodeStatus of(JsonNode status) {

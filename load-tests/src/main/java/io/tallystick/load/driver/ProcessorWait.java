@@ -1,6 +1,5 @@
 package io.tallystick.load.driver;
 
-import io.tallystick.load.process.Sleep;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
@@ -14,9 +13,11 @@ final class ProcessorWait implements Runnable {
   private static final long EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private final Window window;
+  private final Interruption interruption;
   private final Histogram micros = new Histogram(WorkerStats.LATENCY_MAX_MICROS, 3);
 
-  ProcessorWait(Window window) {
+  ProcessorWait(Window window, Interruption interruption) {
+    this.interruption = interruption;
     this.window = window;
   }
 
@@ -24,7 +25,9 @@ final class ProcessorWait implements Runnable {
   @Override
   public void run() {
     for (long due = window.steadyNanos(); !window.over(due); due += EVERY_NANOS) {
-      Sleep.until(due);
+      if (!interruption.sleepUntil(due)) {
+        return;
+      }
       micros.recordValue(WorkerStats.micros(System.nanoTime() - due));
     }
   }

@@ -1,6 +1,8 @@
 package io.tallystick.load.driver;
 
-import io.tallystick.load.process.Sleep;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.load.common.ServerBuild;
+import io.tallystick.load.common.ServerMetrics;
 import io.tallystick.node.crypto.NativeCrypto;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.SigningKey;
@@ -10,15 +12,12 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
 /** One run: starts, monitors and stops the connections, and returns the measurements. */
 final class Run implements AutoCloseable {
   static final int TRANSFER_CODE = 1;
-
-  /** Processors per connection thread: most are left to the server. */
-  private static final int PROCESSORS_PER_THREAD = 2;
 
   /** Measurements of a run. */
   record Measured(
@@ -35,8 +34,23 @@ final class Run implements AutoCloseable {
       long journalCatchUpMs,
       Histogram processorWaitMicros) {}
 
+  /**
+   * What a report adds to the measurements.
+   *
+   * @param server the server's build
+   * @param fromMs when the measured part began, in milliseconds since 1970
+   */
+  record Context(
+      long seed,
+      ServerBuild server,
+      ObjectNode stages,
+      double longestPauseMs,
+      long fromMs,
+      boolean cutShort) {}
+
   private final DriverOptions options;
   private final Target target;
+  private final Interruption interruption;
   private final int ledgerNumber;
   private final ServerMeter meter;
   private final ServerView view;
@@ -45,9 +59,11 @@ final class Run implements AutoCloseable {
   private final AccountIds accountIds;
 
   /** Creates the ledger and the accounts, unless the options say that they exist. */
-  Run(DriverOptions options, Target target, PrintWriter progressOut) throws IOException {
+  Run(DriverOptions options, Target target, Interruption interruption, PrintWriter progressOut)
+      throws IOException {
     this.options = options;
     this.target = target;
+    this.interruption = interruption;
     this.signer = target.key() == null ? null : signer(KeyFile.read(target.key()));
     this.ledgerNumber = Setup.prepare(options, target, signer, progressOut);
     this.meter = new ServerMeter(target);
@@ -62,60 +78,59 @@ final class Run implements AutoCloseable {
     return options.scenario.usesClient() ? new RequestSigner(key) : NativeCrypto.get().signer(key);
   }
 
-  /** Runs once and reports. */
+  /** Runs once, until the end of the measured time or an interruption. */
   RunReport report(long seed) {
-    return new RunReport(options, target, seed, run(seed));
-  }
-
-  @Override
-  public void close() {
-    view.close();
-  }
-
-  Measured run(long seed) {
-    NodeStatus statusBefore = view.status();
+    RunState state = RunState.of(target.urls(), interruption);
+    ServerMetrics metrics = view.metrics();
+    NodeStatus status = view.status();
     Window window = Window.of(System.nanoTime(), options.warmUpSeconds, options.seconds());
-    List<WorkerStats> stats = new ArrayList<>();
-    AtomicLong nextIndex = new AtomicLong();
-    SecondLatency.Gathering latencies = new SecondLatency.Gathering();
+    long fromMs = System.currentTimeMillis() + TimeUnit.SECONDS.toMillis(options.warmUpSeconds);
+    StageWatch stages = new StageWatch(view::metrics, metrics, window, state);
+    Connections connections = new Connections(options, target, window, state);
     Workload workload = new Workload(options, signer, accountIds, ledgerNumber, seed);
-    Routes routes = new Routes(target.urls());
-    List<WorkerLoop> loops = loops(workload, routes, window, nextIndex, latencies, stats);
-    List<Thread> threads = new ArrayList<>();
-    for (WorkerLoop loop : loops) {
-      threads.add(new Thread(loop, "connections-" + threads.size()));
+    List<Thread> threads = new ArrayList<>(connections.threads(workload, signer));
+    threads.add(new Thread(stages, "stage-watch"));
+    if (target.urls().size() > 1) {
+      threads.add(new Thread(new RecoveryWatch(state, view::isReady, window), "recovery-watch"));
     }
-    if (options.scenario.usesClient()) {
-      stats.add(new WorkerStats(window, false, latencies));
-      ClientLoop calls =
-          new ClientLoop(options, target, signer, workload.rows(0), window, stats.get(0));
-      threads.add(new Thread(calls, "calls"));
-    } else if (routes.size() > 1) {
-      Runnable watch =
-          new RecoveryWatch(routes, view::isReady, () -> window.over(System.nanoTime()));
-      threads.add(new Thread(watch, "recovery-watch"));
-    }
-    ProcessorWait processorWait = new ProcessorWait(window);
+    ProcessorWait processorWait = new ProcessorWait(window, interruption);
     threads.add(new Thread(processorWait, "processor-wait"));
-    Progress progress = new Progress(progressOut, options.quiet, window, stats);
+    Measured measured = measure(window, connections, threads, status, processorWait);
+    Context context =
+        new Context(
+            seed,
+            ServerBuild.of(metrics),
+            stages.stages(),
+            state.pause().longestMs(),
+            fromMs,
+            interruption.isRequested());
+    return new RunReport(options, target, measured, context);
+  }
+
+  private Measured measure(
+      Window window,
+      Connections connections,
+      List<Thread> threads,
+      NodeStatus statusBefore,
+      ProcessorWait processorWait) {
+    Progress progress = new Progress(progressOut, options.quiet, window, connections.stats());
     List<Sample> samples = new ArrayList<>();
     samples.add(new Sample(statusBefore, meter.read(), paused(statusBefore), SecondLatency.NONE));
     threads.forEach(Thread::start);
-    watch(window, loops, latencies, progress, samples, 0, options.warmUpSeconds);
+    watch(window, connections, progress, samples, options.warmUpSeconds);
     ServerMeter.Reading before = meter.read();
     MachineUse useBefore = MachineUse.read(meter.server());
-    watch(window, loops, latencies, progress, samples, options.warmUpSeconds, window.seconds());
-    ServerMeter.Reading after = meter.read();
+    boolean whole = watch(window, connections, progress, samples, window.seconds());
+    Sample last = samples.get(samples.size() - 1);
+    ServerMeter.Reading after = whole ? meter.read() : last.use();
     MachineUse useAfter = MachineUse.read(meter.server());
-    NodeStatus statusAfter = view.status();
+    NodeStatus statusAfter = whole ? view.status() : last.status();
     Threads.join(threads.toArray(new Thread[0]));
-    rethrow(loops);
-    if (options.open()) {
-      stats.add(neverSent(window, nextIndex.get(), graceEndNanos(window)));
-    }
+    boolean cut = interruption.isRequested();
+    Window ran = cut ? window.until(interruption.atNanos()) : window;
     return new Measured(
-        window,
-        stats,
+        ran,
+        connections.finish(ran),
         progress,
         samples,
         before,
@@ -123,89 +138,33 @@ final class Run implements AutoCloseable {
         useBefore,
         useAfter,
         statusBefore,
-        statusAfter == null ? view.status() : statusAfter,
-        view.awaitJournal(options.drainSeconds),
+        statusAfter == null && !cut ? view.status() : statusAfter,
+        cut ? -1 : view.awaitJournal(options.drainSeconds, interruption),
         processorWait.micros());
   }
 
-  /** Statistics of the scheduled requests that no connection sent. */
-  private WorkerStats neverSent(Window window, long firstIndex, long givenUpNanos) {
-    WorkerStats stats = new WorkerStats(window, true, new SecondLatency.Gathering());
-    int readPercent = options.scenario.readPercent();
-    NeverSent.count(schedule(window), firstIndex, givenUpNanos, readPercent, stats);
-    return stats;
-  }
-
-  /** Divides the connections among threads, and adds each thread's statistics to {@code stats}. */
-  private List<WorkerLoop> loops(
-      Workload workload,
-      Routes routes,
-      Window window,
-      AtomicLong nextIndex,
-      SecondLatency.Gathering latencies,
-      List<WorkerStats> stats) {
-    int connections = options.scenario.usesClient() ? 0 : options.connections();
-    int processors = Runtime.getRuntime().availableProcessors();
-    int threads = Math.min(Math.max(1, processors / PROCESSORS_PER_THREAD), connections);
-    List<WorkerLoop> loops = new ArrayList<>();
-    for (int thread = 0; thread < threads; thread++) {
-      // One per thread: it takes 0.5 MB, and there may be 1,000 connections.
-      WorkerStats measured = new WorkerStats(window, options.open(), latencies);
-      stats.add(measured);
-      List<Worker> workers = new ArrayList<>();
-      for (int i = thread; i < connections; i += threads) {
-        RequestWriter requests = workload.requests(i, routes.url(routes.home(i)));
-        workers.add(new Worker(pacing(window, nextIndex), requests, measured, routes, i));
+  /** Samples the server each second, up to a second of the run. False after an interruption. */
+  private boolean watch(
+      Window window, Connections connections, Progress progress, List<Sample> samples, int to) {
+    for (int second = samples.size() - 1; second < to; second++) {
+      if (!interruption.sleepUntil(window.startNanos() + (second + 1) * Window.NANOS_PER_SECOND)) {
+        return false;
       }
-      loops.add(new WorkerLoop(routes, target.certificates(), workers, graceEndNanos(window)));
-    }
-    return loops;
-  }
-
-  private long graceEndNanos(Window window) {
-    return window.endNanos() + options.graceSeconds * Window.NANOS_PER_SECOND;
-  }
-
-  private static void rethrow(List<WorkerLoop> loops) {
-    for (WorkerLoop loop : loops) {
-      if (loop.failure() != null) {
-        throw loop.failure();
-      }
-    }
-  }
-
-  private Pacing pacing(Window window, AtomicLong nextIndex) {
-    if (!options.open()) {
-      return Pacing.closed(window, System::nanoTime);
-    }
-    return Pacing.open(schedule(window), nextIndex);
-  }
-
-  private OpenSchedule schedule(Window window) {
-    return new OpenSchedule(window.startNanos(), window.endNanos(), options.requestsPerSecond());
-  }
-
-  /** Samples the server each second for part of the run. */
-  private void watch(
-      Window window,
-      List<WorkerLoop> loops,
-      SecondLatency.Gathering latencies,
-      Progress progress,
-      List<Sample> samples,
-      int from,
-      int to) {
-    for (int second = from; second < to; second++) {
-      long endNanos = window.startNanos() + (second + 1) * Window.NANOS_PER_SECOND;
-      Sleep.until(Math.min(endNanos - window.endNanos(), 0) + window.endNanos());
-      rethrow(loops);
+      connections.rethrow();
       // Before querying the server, since a missing response takes most of the next second.
-      SecondLatency latency = latencies.next();
+      SecondLatency latency = connections.nextSecond();
       ServerMeter.Reading use = meter.read();
       NodeStatus status = view.status();
       Sample sample = new Sample(status, use, paused(status), latency);
       samples.add(sample);
       progress.second(second, sample);
     }
+    return true;
+  }
+
+  @Override
+  public void close() {
+    view.close();
   }
 
   /** No retry if the status is missing: the next second follows. */

@@ -15,10 +15,6 @@ import org.HdrHistogram.Histogram;
  */
 final class RunReport {
   private static final ObjectMapper MAPPER = new ObjectMapper();
-  private static final List<Double> PERCENTILES =
-      List.of(
-          0.0, 10.0, 25.0, 50.0, 75.0, 80.0, 90.0, 95.0, 98.0, 99.0, 99.5, 99.8, 99.9, 99.95, 99.99,
-          99.999);
 
   /** Maximum backlog at the end, as a share of the requests due. */
   private static final double BEHIND_SHARE_MAX = 0.01;
@@ -32,14 +28,14 @@ final class RunReport {
   private final DriverOptions options;
   private final Run.Measured measured;
   private final Target target;
-  private final long seed;
+  private final Run.Context context;
   private final WorkerStats total;
   private final ResultCounts whole = new ResultCounts();
 
-  RunReport(DriverOptions options, Target target, long seed, Run.Measured measured) {
+  RunReport(DriverOptions options, Target target, Run.Measured measured, Run.Context context) {
     this.options = options;
     this.target = target;
-    this.seed = seed;
+    this.context = context;
     this.measured = measured;
     total = new WorkerStats(measured.window(), options.open(), new SecondLatency.Gathering());
     measured.workers().forEach(total::add);
@@ -91,8 +87,17 @@ final class RunReport {
       return true;
     }
     double seconds = Math.max(BEHIND_SECONDS, BEHIND_SHARE_MAX * options.seconds());
-    return total.neverSentRequests() == 0
+    return (context.cutShort() || total.neverSentRequests() == 0)
         && total.behindAtEnd() <= Math.max(1, seconds * options.requestsPerSecond());
+  }
+
+  Run.Measured measured() {
+    return measured;
+  }
+
+  /** Of the measured requests with transfers. */
+  Histogram latencyMicros() {
+    return total.latencyMicros();
   }
 
   /** Whether transfers were refused and none settled. */
@@ -108,33 +113,41 @@ final class RunReport {
   ObjectNode json() {
     ObjectNode root = MAPPER.createObjectNode();
     addInput(root);
-    double seconds = measured.window().steadySeconds();
-    root.put("transfers_per_s", Rounding.thousandths(total.steadyResults().created() / seconds));
-    root.put(
-        "rows_per_s",
-        Rounding.thousandths(
-            (total.steadyResults().created() + total.steadyResults().refusedRows()) / seconds));
-    root.put("requests_per_s", Rounding.thousandths(total.steadyRequests() / seconds));
+    root.put("cut_short", context.cutShort());
+    root.put("measured_s", Rounding.thousandths(measured.window().steadySeconds()));
+    root.put("measured_from_ms", context.fromMs());
+    root.set("server", options.temporary.describe(context.server().json()));
+    ResultCounts steady = total.steadyResults();
+    putRate(root, "transfers_per_s", steady.created());
+    putRate(root, "rows_per_s", steady.created() + steady.refusedRows());
+    putRate(root, "requests_per_s", total.steadyRequests());
     addLatency(root);
-    if (options.scenario.reads()) {
-      root.put("reads_per_s", Rounding.thousandths(total.steadyReads() / seconds));
-      Histogram read = total.readMicros();
-      putMs(root, "read_p50_ms", read, read.getValueAtPercentile(50));
-      putMs(root, "read_p99_ms", read, read.getValueAtPercentile(99));
-      putMs(root, "read_max_ms", read, read.getMaxValue());
-    }
+    root.set("stages", context.stages());
     addAnswers(root);
     addHeights(root);
-    addProcesses(root);
-    new NodeFigures(target, measured.before(), measured.after())
-        .addTo(root, total.steadyResults().created() / seconds);
+    // An interruption can precede the first sample of the measured part.
+    if (measured.after().nanos() - measured.before().nanos() > 0) {
+      addProcesses(root);
+      new NodeFigures(target, measured.before(), measured.after())
+          .addTo(root, root.path("transfers_per_s").asDouble());
+    }
     ArrayNode perSecond = root.putArray("transfers_by_second");
     for (int second = 0; second < measured.window().seconds(); second++) {
       perSecond.add(measured.progress().settled(second));
     }
     new SecondFigures(measured).addTo(root.putArray("by_second"));
-    new Saturation(measured).addTo(root);
+    if (!context.cutShort()) {
+      new Saturation(measured).addTo(root);
+    }
     return root;
+  }
+
+  /** Null if the run ended in its warm-up. */
+  private void putRate(ObjectNode root, String field, long count) {
+    double seconds = measured.window().steadySeconds();
+    root.put(
+        field,
+        Rounding.thousandths(seconds) == 0 ? null : (Double) Rounding.thousandths(count / seconds));
   }
 
   private void addInput(ObjectNode root) {
@@ -154,38 +167,21 @@ final class RunReport {
     root.put("rows_per_request", options.rows());
     root.put("accounts", options.accounts());
     root.put("ids", options.ids.name());
-    root.put("seed", seed);
+    root.put("seed", context.seed());
     root.put("warm_up_s", options.warmUpSeconds);
     root.put("seconds", options.seconds());
   }
 
   private void addLatency(ObjectNode root) {
-    Histogram latency = total.latencyMicros();
-    putMs(root, "mean_ms", latency, latency.getMean());
-    putMs(root, "p50_ms", latency, latency.getValueAtPercentile(50));
-    putMs(root, "p90_ms", latency, latency.getValueAtPercentile(90));
-    putMs(root, "p99_ms", latency, latency.getValueAtPercentile(99));
-    putMs(root, "p999_ms", latency, latency.getValueAtPercentile(99.9));
-    putMs(root, "max_ms", latency, latency.getMaxValue());
-    root.put("latency_samples", latency.getTotalCount());
+    LatencyFigures.addTransfers(root, total.latencyMicros());
     root.put("latency_lower_bounds", total.lowerBounds());
-    ArrayNode percentiles = root.putArray("latency_percentiles");
-    for (double percentile : PERCENTILES) {
-      ObjectNode step = percentiles.addObject().put("percentile", percentile);
-      putMs(step, "ms", latency, latency.getValueAtPercentile(percentile));
-    }
+    root.put("longest_pause_ms", Rounding.thousandths(context.longestPauseMs()));
     if (options.open()) {
-      Histogram lateStart = total.lateStartMicros();
-      putMs(root, "late_start_p99_ms", lateStart, lateStart.getValueAtPercentile(99));
+      LatencyFigures.putPercentile(root, "late_start_p99_ms", total.lateStartMicros(), 99);
     }
-  }
-
-  /** A latency; null if nothing was measured, as opposed to 0. */
-  private static void putMs(ObjectNode root, String field, Histogram of, double micros) {
-    if (of.getTotalCount() == 0) {
-      root.putNull(field);
-    } else {
-      root.put(field, Rounding.ms(micros));
+    if (options.scenario.reads()) {
+      putRate(root, "reads_per_s", total.steadyReads());
+      LatencyFigures.addReads(root, total.readMicros());
     }
   }
 
@@ -241,7 +237,7 @@ final class RunReport {
     double driver = (after.driverCpuNanos() - before.driverCpuNanos()) / NANOS_PER_SECOND;
     root.put("driver_cpu_s", Rounding.thousandths(driver));
     root.put("driver_cpu_cores", Rounding.thousandths(driver / seconds));
-    root.put("driver_cpu_us_per_request", perRequest(driver));
+    root.put("driver_cpu_us_per_request", perRequest(driver / seconds));
     addProcess(root, "server", before.server(), after.server(), seconds);
     addProcess(root, "cassandra", before.cassandra(), after.cassandra(), seconds);
     Histogram wait = measured.processorWaitMicros();
@@ -253,7 +249,8 @@ final class RunReport {
   }
 
   /** CPU time per request answered within the window, in microseconds. */
-  private double perRequest(double cpuSeconds) {
+  private double perRequest(double cores) {
+    double cpuSeconds = cores * measured.window().steadySeconds();
     return total.steadyRequests() == 0
         ? 0
         : Rounding.thousandths(cpuSeconds * MICROS_PER_SECOND / total.steadyRequests());
@@ -265,7 +262,7 @@ final class RunReport {
     if (nanos != ProcessUse.UNKNOWN) {
       root.put(name + "_cpu_s", Rounding.thousandths(nanos / NANOS_PER_SECOND));
       root.put(name + "_cpu_cores", Rounding.thousandths(nanos / NANOS_PER_SECOND / seconds));
-      root.put(name + "_cpu_us_per_request", perRequest(nanos / NANOS_PER_SECOND));
+      root.put(name + "_cpu_us_per_request", perRequest(nanos / NANOS_PER_SECOND / seconds));
     }
     if (after.residentBytes() != ProcessUse.UNKNOWN) {
       root.put(name + "_rss_mb", mib(after.residentBytes()));

@@ -2,7 +2,8 @@ package io.tallystick.load.driver;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.load.process.Sleep;
+import io.tallystick.load.common.MetricsText;
+import io.tallystick.load.common.ServerMetrics;
 import io.tallystick.protocol.signature.RequestSigner;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -21,10 +22,14 @@ final class ServerView implements AutoCloseable {
    */
   private static final Duration ANSWER_MAX = Duration.ofMillis(900);
 
-  private static final long POLL_MS = 50;
+  /** For the stages, which are lost without their two readings. */
+  private static final Duration METRICS_ANSWER_MAX = Duration.ofSeconds(3);
+
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final List<URI> urls;
   private final Map<URI, LedgerClient> clients = new HashMap<>();
+  private final List<LedgerClient> patient;
   private int asked;
 
   /**
@@ -41,6 +46,15 @@ final class ServerView implements AutoCloseable {
                   .answerWithin(ANSWER_MAX)
                   .retryFor(Duration.ZERO)));
     }
+    patient =
+        urls.stream()
+            .map(url -> clients.get(url).with(same -> same.answerWithin(METRICS_ANSWER_MAX)))
+            .toList();
+  }
+
+  /** The metrics of all nodes. Any thread. */
+  ServerMetrics metrics() {
+    return ServerMetrics.read(patient.stream().map(LedgerClient::api).toList());
   }
 
   /** A node's heights and lag; null if it does not respond in time, and the next is asked then. */
@@ -61,7 +75,9 @@ final class ServerView implements AutoCloseable {
   /** The first node's total garbage collection pauses since its start, in seconds. */
   OptionalDouble pausedSeconds() {
     return asked == 0
-        ? text(urls.get(0), "/metrics").map(GcPauses::total).orElse(OptionalDouble.empty())
+        ? text(urls.get(0), "/metrics")
+            .map(text -> new MetricsText(text).sum("jvm_gc_pause_seconds_sum"))
+            .orElse(OptionalDouble.empty())
         : OptionalDouble.empty();
   }
 
@@ -79,7 +95,7 @@ final class ServerView implements AutoCloseable {
    *
    * @return the duration in ms; -1 on a timeout or without a journal
    */
-  long awaitJournal(long seconds) {
+  long awaitJournal(long seconds, Interruption interruption) {
     long start = System.nanoTime();
     long endNanos = start + TimeUnit.SECONDS.toNanos(seconds);
     do {
@@ -90,13 +106,14 @@ final class ServerView implements AutoCloseable {
       if (now != null && now.journalledHeight() >= now.settledHeight()) {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
       }
-      Sleep.forMs(POLL_MS);
-    } while (System.nanoTime() - endNanos < 0);
+    } while (interruption.sleepUntil(System.nanoTime() + POLL_NANOS)
+        && System.nanoTime() - endNanos < 0);
     return -1;
   }
 
   @Override
   public void close() {
     clients.values().forEach(LedgerClient::close);
+    patient.forEach(LedgerClient::close);
   }
 }

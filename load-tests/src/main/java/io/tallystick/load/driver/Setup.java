@@ -1,197 +1,168 @@
 package io.tallystick.load.driver;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Waiting;
-import io.tallystick.load.http.JsonClient;
+import io.tallystick.client.AccountFlag;
+import io.tallystick.client.LedgerClient;
+import io.tallystick.client.LedgerInfo;
+import io.tallystick.client.NewAccount;
+import io.tallystick.client.Retries;
+import io.tallystick.client.RowResult;
 import io.tallystick.load.process.Required;
-import io.tallystick.load.process.Sleep;
 import io.tallystick.protocol.signature.RequestSigner;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
-import java.util.function.Supplier;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.LongStream;
 
-/** Declares the ledger and creates the accounts of a run, unless they exist. */
-public record Setup(JsonClient client) {
-  private static final int ROWS = io.tallystick.settlement.Body.ROWS_MAX;
+/**
+ * Declares the ledger and creates the accounts of a run, unless they exist. Every step is
+ * idempotent, so several generators may prepare one ledger at the same time.
+ */
+final class Setup {
   private static final int ACCOUNT_CODE = 100;
-  private static final int ATTEMPTS_MAX = 200;
-  private static final long BACK_OFF_MS = 50;
+  private static final int CONNECTIONS = 2;
+  private static final int SCALE = 2;
 
-  /** A key that may not declare ledgers uses an existing one. */
-  private static final int FORBIDDEN = 403;
+  private final DriverOptions options;
+  private final LedgerClient client;
+  private final Retries retries;
 
-  /** One limit of each kind, so high that all are checked and none refuses. */
-  private static final String POLICY =
-      "{\"version\":0,\"transfer_max\":1000000,\"windows\":["
-          + "{\"seconds\":60,\"count_max\":1000000000},"
-          + "{\"seconds\":86400,\"amount_max\":1000000000000000}]}";
+  private Setup(DriverOptions options, LedgerClient client) {
+    this.options = options;
+    this.client = client;
+    this.retries = Retries.of(client.options().retryFor().toMillis());
+  }
 
-  /** Prepares a run, and returns the number of its ledger. */
+  /**
+   * Prepares a run, and returns the number of its ledger.
+   *
+   * @param signer null for unsigned requests
+   * @throws IOException if no server answers
+   */
   static int prepare(
       DriverOptions options, Target target, RequestSigner signer, PrintWriter progress)
       throws IOException {
-    Supplier<JsonClient> clients =
-        () ->
-            new JsonClient(
-                target.urls().get(0), target.certificates(), signer, options.graceSeconds * 1000L);
-    int ledger;
-    try (JsonClient client = clients.get()) {
-      ledger = new Setup(client).ledger(options.ledger);
+    Duration grace = Duration.ofSeconds(options.graceSeconds);
+    try (LedgerClient client =
+        LedgerClient.connect(
+            target.client(target.urls(), signer).answerWithin(grace).retryFor(grace))) {
+      Setup setup = new Setup(options, client);
+      setup.requireServer();
+      int ledger = setup.ledger();
+      if (!options.noSetup) {
+        long start = System.nanoTime();
+        setup.accounts();
+        progress.printf(
+            Locale.ROOT,
+            "%,d accounts ready after %,d ms%n",
+            options.accounts(),
+            Waiting.msSince(start));
+        progress.flush();
+      }
+      return ledger;
     }
-    if (!options.noSetup) {
-      long start = System.nanoTime();
-      accountsInParallel(clients, options.scenario, options.ledger, options.accounts(), 2);
-      progress.printf(
-          Locale.ROOT,
-          "%,d accounts ready after %,d ms%n",
-          options.accounts(),
-          Waiting.msSince(start));
-      progress.flush();
-    }
-    return ledger;
   }
 
-  /** Declares a currency ledger of scale 2 and returns its number. */
-  public int ledger(String code) throws IOException {
-    String body = "{\"code\":\"" + code + "\",\"scale\":2}";
-    JsonClient.Answer declared =
-        postUntilTaken("/v1/ledgers", body.getBytes(StandardCharsets.US_ASCII));
-    if (declared.status() != FORBIDDEN) {
-      accept(declared, "ledger " + code);
+  /** Without retries, so that a wrong URL fails at once. A refusal is left to the next request. */
+  private void requireServer() throws IOException {
+    try (LedgerClient once = client.with(same -> same.retryFor(Duration.ZERO))) {
+      once.api().get("/v1/ledgers");
+    } catch (TallystickException failure) {
+      if (failure.getCause() instanceof IOException) {
+        throw new IOException(failure.getMessage(), failure);
+      }
     }
-    for (JsonNode ledger : rows(client.require("/v1/ledgers"))) {
-      if (code.equals(ledger.path("code").asText())) {
-        for (String field : new String[] {"id", "ledger", "number"}) {
-          int number = ledger.path(field).asInt(0);
-          if (number != 0) {
-            return number;
-          }
+  }
+
+  private int ledger() {
+    String code = options.ledger;
+    ObjectNode ledger = JsonNodeFactory.instance.objectNode().put("code", code).put("scale", SCALE);
+    try {
+      JsonNode answer = retries.run(() -> client.api().post("/v1/ledgers", ledger));
+      accept(answer.path("result").asText(), "ledger " + code);
+    } catch (TallystickException refused) {
+      // A key that may not declare ledgers uses an existing one.
+      if (refused.kind() != ErrorKind.FORBIDDEN) {
+        throw refused;
+      }
+    }
+    return client.ledgers().stream()
+        .filter(known -> known.code().equals(code))
+        .map(LedgerInfo::number)
+        .findFirst()
+        .orElseThrow(() -> Required.failed("ledger_missing", "/v1/ledgers does not show " + code));
+  }
+
+  private void accounts() {
+    long first = options.scenario.firstAccount();
+    long end = first + options.accounts();
+    long share = (options.accounts() + CONNECTIONS - 1) / CONNECTIONS;
+    List<CompletableFuture<Void>> parts = new ArrayList<>();
+    for (long next = first; next < end; next += share) {
+      long from = next;
+      parts.add(
+          CompletableFuture.runAsync(
+              () -> accounts(from, Math.min(end, from + share)),
+              part -> new Thread(part, "setup").start()));
+    }
+    try {
+      CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new)).join();
+    } catch (CompletionException failed) {
+      throw failed.getCause() instanceof TallystickException known ? known : failed;
+    }
+  }
+
+  /** Creates the accounts from {@code first} up to, but not including, {@code end}. */
+  private void accounts(long first, long end) {
+    boolean guarded = options.scenario.guarded();
+    for (long from = first; from < end; from += LedgerClient.ROWS_MAX) {
+      List<NewAccount> rows =
+          LongStream.range(from, Math.min(end, from + LedgerClient.ROWS_MAX))
+              .mapToObj(id -> NewAccount.of(Long.toString(id), options.ledger, ACCOUNT_CODE))
+              .map(account -> guarded ? account.with(AccountFlag.GUARDED) : account)
+              .toList();
+      List<RowResult> results = client.createAccounts(rows);
+      for (int i = 0; i < rows.size(); i++) {
+        accept(results.get(i).result(), "account " + rows.get(i).id());
+        if (guarded) {
+          setPolicy(rows.get(i).id());
         }
       }
     }
-    throw Required.failed("ledger_missing", "/v1/ledgers does not show " + code);
   }
 
-  /** The rows of a response, which may be a list or a page. */
-  public static Iterable<JsonNode> rows(JsonNode document) {
-    if (document.isArray()) {
-      return document;
-    }
-    for (JsonNode field : document) {
-      if (field.isArray()) {
-        return field;
-      }
-    }
-    return document;
-  }
-
-  /** Creates accounts {@code first} … {@code first + count - 1}. */
-  public void accounts(String ledger, long first, long count) throws IOException {
-    accounts(ledger, first, count, "");
-  }
-
-  /** The same for guarded accounts, each with a policy that allows the driver's transfers. */
-  void guardedAccounts(String ledger, long first, long count) throws IOException {
-    accounts(ledger, first, count, ",\"flags\":[\"guarded\"]");
-    byte[] policy = POLICY.getBytes(StandardCharsets.US_ASCII);
-    for (long id = first; id < first + count; id++) {
-      JsonClient.Answer set = postUntilTaken("/v1/accounts/" + id + "/policy", policy);
-      // Set by an earlier run.
-      if (!set.body().path("code").asText().equals("version_conflict")) {
-        accept(set, "policy of account " + id);
+  /** One limit of each kind, so high that all are checked and none refuses. */
+  private void setPolicy(String account) {
+    ObjectNode policy = JsonNodeFactory.instance.objectNode();
+    policy.put("version", 0).put("transfer_max", 1_000_000);
+    policy
+        .putArray("windows")
+        .add(policy.objectNode().put("seconds", 60).put("count_max", 1_000_000_000))
+        .add(policy.objectNode().put("seconds", 86_400).put("amount_max", 1_000_000_000_000_000L));
+    try {
+      retries.run(() -> client.api().post("/v1/accounts/" + account + "/policy", policy));
+    } catch (TallystickException refused) {
+      // An earlier run or another generator has set it.
+      if (!refused.code().equals("version_conflict")) {
+        throw refused;
       }
     }
   }
 
-  private void accounts(String ledger, long first, long count, String more) throws IOException {
-    for (long done = 0; done < count; done += ROWS) {
-      int rows = (int) Math.min(ROWS, count - done);
-      byte[] body = accountsBody(ledger, first + done, rows, more);
-      accept(postUntilTaken("/v1/accounts", body), "accounts");
-    }
-  }
-
-  private JsonClient.Answer postUntilTaken(String path, byte[] body) throws IOException {
-    JsonClient.Answer answer = client.post(path, body);
-    for (int i = 0; i < ATTEMPTS_MAX && (answer.status() >= 500 || answer.status() == 429); i++) {
-      Sleep.forMs(BACK_OFF_MS);
-      answer = client.post(path, body);
-    }
-    return answer;
-  }
-
-  private static byte[] accountsBody(String ledger, long first, int rows, String more) {
-    StringBuilder text = new StringBuilder(rows * 56);
-    for (int i = 0; i < rows; i++) {
-      text.append(i == 0 ? '[' : ',')
-          .append("{\"id\":\"")
-          .append(first + i)
-          .append("\",\"ledger\":\"")
-          .append(ledger)
-          .append("\",\"code\":")
-          .append(ACCOUNT_CODE)
-          .append(more)
-          .append('}');
-    }
-    return text.append(']').toString().getBytes(StandardCharsets.US_ASCII);
-  }
-
-  private static void accept(JsonClient.Answer answer, String what) {
-    if (!answer.ok()) {
-      throw Required.failed(
-          "setup_refused",
-          "creating " + what + " answered " + answer.status() + " " + answer.body());
-    }
-    for (JsonNode row : rows(answer.body())) {
-      String result = row.path("result").asText("");
-      if (!result.isEmpty() && !result.equals("created") && !result.equals("exists")) {
-        throw TallystickException.of(
-            ErrorKind.UNPROCESSABLE, "setup_refused", "creating " + what + ": " + row);
-      }
-    }
-  }
-
-  /** Creates accounts over several connections at once. */
-  static void accountsInParallel(
-      Supplier<JsonClient> clients, Scenario scenario, String ledger, long count, int connections) {
-    long first = scenario.firstAccount();
-    long share = (count + connections - 1) / connections;
-    Thread[] threads = new Thread[connections];
-    Exception[] failures = new Exception[connections];
-    for (int i = 0; i < connections; i++) {
-      int index = i;
-      long from = Math.min(count, i * share);
-      long rows = Math.min(count, from + share) - from;
-      threads[i] =
-          new Thread(
-              () -> {
-                try (JsonClient client = clients.get()) {
-                  Setup setup = new Setup(client);
-                  if (scenario.guarded()) {
-                    setup.guardedAccounts(ledger, first + from, rows);
-                  } else {
-                    setup.accounts(ledger, first + from, rows);
-                  }
-                } catch (IOException | RuntimeException e) {
-                  failures[index] = e;
-                }
-              },
-              "setup-" + i);
-      threads[i].start();
-    }
-    Threads.join(threads);
-    for (Exception failure : failures) {
-      if (failure instanceof RuntimeException refusal) {
-        throw refusal;
-      }
-      if (failure != null) {
-        String message = "creating accounts failed: " + failure.getMessage();
-        throw TallystickException.of(ErrorKind.UNAVAILABLE, "setup_failed", message, failure);
-      }
+  private static void accept(String result, String what) {
+    if (!result.equals("created") && !result.equals("exists")) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE, "setup_refused", "creating " + what + ": " + result);
     }
   }
 }

@@ -1,6 +1,9 @@
 package io.tallystick.load.driver;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.load.common.ServerBuild;
+import io.tallystick.load.common.StagesSection;
+import io.tallystick.load.report.RunPage;
 import java.io.PrintWriter;
 import java.util.Locale;
 
@@ -17,12 +20,17 @@ record Summary(JsonNode figures, PrintWriter out) {
         number("rows_per_request"),
         number("accounts"),
         text("ids"));
-    line("%d s measured after %d s of warm-up", number("seconds"), number("warm_up_s"));
+    line("server: %s", ServerBuild.fromJson(figures.path("server")).inWords());
+    line("%s", RunPage.duration(figures));
     line("");
-    line(
-        "  settled      %,14.0f transfers/s  (%,.1f requests/s, %,.0f rows/s answered)",
-        decimal("transfers_per_s"), decimal("requests_per_s"), decimal("rows_per_s"));
+    if (figures.hasNonNull("transfers_per_s")) {
+      line(
+          "  settled      %,14.0f transfers/s  (%,.1f requests/s, %,.0f rows/s answered)",
+          decimal("transfers_per_s"), decimal("requests_per_s"), decimal("rows_per_s"));
+    }
     latency();
+    line("  pause        %s at most without a settled request", ms("longest_pause_ms"));
+    line("  stages       %s", StagesSection.line(figures.path("stages")));
     line(
         "  answers      %,d created; refused %s; HTTP %s; %,d broken connections, %,d unanswered",
         number("created"),
@@ -41,12 +49,14 @@ record Summary(JsonNode figures, PrintWriter out) {
     process("server");
     process("cassandra");
     nodes();
-    line(
-        "  processors   an idle thread waits for one p99 %.2f ms   p99.9 %.2f ms   max %.2f ms",
-        decimal("processor_wait_p99_ms"),
-        decimal("processor_wait_p999_ms"),
-        decimal("processor_wait_max_ms"));
-    line("  limits       %s", Saturation.inWords(figures));
+    if (figures.has("limits")) {
+      line(
+          "  processors   an idle thread waits for one p99 %.2f ms   p99.9 %.2f ms   max %.2f ms",
+          decimal("processor_wait_p99_ms"),
+          decimal("processor_wait_p999_ms"),
+          decimal("processor_wait_max_ms"));
+      line("  limits       %s", Saturation.inWords(figures));
+    }
     out.flush();
   }
 

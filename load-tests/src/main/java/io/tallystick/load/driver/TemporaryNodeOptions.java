@@ -1,5 +1,6 @@
 package io.tallystick.load.driver;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,6 +59,16 @@ final class TemporaryNodeOptions {
     return javaOptions == null || javaOptions.isBlank()
         ? List.of()
         : List.of(javaOptions.strip().split("\\s+"));
+  }
+
+  /** Adds the settings that were given to a report's facts about the server. */
+  ObjectNode describe(ObjectNode server) {
+    if (config != null) {
+      server.put("config", config.toString());
+    }
+    return javaOptions().isEmpty()
+        ? server
+        : server.put("java_options", String.join(" ", javaOptions()));
   }
 
   /** Whether both start the same processes, given the same number of nodes. */

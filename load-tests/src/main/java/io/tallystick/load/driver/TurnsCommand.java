@@ -159,7 +159,8 @@ public final class TurnsCommand extends Tool {
   }
 
   private JsonNode turn(String name, DriverOptions options, OwnServer server) throws IOException {
-    try (Run run = new Run(options, server.target(options.temporary.spread), progress())) {
+    try (Run run =
+        new Run(options, server.target(options.temporary.spread), new Interruption(), progress())) {
       RunReport report = run.report(seed++);
       List<String> problems = report.problems();
       Required.that(problems.isEmpty(), "turn_failed", name + ": " + String.join("; ", problems));

@@ -22,6 +22,15 @@ record Window(long startNanos, long steadyNanos, long endNanos) {
     return new Window(startNanos, steady, steady + seconds * NANOS_PER_SECOND);
   }
 
+  /** The part before a moment. Within the warm-up, a nanosecond counts as measured. */
+  Window until(long nanos) {
+    if (over(nanos)) {
+      return this;
+    }
+    long end = startNanos + Math.max(1, nanos - startNanos);
+    return new Window(startNanos, end - steadyNanos > 0 ? steadyNanos : end - 1, end);
+  }
+
   boolean steady(long nanos) {
     return nanos - steadyNanos >= 0 && nanos - endNanos < 0;
   }

@@ -1,5 +1,6 @@
 package io.tallystick.load.driver;
 
+import io.tallystick.load.common.LongestPause;
 import io.tallystick.load.http.PolledConnection;
 import io.tallystick.load.http.RequestHead;
 import io.tallystick.load.http.ResponseParser;
@@ -34,6 +35,7 @@ final class Worker {
   private final RequestWriter requests;
   private final WorkerStats stats;
   private final Routes routes;
+  private final LongestPause pause;
   private final int number;
   private int node;
   private boolean inFlight;
@@ -51,8 +53,9 @@ final class Worker {
    * @param requests addressed to the connection's {@link Routes#home}
    * @param number of the connection in its run
    */
-  Worker(Pacing pacing, RequestWriter requests, WorkerStats stats, Routes routes, int number) {
-    this.routes = routes;
+  Worker(Pacing pacing, RequestWriter requests, WorkerStats stats, RunState state, int number) {
+    this.routes = state.routes();
+    this.pause = state.pause();
     this.number = number;
     this.node = routes.home(number);
     this.pacing = pacing;
@@ -97,6 +100,9 @@ final class Worker {
   boolean send(long nowNanos) {
     if (firstSentNanos == NOT_SENT) {
       firstSentNanos = nowNanos;
+      if (requests.rows() > 0) {
+        pause.sent();
+      }
     }
     if (nowNanos - madeNanos > AGE_NANOS_MAX) {
       request = requests.renewed(request);
@@ -193,6 +199,12 @@ final class Worker {
       long created = counts.created() - before;
       stats.rows(doneNanos, created, rows - created);
     }
+    // Reads do not count: a follower may answer them while nothing settles.
+    if (requests.rows() > 0 && answer.status() == OK) {
+      pause.settled();
+    } else if (requests.rows() > 0) {
+      pause.failed();
+    }
     return prepare() ? Progress.WAITS_FOR_TIME : Progress.OVER;
   }
 
@@ -202,14 +214,14 @@ final class Worker {
     request.rewind();
   }
 
-  /** Gives up the unanswered request. */
+  /** Gives up the unanswered request, unless it is not due yet. */
   void giveUp() {
     long now = System.nanoTime();
     int rows = requests.rows();
-    if (firstSentNanos == NOT_SENT) {
-      stats.neverSent(meantNanos, now, rows == 0 ? 0 : 1, rows == 0 ? 1 : 0);
-    } else {
+    if (firstSentNanos != NOT_SENT) {
       stats.unanswered(meantNanos, firstSentNanos, now, rows);
+    } else if (now - meantNanos >= 0) {
+      stats.neverSent(meantNanos, now, rows == 0 ? 0 : 1, rows == 0 ? 1 : 0);
     }
   }
 

@@ -41,6 +41,7 @@ final class WorkerLoop implements Runnable {
   private static final int READ_BYTES = 256 * 1024;
 
   private final Routes routes;
+  private final Interruption interruption;
   private final long[] heardNanos;
   private final SSLContext certificates;
   private final List<Worker> workers;
@@ -54,8 +55,9 @@ final class WorkerLoop implements Runnable {
    * @param certificates for TLS; null for none
    * @param graceEndNanos when unanswered requests are given up
    */
-  WorkerLoop(Routes routes, SSLContext certificates, List<Worker> workers, long graceEndNanos) {
-    this.routes = routes;
+  WorkerLoop(RunState state, SSLContext certificates, List<Worker> workers, long graceEndNanos) {
+    this.routes = state.routes();
+    this.interruption = state.interruption();
     this.heardNanos = new long[routes.size()];
     this.certificates = certificates;
     this.workers = workers;
@@ -80,7 +82,9 @@ final class WorkerLoop implements Runnable {
       }
       long checkedNanos = System.nanoTime();
       Arrays.fill(heardNanos, checkedNanos);
-      while (!active.isEmpty() && System.nanoTime() - graceEndNanos < 0) {
+      while (!active.isEmpty()
+          && System.nanoTime() - graceEndNanos < 0
+          && !interruption.isRequested()) {
         sendWhatIsDue();
         select(selector);
         if (routes.size() > 1 && Waiting.msSince(checkedNanos) >= LOOK_MS) {

@@ -69,8 +69,8 @@ final class Workload {
     int rows = options.rows();
     RequestWriter writes =
         scenario.encoding() == Scenario.Encoding.BINARY
-            ? new BinaryRequests(server, source, accountIds, rows, ledgerNumber, Run.TRANSFER_CODE)
-            : new JsonRequests(server, source, rows, options.ledger, Run.TRANSFER_CODE);
+            ? TransferRequests.binary(server, source, accountIds, rows, ledgerNumber)
+            : TransferRequests.json(server, source, rows, options.ledger);
     if (signer != null) {
       return new SignedRequests(writes, signer, RequestHead.PATH);
     }

@@ -5,6 +5,7 @@ import io.tallystick.charts.Axis;
 import io.tallystick.charts.Html;
 import io.tallystick.charts.LineChart;
 import io.tallystick.charts.Page;
+import io.tallystick.load.common.StagesSection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,8 +34,14 @@ public final class CapacityPage {
   public String html() {
     StringBuilder page = new StringBuilder();
     page.append("<p>").append(Html.text(setting())).append("</p>\n");
+    page.append(ServerParagraph.html(found));
+    boolean cutShort = found.path("cut_short").asBoolean();
+    if (cutShort) {
+      page.append("<p><strong>This search was cut short.</strong></p>\n");
+    }
+    String none = cutShort ? "not known" : "none";
     page.append("<dl><div><dt>capacity, transfers a second</dt><dd>");
-    page.append(found.has("capacity_per_s") ? number(found, "capacity_per_s", "%,.0f") : "none");
+    page.append(found.has("capacity_per_s") ? number(found, "capacity_per_s", "%,.0f") : none);
     page.append("</dd></div></dl>\n");
     page.append(Page.section("Latency by rate", "", latency()));
     page.append(Page.heading("Steps"));
@@ -49,6 +56,9 @@ public final class CapacityPage {
         row(page, limit.path("part").asText(), 100 * limit.path("used").asDouble(), "%,.0f %%");
       }
       page.append("</table>\n");
+    }
+    if (found.has("stages")) {
+      page.append(StagesSection.html(found.path("stages")));
     }
     if (!found.path("server_threads").isEmpty()) {
       page.append(Page.heading("Server threads, cores"));

@@ -5,6 +5,7 @@ import io.tallystick.charts.Axis;
 import io.tallystick.charts.Html;
 import io.tallystick.charts.LineChart;
 import io.tallystick.charts.Page;
+import io.tallystick.load.common.StagesSection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -30,8 +31,13 @@ public final class RunPage {
   /** The whole page. */
   public String html() {
     StringBuilder page = new StringBuilder();
+    if (figures.path("cut_short").asBoolean()) {
+      page.append("<p><strong>This run was cut short.</strong></p>\n");
+    }
     page.append("<p>").append(Html.text(setting())).append("</p>\n");
+    page.append(ServerParagraph.html(figures));
     addTiles(page);
+    page.append(StagesSection.html(figures.path("stages")));
     chart(page, "Throughput", throughput());
     page.append(Page.section("Latency", latencyText(), latency()));
     chart(
@@ -52,11 +58,45 @@ public final class RunPage {
             line("server", "server_cpu_cores"),
             line("Cassandra", "cassandra_cpu_cores"),
             line("driver", "driver_cpu_cores")));
+    addNodes(page);
     chart(page, "Garbage collection", overTime("ms paused in a second", line("", "gc_pause_ms")));
     return Page.page(
         "Tallystick: " + figures.path("scenario").asText(),
         page.toString(),
         figures.toPrettyString());
+  }
+
+  private void addNodes(StringBuilder page) {
+    if (figures.path("by_node").size() < 2 || !figures.has("busiest_node")) {
+      return;
+    }
+    page.append(Page.heading("CPU time by node"));
+    page.append("<table><tr><th>node</th><th>cores</th><th>µs a transfer</th></tr>\n");
+    for (JsonNode node : figures.path("by_node")) {
+      boolean busiest = node.path("node").equals(figures.path("busiest_node"));
+      page.append(
+          String.format(
+              Locale.ROOT,
+              "<tr><td>%s</td><td>%.2f</td><td>%,.2f</td></tr>%n",
+              Html.text(node.path("node").asText() + (busiest ? ", the busiest" : "")),
+              node.path("cpu_cores").asDouble(),
+              node.path("cpu_us_per_transfer").asDouble()));
+    }
+    page.append("</table>\n");
+  }
+
+  /** How long a run was measured, in words. */
+  public static String duration(JsonNode figures) {
+    long planned = figures.path("seconds").asLong();
+    String warmUp = " after " + figures.path("warm_up_s").asLong() + " s of warm-up";
+    if (!figures.path("cut_short").asBoolean()) {
+      return planned + " s measured" + warmUp;
+    }
+    double measured = figures.path("measured_s").asDouble();
+    return measured == 0
+        ? "cut short: nothing measured, since the run ended in its warm-up"
+        : String.format(
+            Locale.ROOT, "cut short: %.1f of %d s measured%s", measured, planned, warmUp);
   }
 
   /** Refused transfers have a line of their own where there are any. */
@@ -86,21 +126,27 @@ public final class RunPage {
   }
 
   private String setting() {
+    if (figures.has("generators")) {
+      List<String> parameters = new ArrayList<>();
+      figures
+          .path("parameters")
+          .properties()
+          .forEach(one -> parameters.add(one.getKey() + " " + one.getValue().asText()));
+      return "Merged by their histograms: " + String.join(", ", parameters);
+    }
     String model =
         figures.has("rate")
             ? "open model, " + figures.path("rate").asText() + " transfers due a second"
             : "closed model";
     return String.format(
         Locale.ROOT,
-        "%s, %s connections, %s transfers a request, %,d accounts, %s ids; %s s measured after %s s"
-            + " of warm-up (shaded); seed %s",
+        "%s, %s connections, %s transfers a request, %,d accounts, %s ids; %s (shaded); seed %s",
         model,
         figures.path("connections").asText(),
         figures.path("rows_per_request").asText(),
         figures.path("accounts").asLong(),
         figures.path("ids").asText(),
-        figures.path("seconds").asText(),
-        figures.path("warm_up_s").asText(),
+        duration(figures),
         figures.path("seed").asText());
   }
 
@@ -114,16 +160,28 @@ public final class RunPage {
     tile(page, "p99" + of, "p99_ms", "%,.2f ms");
     tile(page, "p99.9" + of, "p999_ms", "%,.2f ms");
     tile(page, "longest" + of, "max_ms", "%,.2f ms");
+    tile(page, "longest pause", "longest_pause_ms", "%,.0f ms");
     tile(page, "reads a second", "reads_per_s", "%,.1f");
     tile(page, "p50 of reads", "read_p50_ms", "%,.2f ms");
     tile(page, "p99 of reads", "read_p99_ms", "%,.2f ms");
     tile(page, "longest read", "read_max_ms", "%,.2f ms");
     tile(page, "journal lag at the end", "journal_lag_at_end_mb", "%,.1f MiB");
     tile(page, "server CPU time", "server_cpu_s", "%,.1f s");
+    tile(
+        page, "busiest node's CPU time a transfer", "busiest_node_cpu_us_per_transfer", "%,.2f µs");
     tile(page, "server memory", "server_rss_mb", "%,.0f MiB");
     tile(page, "wait for a processor, p99.9", "processor_wait_p999_ms", "%,.2f ms");
     tile(page, "unanswered requests", "unanswered_requests", "%,.0f");
     tile(page, "due requests never sent", "never_sent_requests", "%,.0f");
+    if (figures.path("failovers").asLong() > 0) {
+      tile(page, "requests resent to another node", "failovers", "%,.0f");
+    }
+    for (var failure : figures.path("failures").properties()) {
+      tile(
+          page,
+          Html.text(failure.getKey()),
+          String.format(Locale.ROOT, "%,d", failure.getValue().asLong()));
+    }
     long refused = 0;
     for (JsonNode rows : figures.path("refused")) {
       refused += rows.asLong();

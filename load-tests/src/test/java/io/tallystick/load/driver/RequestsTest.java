@@ -23,7 +23,7 @@ final class RequestsTest {
 
   @Test
   void binaryRowsAreTransfersBetweenDifferentAccountsOfTheScenario() {
-    BinaryRequests requests = binary(uniform(3, IdSource.random(1)), 1_000);
+    TransferRequests requests = binary(uniform(3, IdSource.random(1)), 1_000);
     Set<String> ids = new HashSet<>();
     Set<Long> accounts = new HashSet<>();
     for (int request = 0; request < 2; request++) {
@@ -51,8 +51,8 @@ final class RequestsTest {
   @Test
   void orderedIdsRiseOverAllConnectionsWithoutGaps() {
     AtomicLong shared = new AtomicLong(1);
-    BinaryRequests one = binary(uniform(2, IdSource.ordered(7, shared)), 3);
-    BinaryRequests other = binary(uniform(2, IdSource.ordered(7, shared)), 3);
+    TransferRequests one = binary(uniform(2, IdSource.ordered(7, shared)), 3);
+    TransferRequests other = binary(uniform(2, IdSource.ordered(7, shared)), 3);
     assertThat(lowIds(one.next())).containsExactly(1, 2, 3);
     assertThat(lowIds(other.next())).containsExactly(4, 5, 6);
     assertThat(lowIds(one.next())).containsExactly(7, 8, 9);
@@ -60,7 +60,7 @@ final class RequestsTest {
 
   @Test
   void chainsOfThreeEndWithinTheirRequest() {
-    BinaryRequests requests = binary(new LinkedRows(uniform(9, IdSource.random(5)), 3), 8);
+    TransferRequests requests = binary(new LinkedRows(uniform(9, IdSource.random(5)), 3), 8);
     byte[] body = body(requests.next());
     int[] flags = new int[8];
     for (int i = 0; i < flags.length; i++) {
@@ -71,7 +71,7 @@ final class RequestsTest {
 
   @Test
   void everyPendingTransferIsResolvedOnceByTheNextRequest() {
-    BinaryRequests requests = binary(new TwoPhaseRows(uniform(9, IdSource.random(5)), 16), 16);
+    TransferRequests requests = binary(new TwoPhaseRows(uniform(9, IdSource.random(5)), 16), 16);
     for (int pair = 0; pair < 2; pair++) {
       byte[] pending = body(requests.next()).clone();
       byte[] resolving = body(requests.next());
@@ -96,8 +96,9 @@ final class RequestsTest {
 
   @Test
   void jsonRequestsAreWhatTheBinaryOnesWouldBe() throws Exception {
-    JsonRequests json = new JsonRequests(SERVER, uniform(50, IdSource.random(3)), 20, "EUR", 1);
-    BinaryRequests binary = binary(uniform(50, IdSource.random(3)), 20);
+    TransferRequests json =
+        TransferRequests.json(SERVER, uniform(50, IdSource.random(3)), 20, "EUR");
+    TransferRequests binary = binary(uniform(50, IdSource.random(3)), 20);
     for (int request = 0; request < 3; request++) {
       JsonNode rows = new ObjectMapper().readTree(body(json.next()));
       byte[] records = body(binary.next());
@@ -143,8 +144,8 @@ final class RequestsTest {
     return new UniformRows(ids, 11, FIRST, accounts);
   }
 
-  private static BinaryRequests binary(RowSource rows, int count) {
-    return new BinaryRequests(SERVER, rows, AccountIds.of("", 0, 0), count, LEDGER, 1);
+  private static TransferRequests binary(RowSource rows, int count) {
+    return TransferRequests.binary(SERVER, rows, AccountIds.of("", 0, 0), count, LEDGER);
   }
 
   private static long[] lowIds(ByteBuffer request) {

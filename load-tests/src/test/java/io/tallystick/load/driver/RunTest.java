@@ -22,8 +22,13 @@ final class RunTest {
                   .concat(" --warm-up 0 --seconds 2 --accounts 20")
                   .split(" "));
       DriverOptions options = command.options;
-      try (Run run = new Run(options, Target.of(options), new PrintWriter(new StringWriter()))) {
-        Run.Measured measured = run.run(1);
+      try (Run run =
+          new Run(
+              options,
+              Target.of(options),
+              new Interruption(),
+              new PrintWriter(new StringWriter()))) {
+        Run.Measured measured = run.report(1).measured();
         long first = measured.samples().get(1).latency().count();
         long second = measured.samples().get(2).latency().count();
 

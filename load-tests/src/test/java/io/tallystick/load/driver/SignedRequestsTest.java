@@ -29,7 +29,7 @@ final class SignedRequestsTest {
       new UniformRows(IdSource.random(1), 11, DriverOptions.FIRST_ACCOUNT, 50);
   private final RequestWriter requests =
       new SignedRequests(
-          new JsonRequests(URI.create("http://127.0.0.1:8080"), rows, 3, "EUR", 1),
+          TransferRequests.json(URI.create("http://127.0.0.1:8080"), rows, 3, "EUR"),
           new RequestSigner(key, () -> nowSeconds),
           "/v1/transfers");
 

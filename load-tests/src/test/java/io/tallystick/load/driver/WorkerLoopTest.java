@@ -71,17 +71,17 @@ final class WorkerLoopTest {
     int[] drawn = {0};
     Pacing pacing =
         () -> drawn[0] == dueNanos.length ? Pacing.OVER : startNanos + dueNanos[drawn[0]++];
-    workers.add(new Worker(pacing, new Numbered(name), measured, routes(server), 0));
+    workers.add(new Worker(pacing, new Numbered(name), measured, state(server), 0));
     stats.add(measured);
     return measured;
   }
 
-  private static Routes routes(ScriptedServer server) {
-    return new Routes(List.of(server.url()));
+  private static RunState state(ScriptedServer server) {
+    return RunState.of(List.of(server.url()), new Interruption());
   }
 
   private WorkerLoop run(ScriptedServer server, long graceNanos) {
-    WorkerLoop loop = new WorkerLoop(routes(server), null, workers, startNanos + graceNanos);
+    WorkerLoop loop = new WorkerLoop(state(server), null, workers, startNanos + graceNanos);
     loop.run();
     return loop;
   }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -87,6 +88,14 @@ public final class ComparisonOptions {
    * @throws ParameterException if they do not fit this kind of run
    */
   public void check(Kind kind) {
+    check(kind, Set.of());
+  }
+
+  /**
+   * The same for a command whose files of 0.6 may lack some parameters. Such a file is compared
+   * with a warning.
+   */
+  public void check(Kind kind, Set<String> unsavedIn06) {
     if (repeat != null && (repeat < 1 || repeat > RUNS_MAX)) {
       throw wrong("--repeat takes 1 to " + RUNS_MAX);
     }
@@ -101,7 +110,17 @@ public final class ComparisonOptions {
     }
     try {
       SavedRuns saved = SavedRuns.read(baseline);
-      List<String> differences = kind.differences(saved.kind());
+      Map<String, String> known = new TreeMap<>(kind.parameters());
+      for (String name : unsavedIn06) {
+        boolean unsaved =
+            saved.recorded().isEmpty() && !saved.kind().parameters().containsKey(name);
+        if (unsaved && known.remove(name) != null) {
+          spec.commandLine()
+              .getErr()
+              .printf("warning: --baseline %s does not record its %s%n", baseline, name);
+        }
+      }
+      List<String> differences = new Kind(kind.command(), known).differences(saved.kind());
       if (!differences.isEmpty()) {
         throw wrong(
             "--baseline " + baseline + " cannot be compared: " + String.join(", ", differences));

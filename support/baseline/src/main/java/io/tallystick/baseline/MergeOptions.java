@@ -64,6 +64,12 @@ public final class MergeOptions {
    */
   public int run(ComparisonOptions comparison, PrintWriter out)
       throws IOException, InterruptedException {
+    return run(comparison, out, "");
+  }
+
+  /** The same, but only for files whose {@link Kind#command} begins with a prefix. */
+  public int run(ComparisonOptions comparison, PrintWriter out, String commandPrefix)
+      throws IOException, InterruptedException {
     if (files.size() < 2) {
       throw wrong("--merge takes the files of at least two generators");
     }
@@ -71,6 +77,11 @@ public final class MergeOptions {
       throw wrong("--repeat cannot be combined with --merge: the files determine the runs");
     }
     List<SavedRuns> saved = files.stream().map(this::read).toList();
+    String command = saved.get(0).kind().command();
+    if (!command.startsWith(commandPrefix)) {
+      throw wrong(
+          "--merge " + files.get(0) + " has runs of " + command + ": merge them with that command");
+    }
     requireAlike(saved);
     requireDistinct(saved);
     Kind kind = withGenerators(saved);

@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.baseline.Metric;
+import io.tallystick.baseline.Recording;
 import io.tallystick.load.FakeServer;
+import io.tallystick.load.common.CapacitySearch;
 import io.tallystick.system.FreePorts;
 import java.io.BufferedWriter;
 import java.io.PrintWriter;
@@ -14,9 +16,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -130,17 +130,17 @@ final class DriverCommandTest {
             "--p99-ms=150",
             "--json",
             "--report=" + page);
-    Map<Metric, Double> compared = new HashMap<>();
+    Recording compared = new Recording();
     int exit = command.findCapacity(1, step -> serving200(command.options.rate), compared);
     assertThat(exit).as(err.toString()).isZero();
     JsonNode found = new ObjectMapper().readTree(out.toString());
-    assertThat(compared)
+    assertThat(compared.values())
         .containsEntry(
             Metric.rate("capacity_per_s", true), found.path("capacity_per_s").asDouble());
     assertThat(found.path("capacity_per_s").asDouble()).isBetween(190.0, 200.0);
     assertThat(found.path("limits").get(0).path("used").asDouble())
         .as("at the lowest rate that was too high")
-        .isBetween(1.0, CapacitySteps.CLOSE);
+        .isBetween(1.0, CapacitySearch.CLOSE);
     assertThat(found.path("server_threads").path("ring").asDouble()).isEqualTo(0.9);
     assertThat(found.path("steps").get(0).path("held").asBoolean()).isTrue();
     assertThat(Files.readString(page)).contains("Latency by rate", "bound of p99", "Steps");
@@ -150,13 +150,13 @@ final class DriverCommandTest {
   /**
    * Measurements of a server that processes 200 transfers per second, at a load of {@code rate}.
    */
-  private static CapacitySearch.Measured serving200(double rate) {
+  private static CapacityRuns.Measured serving200(double rate) {
     ObjectNode figures = new ObjectMapper().createObjectNode();
     figures.put("rate", rate).put("transfers_per_s", Math.min(rate, 200));
     figures.put("p50_ms", 5).put("p99_ms", rate > 200 ? 800 : 20).put("max_ms", 900);
     figures.putArray("limits").addObject().put("part", "server").put("used", rate / 200);
     figures.putObject("server_threads").put("ring", 0.9);
-    return new CapacitySearch.Measured(figures, "", false);
+    return new CapacityRuns.Measured(figures, "", false);
   }
 
   @Test
@@ -227,21 +227,38 @@ final class DriverCommandTest {
 
   @Test
   void optionsOutOfRangeAreWrongUsage() {
+    try (FakeServer server = new FakeServer(0)) {
+      assertWrongUsage(server.url().toString());
+      assertThat(server.accounts()).isZero();
+    }
+  }
+
+  private void assertWrongUsage(String url) {
+    String secure = url.replace("http:", "https:");
     assertThat(run("--rows", "8191")).isEqualTo(2);
-    assertThat(run("--url", "ftp://x")).isEqualTo(2);
+    assertThat(run("--url", url.replace("http:", "ftp:"))).isEqualTo(2);
     assertThat(run("--url", "http://127.0.0.1:99999")).isEqualTo(2);
     assertThat(run("--grace", "0")).isEqualTo(2);
     assertThat(run("--scenario", "bulk-linked", "--rows", "2")).isEqualTo(2);
     assertThat(err.toString()).contains("--rows must be 3 or more in bulk-linked");
-    assertThat(run("--url", "http://h:1", "--without-cassandra")).isEqualTo(2);
-    assertThat(run("--url", "http://h:1", "--scenario", "json-single-signed")).isEqualTo(2);
+    assertThat(run("--url", url, "--without-cassandra")).isEqualTo(2);
+    assertThat(run("--url", url, "--scenario", "json-single-signed")).isEqualTo(2);
     assertThat(err.toString()).contains("--key must name the private key");
-    assertThat(run("--url", "http://h:1", "--scenario", "three-nodes")).isEqualTo(2);
+    assertThat(run("--url", url, "--scenario", "three-nodes")).isEqualTo(2);
     assertThat(run("--nodes", "2")).isEqualTo(2);
     assertThat(run("--by-certificate", "--signed")).isEqualTo(2);
-    assertThat(run("--by-certificate", "--url", "https://h:1")).isEqualTo(2);
-    assertThat(run("--serve", "--url", "http://h:1")).isEqualTo(2);
+    assertThat(run("--by-certificate", "--url", secure)).isEqualTo(2);
+    assertThat(run("--serve", "--url", url)).isEqualTo(2);
     assertThat(run("--scenario", "read-mix", "--signed")).isEqualTo(2);
+    assertThat(run("--spread")).as("one node").isEqualTo(2);
+    assertThat(run("--config", "no-such.conf")).isEqualTo(2);
+    assertThat(run("--node-java-options", "-Dname=two words")).isEqualTo(2);
+    for (String temporary : List.of("--spread", "--config=a.conf", "--node-java-options=-Xmx1g")) {
+      assertThat(run("--url", url, temporary)).as(temporary).isEqualTo(2);
+    }
+    assertThat(run("--url", url + "," + secure)).isEqualTo(2);
+    assertThat(run("--url", url + ", " + url)).isEqualTo(2);
+    assertThat(err.toString()).contains("--url names " + url + " twice");
     assertThat(run("--server-pid", "1")).isEqualTo(2);
     assertThat(run("--report", "/no such folder/page.html")).isEqualTo(2);
     assertThat(run("--scenario", "no-such")).isEqualTo(2);

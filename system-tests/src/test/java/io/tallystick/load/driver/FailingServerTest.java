@@ -163,7 +163,7 @@ final class FailingServerTest {
       server.freeze();
       assertThat(run(server, "--grace", "1")).isEqualTo(3);
     }
-    assertThat(err.toString()).contains("gave no answer within 1000 ms").hasLineCount(1);
+    assertThat(err.toString()).contains("took longer than 1000 ms").hasLineCount(1);
   }
 
   @Test

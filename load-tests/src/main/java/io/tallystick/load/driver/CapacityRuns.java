@@ -3,6 +3,7 @@ package io.tallystick.load.driver;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.load.common.CapacitySearch;
 import io.tallystick.load.wire.SplitMix64;
 import java.io.PrintWriter;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.OptionalDouble;
  * transfer refused. Each step is an open-model run that is long enough for a p99. The lowest rate
  * that failed shows what saturated.
  */
-final class CapacitySearch {
+final class CapacityRuns {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   /**
@@ -56,7 +57,7 @@ final class CapacitySearch {
   private final PrintWriter people;
   private final int secondsAsked;
 
-  CapacitySearch(DriverOptions options, Load load, PrintWriter people) {
+  CapacityRuns(DriverOptions options, Load load, PrintWriter people) {
     this.options = options;
     this.load = load;
     this.people = people;
@@ -79,16 +80,10 @@ final class CapacitySearch {
   }
 
   private ObjectNode search(long seed) {
-    CapacitySteps steps = new CapacitySteps(Math.max(options.firstRate(), least()), least());
+    CapacitySearch steps =
+        CapacitySearch.narrowing(Math.max(options.firstRate(), least()), least());
     double bound = options.p99MsMax();
-    ObjectNode found = MAPPER.createObjectNode();
-    found.put("scenario", options.scenario.name());
-    found.put("connections", options.connections());
-    found.put("rows_per_request", options.rows());
-    found.put("accounts", options.accounts());
-    found.put("seconds", options.seconds());
-    found.put("seed", seed);
-    found.put("p99_ms_max", bound);
+    ObjectNode found = input(seed);
     ArrayNode tried = found.putArray("steps");
     options.quiet = true;
     double lowestBroken = Double.POSITIVE_INFINITY;
@@ -98,15 +93,21 @@ final class CapacitySearch {
       Measured measured = load.run(SplitMix64.derive(seed, tried.size()));
       options.warmUpSeconds = Math.min(WARM_UP_OF_STEP_MAX, options.warmUpSeconds);
       ObjectNode figures = measured.figures();
+      found.set("server", figures.get("server"));
+      if (figures.path("cut_short").asBoolean()) {
+        line("cut short: the highest rate that had held is %,.0f transfers/s", steps.held());
+        return found.put("cut_short", true);
+      }
       String broken = broken(measured, bound);
       steps.tried(broken.isEmpty());
       if (!broken.isEmpty() && options.rate < lowestBroken) {
         lowestBroken = options.rate;
+        found.set("stages", figures.get("stages"));
         found.set("limits", figures.path("limits"));
         found.set("server_threads", figures.path("server_threads"));
       } else if (broken.isEmpty() && options.rate >= lowestBroken) {
         lowestBroken = Double.POSITIVE_INFINITY;
-        found.remove(List.of("limits", "server_threads"));
+        found.remove(List.of("stages", "limits", "server_threads"));
       }
       tried.add(step(figures, broken));
       tell(figures, broken);
@@ -121,6 +122,18 @@ final class CapacitySearch {
     }
     tellEnd(found, bound);
     return found;
+  }
+
+  private ObjectNode input(long seed) {
+    ObjectNode found = MAPPER.createObjectNode();
+    found.put("scenario", options.scenario.name());
+    found.put("connections", options.connections());
+    found.put("rows_per_request", options.rows());
+    found.put("accounts", options.accounts());
+    found.put("seconds", options.seconds());
+    found.put("seed", seed);
+    found.put("p99_ms_max", options.p99MsMax());
+    return found.put("cut_short", false);
   }
 
   /** The lowest rate at which the longest step has enough requests. */
@@ -199,7 +212,7 @@ final class CapacitySearch {
         line("server threads, in cores:  %s", found.path("server_threads"));
       }
     } else {
-      line("no rate was too high within %d steps", CapacitySteps.STEPS_MAX);
+      line("no rate was too high within %d steps", CapacitySearch.STEPS_MAX);
     }
   }
 
