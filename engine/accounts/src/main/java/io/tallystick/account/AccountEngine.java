@@ -7,6 +7,7 @@ import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.Id;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.Outcome;
+import io.tallystick.settlement.ReturnPath;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,15 @@ import java.util.concurrent.CompletionStage;
 public interface AccountEngine {
   /** Orders and applies a body; fails as {@link io.tallystick.settlement.Intake} does. */
   CompletionStage<Outcome> submit(Body body, long deadlineNanos);
+
+  /**
+   * The same for a transfer whose caller may wait on another node.
+   *
+   * @param path the way to that caller, which need not be taken; null for none
+   */
+  default CompletionStage<Outcome> submit(Body body, long deadlineNanos, ReturnPath path) {
+    return submit(body, deadlineNanos);
+  }
 
   /**
    * Converts a body to a form that all nodes of the group can read, since the actor of a guarded

@@ -202,7 +202,7 @@ public final class TestLedger {
   }
 
   /** A node's connection to the ledger. */
-  public final class Node implements AccountEngine {
+  public class Node implements AccountEngine {
     private final int number;
     private final ArrayDeque<Runnable> held = new ArrayDeque<>();
     private boolean paused;

@@ -29,9 +29,11 @@ import io.tallystick.api.http.Polling;
 import io.tallystick.api.http.PortBinder;
 import io.tallystick.api.http.RequestHandler;
 import io.tallystick.api.http.Router;
+import io.tallystick.api.http.StageMetrics;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.pipeline.Members;
+import io.tallystick.settlement.ClockReading;
 import io.tallystick.settlement.DiscardedTransfers;
 import io.tallystick.settlement.Intake;
 import io.tallystick.settlement.Lookups;
@@ -75,6 +77,7 @@ public final class ApiServer {
    * account that they debit.
    *
    * @param gate authenticates requests
+   * @param clocks converts the leader's clock, for the metrics of stages
    * @param registry receives the server's meters; {@code /metrics} shows its whole content
    * @return fails with {@code port_in_use} (UNAVAILABLE) if the address cannot be bound
    */
@@ -89,6 +92,7 @@ public final class ApiServer {
       Accounts accounts,
       PublicLog log,
       DiscardedTransfers discarded,
+      ClockReading.Converter clocks,
       PrometheusMeterRegistry registry) {
     EventLoopGroup threads = Listener.newThreads();
     Edge edge = edge(system, settings, gate, threads);
@@ -97,7 +101,14 @@ public final class ApiServer {
     Activity activity = new Activity(queries, registry, InstantSource.system());
     Router router =
         Routes.ofReplica(context, queries, streams, members, log, activity, discarded, registry);
-    Served served = new Served(edge, queries, router, streams.streams(), activity::begin);
+    Served served =
+        new Served(
+            edge,
+            queries,
+            router,
+            streams.streams(),
+            StageMetrics.of(registry, clocks),
+            activity::begin);
     return bind(port, threads, served, registry);
   }
 
@@ -174,10 +185,12 @@ public final class ApiServer {
       NodeState node,
       Router router,
       OpenStreams streams,
+      StageMetrics stages,
       Function<ActorSystem, Cancellable> measuring) {
     /** Without background measurements. */
     static Served idle(Edge edge, NodeState node, Router router, OpenStreams streams) {
-      return new Served(edge, node, router, streams, system -> Cancellable.alreadyCancelled());
+      return new Served(
+          edge, node, router, streams, StageMetrics.NONE, system -> Cancellable.alreadyCancelled());
     }
   }
 
@@ -214,6 +227,7 @@ public final class ApiServer {
             edge.settings().binding(),
             port,
             edge.bodies(),
+            served.stages(),
             registry);
     Connections connections =
         new Connections(

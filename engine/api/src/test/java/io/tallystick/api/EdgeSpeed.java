@@ -16,6 +16,7 @@ import io.tallystick.api.http.ApiSettings;
 import io.tallystick.api.http.Gate;
 import io.tallystick.api.http.Listener;
 import io.tallystick.protocol.TransferRequest;
+import io.tallystick.settlement.ClockReading;
 import io.tallystick.settlement.DiscardedTransfers;
 import io.tallystick.settlement.Outcome;
 import io.tallystick.settlement.Views.LedgerRow;
@@ -167,6 +168,7 @@ final class EdgeSpeed {
                 Accounts.without(engine),
                 PublicLog.OFF,
                 DiscardedTransfers.NONE,
+                ClockReading.Converter.LOCAL_ONLY,
                 new PrometheusMeterRegistry(PrometheusConfig.DEFAULT))
             .toCompletableFuture()
             .get();

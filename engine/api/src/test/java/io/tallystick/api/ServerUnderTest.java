@@ -10,6 +10,7 @@ import io.tallystick.api.format.Json;
 import io.tallystick.api.http.ApiSettings;
 import io.tallystick.api.http.Gate;
 import io.tallystick.api.http.Listener;
+import io.tallystick.settlement.ClockReading;
 import io.tallystick.settlement.DiscardedTransfers;
 import java.io.IOException;
 import java.net.Socket;
@@ -73,6 +74,7 @@ public final class ServerUnderTest implements AutoCloseable {
                   accounts.apply(engine),
                   new TestPublicLog(),
                   () -> discarded,
+                  ClockReading.Converter.LOCAL_ONLY,
                   registry)
               .toCompletableFuture()
               .join();

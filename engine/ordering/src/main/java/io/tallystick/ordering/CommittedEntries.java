@@ -12,6 +12,14 @@ public interface CommittedEntries extends AutoCloseable {
    */
   CommittedEntry take(long timeoutNanos) throws InterruptedException;
 
+  /**
+   * When an entry that was just taken reached this replica's own disk, as {@link
+   * System#nanoTime()}. Only for metrics, and only meaningful for this replica's own proposals.
+   */
+  default long durableNanos(long index) {
+    return System.nanoTime();
+  }
+
   /** Whether no further entries will be settled here; {@link #take} then no longer waits. */
   boolean isStopped();
 

@@ -30,6 +30,11 @@ final class CommittedStream implements CommittedEntries {
   }
 
   @Override
+  public long durableNanos(long index) {
+    return state.durableTimes.of(index);
+  }
+
+  @Override
   public boolean isStopped() {
     return closed || state.gate.isStopped();
   }

@@ -17,6 +17,7 @@ final class OrderingState {
   final AtomicLong bytesInFlight = new AtomicLong();
   final AtomicBoolean consumerOpen = new AtomicBoolean();
   final CommitGate gate = new CommitGate();
+  final DurableTimes durableTimes = new DurableTimes();
 
   private volatile Membership membership;
   private volatile Membership withDepartures;

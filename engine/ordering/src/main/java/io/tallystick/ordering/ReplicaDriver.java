@@ -150,6 +150,7 @@ final class ReplicaDriver {
 
   void durable(long sequence) {
     core.persisted(sequence);
+    state.durableTimes.reached(core.durableIndex(), System.nanoTime());
     carryOut();
     installation.completeIfDurable();
   }

@@ -8,6 +8,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchHeader;
 import io.tallystick.ledger.LedgerReads;
 import io.tallystick.participant.MemberDirectory;
+import io.tallystick.pipeline.commit.BatchMeter;
 import io.tallystick.pipeline.commit.CommitFeeder;
 import io.tallystick.pipeline.commit.CommitRing;
 import io.tallystick.pipeline.commit.LedgerClock;
@@ -200,6 +201,11 @@ public final class Pipelines implements AutoCloseable {
   /** Sets the listener for closed journal units, called on the sealing thread. */
   public void onUnitClosed(Runnable listener) {
     unitClosed = listener;
+  }
+
+  /** Sets the only meter for batches. */
+  public void measureWith(BatchMeter meter) {
+    commitRing.measureWith(meter);
   }
 
   /** Sets the node's task while it leads. */

@@ -18,6 +18,7 @@ package io.tallystick.settlement;
  *     pending, debits posted, credits pending and credits posted, then the credit account's; all
  *     {@link #NO_BALANCE} if the row was not created, and four of them for another participant's
  *     account
+ * @param times null if they are unknown, as for an outcome that was looked up
  */
 public record Outcome(
     long height,
@@ -26,9 +27,22 @@ public record Outcome(
     int[] firstResults,
     long[] firstTimestamps,
     long[] amounts,
-    long[] balances) {
+    long[] balances,
+    StageTimes times) {
   /** No amount is reported. */
   public static final long NO_AMOUNT = -1;
+
+  /** An outcome without times. */
+  public Outcome(
+      long height,
+      int[] results,
+      long[] timestamps,
+      int[] firstResults,
+      long[] firstTimestamps,
+      long[] amounts,
+      long[] balances) {
+    this(height, results, timestamps, firstResults, firstTimestamps, amounts, balances, null);
+  }
 
   /** An outcome whose amounts equal the requested ones. */
   public Outcome(
@@ -43,6 +57,12 @@ public record Outcome(
 
   /** No balance is reported. */
   public static final long NO_BALANCE = -1;
+
+  /** A copy with other times; null for nodes up to 0.6, which cannot read them. */
+  public Outcome withTimes(StageTimes other) {
+    return new Outcome(
+        height, results, timestamps, firstResults, firstTimestamps, amounts, balances, other);
+  }
 
   /** A copy without amounts, for nodes of the first release. */
   public Outcome withoutAmounts() {

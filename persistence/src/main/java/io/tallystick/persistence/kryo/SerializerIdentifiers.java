@@ -43,6 +43,11 @@ public final class SerializerIdentifiers {
   /** A node's view of the Akka cluster; the class is the engine's {@code ClusterViewSerializer}. */
   public static final int CLUSTER_VIEW = 1_861_016;
 
+  /**
+   * A round of other messages between nodes; the class is the engine's {@code PacketSerializer}.
+   */
+  public static final int PACKET = 1_861_017;
+
   /** Messages between nodes; the class is the engine's {@code MemberMessageSerializer}. */
   public static final int MEMBER_MESSAGE = 1_861_005;
 

@@ -13,7 +13,9 @@ import io.tallystick.account.Debtor;
 import io.tallystick.account.MemoryJournal;
 import io.tallystick.account.TestLedger;
 import io.tallystick.account.actor.AccountSettings;
+import io.tallystick.cluster.forward.PeerLinks;
 import io.tallystick.cluster.lanes.Connectivity;
+import io.tallystick.cluster.outbox.Outboxes;
 import io.tallystick.cluster.wire.OwnAddress;
 import io.tallystick.cluster.wire.WireErrors;
 import io.tallystick.ledger.guard.GuardView;
@@ -82,7 +84,14 @@ final class ActorNode implements AccountEngine, Connectivity {
 
   void startActors(AccountSettings settings, ShardingSettings sharding) {
     actors =
-        new ShardedAccounts(system, this, new MemoryJournal(), settings, sharding, this, stats);
+        new ShardedAccounts(
+            system,
+            this,
+            new MemoryJournal(),
+            settings,
+            sharding,
+            new PeerLinks(this, Outboxes.onReplica(system, peer -> true)),
+            stats);
   }
 
   void join(ActorNode oldest) {

@@ -16,7 +16,9 @@ import io.tallystick.account.TestLedger;
 import io.tallystick.account.actor.AccountSettings;
 import io.tallystick.account.actor.Accounts;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cluster.forward.PeerLinks;
 import io.tallystick.cluster.lanes.Connectivity;
+import io.tallystick.cluster.outbox.Outboxes;
 import io.tallystick.cluster.wire.OwnAddress;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferResult;
@@ -88,7 +90,7 @@ class LostNodeTest {
                 journal,
                 AccountSettings.defaults(),
                 new ShardingSettings(true, 5_000),
-                Connectivity.UNBROKEN,
+                new PeerLinks(Connectivity.UNBROKEN, Outboxes.onReplica(system, peer -> true)),
                 new AccountActorStats())
             .accounts());
     Awaitility.await()

@@ -18,7 +18,9 @@ import io.tallystick.account.actor.AccountSettings;
 import io.tallystick.account.actor.Accounts;
 import io.tallystick.account.chain.Chain;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cluster.forward.PeerLinks;
 import io.tallystick.cluster.lanes.Connectivity;
+import io.tallystick.cluster.outbox.Outboxes;
 import io.tallystick.cluster.wire.OwnAddress;
 import io.tallystick.ledger.member.ParticipantView;
 import io.tallystick.participant.SampleMembers;
@@ -74,7 +76,8 @@ class ShardedAccountsTest {
                   journal,
                   AccountSettings.defaults(),
                   new ShardingSettings(true, 5_000),
-                  Connectivity.UNBROKEN,
+                  new PeerLinks(
+                      Connectivity.UNBROKEN, Outboxes.onReplica(systems.get(i), peer -> true)),
                   stats.get(i))
               .accounts());
     }

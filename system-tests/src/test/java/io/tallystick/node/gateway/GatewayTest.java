@@ -19,13 +19,17 @@ import io.tallystick.api.http.Listener;
 import io.tallystick.cluster.forward.ForwardSettings;
 import io.tallystick.cluster.forward.ForwardedIntake;
 import io.tallystick.cluster.forward.OrderingLeader;
+import io.tallystick.cluster.forward.PeerLinks;
+import io.tallystick.cluster.lanes.Connectivity;
 import io.tallystick.cluster.lookup.LookupServer;
+import io.tallystick.cluster.outbox.Outboxes;
 import io.tallystick.cluster.wire.TestSystems;
 import io.tallystick.node.directory.ClusterDirectory;
 import io.tallystick.node.directory.DirectorySettings;
 import io.tallystick.node.directory.NodeCard;
 import io.tallystick.node.directory.NodeCard.Role;
 import io.tallystick.node.store.ReplicaUnderTest;
+import io.tallystick.settlement.ClockReading;
 import io.tallystick.settlement.DiscardedTransfers;
 import io.tallystick.settlement.Intake;
 import java.net.URI;
@@ -84,7 +88,8 @@ class GatewayTest {
             FORWARD,
             HISTORY,
             losing,
-            new OrderingLeader(replica.ordering(), HISTORY, node -> true));
+            new OrderingLeader(replica.ordering(), HISTORY, node -> true),
+            new PeerLinks(Connectivity.UNBROKEN, Outboxes.onReplica(replicaSystem, peer -> false)));
     lookups = LookupServer.start(replicaSystem, "main", HISTORY, replica.queries());
     replicaServer =
         join(
@@ -99,6 +104,7 @@ class GatewayTest {
                 Accounts.without(replica.pipelines().intake()),
                 PublicLog.OFF,
                 DiscardedTransfers.NONE,
+                ClockReading.Converter.LOCAL_ONLY,
                 new PrometheusMeterRegistry(PrometheusConfig.DEFAULT)));
     replicaDirectory =
         directory(replicaSystem, () -> replicaCard, TestSystems.address(gatewaySystem));

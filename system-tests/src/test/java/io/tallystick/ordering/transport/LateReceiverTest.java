@@ -39,8 +39,12 @@ class LateReceiverTest {
     ActorSystem<Void> leader = system(LEADER, peers);
     ActorSystem<Void> follower = system(FOLLOWER, peers);
     ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
-    ArteryTransport from = new ArteryTransport(leader, SocketNode.GROUP, HISTORY, peers);
-    ArteryTransport to = new ArteryTransport(follower, SocketNode.GROUP, HISTORY, peers);
+    ArteryTransport from =
+        new ArteryTransport(
+            leader, SocketNode.GROUP, HISTORY, peers, ArteryTransport.Sender.DIRECT);
+    ArteryTransport to =
+        new ArteryTransport(
+            follower, SocketNode.GROUP, HISTORY, peers, ArteryTransport.Sender.DIRECT);
     AtomicLong sent = new AtomicLong();
     AtomicLong heard = new AtomicLong();
     try {

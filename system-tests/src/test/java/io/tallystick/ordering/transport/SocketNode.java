@@ -56,7 +56,10 @@ public final class SocketNode implements AutoCloseable {
     ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "tallystick", config(port));
     Ordering ordering =
         OrderingNode.start(
-            system, settings, folder, new ArteryTransport(system, GROUP, history, peers));
+            system,
+            settings,
+            folder,
+            new ArteryTransport(system, GROUP, history, peers, ArteryTransport.Sender.DIRECT));
     ordering.ready().toCompletableFuture().get(30, TimeUnit.SECONDS);
     return new SocketNode(id, system, ordering);
   }

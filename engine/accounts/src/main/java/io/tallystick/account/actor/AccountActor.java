@@ -27,6 +27,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class AccountActor extends ExtensibleBehavior<AccountCommand> {
   private static final long RETRY_AFTER_MS = 200;
 
+  /**
+   * A caller to whom the leader responds directly can send its next transfer before this actor has
+   * the outcome. Beyond this fraction of the limit, responses therefore pass the actor, so that
+   * transfers that have settled do not count against new ones.
+   */
+  private static final int DIRECT_SHARE = 4;
+
   /** Interval at which a stopping actor checks for transfers in flight. */
   private static final Duration DRAIN_CHECK = Duration.ofMillis(10);
 
@@ -97,12 +104,15 @@ public final class AccountActor extends ExtensibleBehavior<AccountCommand> {
       submit.reply().failed(busy());
     } else {
       stats.pass();
-      inFlight.incrementAndGet();
+      boolean isFarFromLimit = inFlight.incrementAndGet() <= inFlightMax / DIRECT_SHARE;
       if (submit.deadlineNanos() - busyUntilNanos > 0) {
         busyUntilNanos = submit.deadlineNanos();
       }
       engine
-          .submit(submit.body(), submit.deadlineNanos())
+          .submit(
+              submit.body(),
+              submit.deadlineNanos(),
+              isFarFromLimit ? submit.reply().returnPath() : null)
           .whenComplete(
               (outcome, problem) -> {
                 // Before the response, so that the caller's next transfer finds room.

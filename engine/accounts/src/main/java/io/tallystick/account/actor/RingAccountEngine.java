@@ -16,6 +16,7 @@ import io.tallystick.settlement.Body;
 import io.tallystick.settlement.Intake;
 import io.tallystick.settlement.Outcome;
 import io.tallystick.settlement.Queries;
+import io.tallystick.settlement.ReturnPath;
 import io.tallystick.settlement.Views.DebitRecords;
 import io.tallystick.settlement.Views.TransferRow;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 
 /** Provides a node's engine to account actors. */
 public final class RingAccountEngine implements AccountEngine {
@@ -34,6 +36,7 @@ public final class RingAccountEngine implements AccountEngine {
   private final int node;
   private final Intake intake;
   private final GroupFormat format;
+  private final BooleanSupplier readsTimes;
   private final Pipelines pipelines;
   private final Queries queries;
 
@@ -41,9 +44,16 @@ public final class RingAccountEngine implements AccountEngine {
    * @param node number of this node
    * @param intake accepts bodies on any node
    * @param format the format that all nodes of the group can read
+   * @param readsTimes whether they can all read the times in an outcome
    */
   public RingAccountEngine(
-      int node, Intake intake, GroupFormat format, Pipelines pipelines, Queries queries) {
+      int node,
+      Intake intake,
+      GroupFormat format,
+      BooleanSupplier readsTimes,
+      Pipelines pipelines,
+      Queries queries) {
+    this.readsTimes = readsTimes;
     this.node = node;
     this.intake = intake;
     this.format = format;
@@ -53,9 +63,22 @@ public final class RingAccountEngine implements AccountEngine {
 
   @Override
   public CompletionStage<Outcome> submit(Body body, long deadlineNanos) {
-    CompletionStage<Outcome> outcome = intake.submit(body, deadlineNanos);
-    // The transfer may come from another node, which must be able to read the outcome.
-    return isAnnotated() ? outcome : outcome.thenApply(Outcome::withoutAmounts);
+    return readable(intake.submit(body, deadlineNanos));
+  }
+
+  @Override
+  public CompletionStage<Outcome> submit(Body body, long deadlineNanos, ReturnPath path) {
+    return readable(intake.submit(body, deadlineNanos, path));
+  }
+
+  /** The transfer may come from another node, which must be able to read the outcome. */
+  private CompletionStage<Outcome> readable(CompletionStage<Outcome> outcome) {
+    if (!isAnnotated()) {
+      return outcome.thenApply(settled -> settled.withoutAmounts().withTimes(null));
+    }
+    return readsTimes.getAsBoolean()
+        ? outcome
+        : outcome.thenApply(settled -> settled.withTimes(null));
   }
 
   private boolean isAnnotated() {

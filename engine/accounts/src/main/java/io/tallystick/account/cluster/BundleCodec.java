@@ -7,7 +7,7 @@ import io.tallystick.account.cluster.TransferBundle.Item;
 import io.tallystick.account.cluster.TransferBundle.Moving;
 import io.tallystick.account.cluster.TransferBundle.Transfer;
 import io.tallystick.cluster.forward.BodyBytes;
-import io.tallystick.cluster.wire.Bundler;
+import io.tallystick.cluster.outbox.Bundler;
 import io.tallystick.cluster.wire.WireCodec;
 import io.tallystick.cluster.wire.WireErrors;
 import io.tallystick.cluster.wire.WireReader;

@@ -5,18 +5,21 @@ import io.tallystick.account.AccountAnswer;
 import io.tallystick.account.AccountReply;
 import io.tallystick.base.TallystickException;
 import io.tallystick.settlement.Outcome;
+import io.tallystick.settlement.ReturnPath;
 import java.util.function.Consumer;
 
 /**
  * The reply to a command from another node, which is sent back there.
  *
  * @param send sends the response from this node
+ * @param returnPath null if the leader cannot respond to that node directly
  */
-record ReturnedReply(ActorRef<RemoteAnswer> home, long sequence, Consumer<RemoteAnswer> send)
+record ReturnedReply(
+    ActorRef<RemoteAnswer> home, long sequence, Consumer<RemoteAnswer> send, ReturnPath returnPath)
     implements AccountReply, Addressed {
   /** Sends the response as a message of its own. */
   ReturnedReply(ActorRef<RemoteAnswer> home, long sequence) {
-    this(home, sequence, home::tell);
+    this(home, sequence, home::tell, null);
   }
 
   @Override

@@ -23,7 +23,8 @@ import io.tallystick.account.actor.NodeAccounts;
 import io.tallystick.account.guard.ApprovedChains;
 import io.tallystick.account.guard.GuardedAccount;
 import io.tallystick.account.journal.EntityJournal;
-import io.tallystick.cluster.lanes.Connectivity;
+import io.tallystick.cluster.forward.PeerLinks;
+import io.tallystick.ordering.transport.SendersThread;
 import io.tallystick.protocol.Id;
 import java.time.Duration;
 import java.util.Map;
@@ -49,7 +50,7 @@ public final class ShardedAccounts implements AutoCloseable {
 
   private final ActorSystem<?> system;
   private final AccountShards shards;
-  private final Connectivity connectivity;
+  private final PeerLinks links;
   private final CompletableFuture<ActorRef<ShardWatch.Message>> transfers =
       new CompletableFuture<>();
   private final NodeAccounts accounts;
@@ -61,9 +62,9 @@ public final class ShardedAccounts implements AutoCloseable {
       EntityJournal journal,
       AccountSettings settings,
       ShardingSettings sharding,
-      Connectivity connectivity,
+      PeerLinks links,
       AccountActorStats stats) {
-    this.connectivity = connectivity;
+    this.links = links;
     this.system = system;
     this.shards = new AccountShards(shardingConfig().getInt("number-of-shards"));
     CompletableFuture<ApprovedChains> approved = new CompletableFuture<>();
@@ -114,7 +115,9 @@ public final class ShardedAccounts implements AutoCloseable {
                 entity.withAllocationStrategy(
                     new ReachableAllocation(CompletableFuture::completedFuture)));
     return system.systemActorOf(
-        GuardedRouter.create(shards, region, replies, connectivity), "guarded-door", Props.empty());
+        GuardedRouter.create(shards, region, replies, links.connectivity()),
+        "guarded-door",
+        Props.empty());
   }
 
   private ActorRef<ShardWatch.Message> startOrdinary(
@@ -146,10 +149,9 @@ public final class ShardedAccounts implements AutoCloseable {
     PendingReplies replies = new PendingReplies(system, ShardedTransfers.REPLIES);
     return system.systemActorOf(
         ShardedTransfers.create(
-            new ShardedTransfers.Parts(
-                engine, shards, region, replies, sharding, connectivity, stats)),
+            new ShardedTransfers.Parts(engine, shards, region, replies, sharding, links, stats)),
         ShardedTransfers.NAME,
-        Props.empty());
+        SendersThread.dispatcher());
   }
 
   private Entity<AccountCommand, ShardingEnvelope<AccountCommand>> entity(

@@ -26,11 +26,15 @@ import io.tallystick.account.cluster.TransferBundle.Moving;
 import io.tallystick.account.cluster.TransferBundle.Transfer;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.cluster.lanes.Connectivity;
-import io.tallystick.cluster.wire.Bundler;
+import io.tallystick.cluster.forward.PeerLinks;
+import io.tallystick.cluster.lanes.Lane;
+import io.tallystick.cluster.outbox.Bundler;
+import io.tallystick.cluster.outbox.RoundPace;
+import io.tallystick.cluster.outbox.Wait;
 import io.tallystick.cluster.wire.WireErrors;
 import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.protocol.Id;
+import io.tallystick.settlement.ReturnPath;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -39,12 +43,11 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 
 /**
  * Carries single transfers to the sharded actors of ordinary accounts, and their responses back.
  * Each pair of nodes exchanges {@link TransferBundle bundles}; the receiver passes each transfer to
- * its own shard region.
+ * its own shard region. It runs on its senders' threads, as that region and its actors do.
  *
  * <p>These actors have no authority, so a transfer never waits for one. This node submits it itself
  * unless all nodes are upgraded, the shard has responded and is not moving, and the shard's node is
@@ -77,9 +80,7 @@ final class ShardedTransfers extends AbstractBehavior<Message> {
   /** This node is stopping; the future completes as that of {@link Announce}. */
   record Leave(CompletableFuture<Void> done) implements Message {}
 
-  private record Notice(long endsAtTick, CompletableFuture<Void> done) {}
-
-  private record Flush(Runnable send) implements Message {}
+  private record Notice(long endsAtTick, List<Moving> shards, CompletableFuture<Void> done) {}
 
   private enum Tick implements Message {
     NOW
@@ -94,11 +95,12 @@ final class ShardedTransfers extends AbstractBehavior<Message> {
       ActorRef<ShardingEnvelope<AccountCommand>> region,
       PendingReplies replies,
       ShardingSettings settings,
-      Connectivity connectivity,
+      PeerLinks links,
       AccountActorStats stats) {}
 
   private final Parts parts;
   private final ShardWatch watch;
+  private final CallersNodes callers;
   private final Cluster cluster;
   private final Address address;
   private final ActorRefResolver resolver;
@@ -118,7 +120,10 @@ final class ShardedTransfers extends AbstractBehavior<Message> {
     super(context);
     this.parts = parts;
     this.watch =
-        new ShardWatch(context, parts.shards, parts.region, parts.replies, parts.connectivity);
+        new ShardWatch(
+            context, parts.shards, parts.region, parts.replies, parts.links.connectivity());
+    this.callers = new CallersNodes(run, parts.replies, parts.links.connectivity());
+    parts.links.directAnswers().routeBy(callers);
     this.cluster = Cluster.get(context.getSystem());
     this.address = cluster.selfMember().address();
     this.resolver = ActorRefResolver.get(context.getSystem());
@@ -141,7 +146,6 @@ final class ShardedTransfers extends AbstractBehavior<Message> {
     return newReceiveBuilder()
         .onMessage(Deliver.class, delivery -> after(() -> onDeliver(delivery)))
         .onMessage(TransferBundle.class, bundle -> after(() -> onBundle(bundle)))
-        .onMessage(Flush.class, flush -> after(flush.send))
         .onMessage(ShardReport.class, here -> after(() -> watch.onReport(here)))
         .onMessage(ShardWatch.Changed.class, changed -> after(() -> watch.onChanged(changed)))
         .onMessage(Tick.class, tick -> after(this::onTick))
@@ -170,7 +174,16 @@ final class ShardedTransfers extends AbstractBehavior<Message> {
       return;
     }
     FutureReply reply = parts.replies.next();
-    reply.answer().whenComplete((answer, problem) -> respond(transfer.reply(), answer, problem));
+    RoundPace pace = parts.links.outboxes().pace();
+    long beganNanos = System.nanoTime();
+    pace.began();
+    reply
+        .answer()
+        .whenComplete(
+            (answer, problem) -> {
+              pace.ended(System.nanoTime() - beganNanos);
+              respond(transfer.reply(), answer, problem);
+            });
     Submit sent = new Submit(transfer.body(), transfer.deadlineNanos(), reply);
     if (!parts.replies.sent(sent, shard, home)) {
       return;
@@ -181,8 +194,10 @@ final class ShardedTransfers extends AbstractBehavior<Message> {
       long sequence = ((Addressed) reply).sequence();
       peers
           .get(home)
-          .requests
-          .add(new Transfer(delivery.account, sequence, sent.deadlineNanos(), sent.body()));
+          .bundler
+          .add(
+              new Transfer(delivery.account, sequence, sent.deadlineNanos(), sent.body()),
+              Wait.ROUND);
     }
   }
 
@@ -217,8 +232,7 @@ final class ShardedTransfers extends AbstractBehavior<Message> {
     }
     for (Item item : bundle.items()) {
       if (item instanceof Transfer transfer) {
-        AccountReply reply =
-            new ReturnedReply(peer.replies, transfer.sequence(), peer.answers::add);
+        AccountReply reply = replyTo(peer, transfer.sequence());
         long deadlineNanos = peer.clock.toLocal(transfer.deadlineNanos());
         toActor(transfer.account(), new Submit(transfer.body(), deadlineNanos, reply));
       } else if (item instanceof RemoteAnswer answer) {
@@ -227,6 +241,19 @@ final class ShardedTransfers extends AbstractBehavior<Message> {
         watch.locations().moving(((Moving) item).shard(), System.nanoTime());
       }
     }
+  }
+
+  /**
+   * The response follows even one that the leader has sent directly, since that may be lost. It
+   * then waits for a message that goes there anyway, and the receiver ignores the later of the two.
+   */
+  private static AccountReply replyTo(Peer peer, long sequence) {
+    ReturnPath path = new ReturnPath(peer.run, sequence);
+    return new ReturnedReply(
+        peer.replies,
+        sequence,
+        answer -> peer.bundler.add(answer, path.isTaken() ? Wait.NEXT_MESSAGE : Wait.NONE),
+        path);
   }
 
   private Peer peerOf(TransferBundle bundle) {
@@ -238,20 +265,27 @@ final class ShardedTransfers extends AbstractBehavior<Message> {
     if (peer != null) {
       parts.replies.lost(node);
     }
-    ActorRef<Message> self = getContext().getSelf();
     ActorRef<Message> receiver = actorAt(node, NAME);
     long toRun = bundle.run();
-    Consumer<List<Item>> send = items -> receiver.tell(bundle(toRun, items));
     peer =
         new Peer(
             bundle,
             Math.max(
                 2L * TICKS_PER_HEARTBEAT, parts.settings.silenceMs() / ShardWatch.TICK.toMillis()),
             actorAt(node, REPLIES),
-            // Sent after the transfers that are already in this actor's mailbox.
-            new Bundler<>(flush -> self.tell(new Flush(flush)), BundleCodec::itemBytes, send),
-            new Bundler<>(getContext().getExecutionContext(), BundleCodec::itemBytes, send));
+            new Bundler<>(
+                parts.links.outboxes().to(receiver, Lane.ORDINARY),
+                receiver,
+                BundleCodec::itemBytes,
+                items -> List.of(bundle(toRun, items))));
     peers.put(node, peer);
+    // A joining node causes handoffs, which may be announced before its first bundle arrives.
+    for (Notice notice : notices) {
+      for (Moving moving : notice.shards) {
+        peer.bundler.add(moving, Wait.NONE);
+      }
+    }
+    callers.add(peer);
     return peer;
   }
 
@@ -266,7 +300,7 @@ final class ShardedTransfers extends AbstractBehavior<Message> {
   private void onTick() {
     ticks++;
     // Akka stops the region of a node that has left.
-    accepts = !leaving && !watch.hasLeft() && parts.connectivity.reachesLeader();
+    accepts = !leaving && !watch.hasLeft() && parts.links.connectivity().reachesLeader();
     peers.forEach(
         (node, peer) -> {
           if (peer.fallsSilent()) {
@@ -296,18 +330,20 @@ final class ShardedTransfers extends AbstractBehavior<Message> {
   }
 
   private void onAnnounce(Announce announce) {
-    for (String name : announce.shards) {
-      Moving moving = new Moving(Integer.parseInt(name));
+    List<Moving> shards = announce.shards.stream().map(Integer::parseInt).map(Moving::new).toList();
+    for (Moving moving : shards) {
       watch.locations().moving(moving.shard(), System.nanoTime());
-      peers.values().stream().filter(Peer::isHeard).forEach(peer -> peer.requests.add(moving));
+      peers.values().stream()
+          .filter(Peer::isHeard)
+          .forEach(peer -> peer.bundler.add(moving, Wait.NONE));
     }
-    notices.add(new Notice(ticks + NOTICE_TICKS, announce.done));
+    notices.add(new Notice(ticks + NOTICE_TICKS, shards, announce.done));
   }
 
   private void onLeave(Leave stopping) {
     leaving = true;
     accepts = false;
-    notices.add(new Notice(ticks + NOTICE_TICKS, stopping.done));
+    notices.add(new Notice(ticks + NOTICE_TICKS, List.of(), stopping.done));
     sendHeartbeats();
     if (watch.hasLeft() || peers.values().stream().noneMatch(Peer::acceptsTransfers)) {
       stopping.done.complete(null);

@@ -23,6 +23,7 @@ public final class ApiRequest {
   private final ArrivingBody body;
   private final List<String> pathValues;
   private final long startNanos;
+  private final RequestTimes times;
   private final CompletionStage<Void> clientLeft;
   private final Optional<ClientCertificate> certificate;
   private final ConnectionSlot slot;
@@ -37,6 +38,7 @@ public final class ApiRequest {
     this.pathValues = match.values();
     this.namedInQuery = match.isNamedInQuery();
     this.startNanos = startNanos;
+    this.times = new RequestTimes(startNanos);
     this.clientLeft = client.left();
     this.certificate = client.certificate();
     this.slot = client.slot();
@@ -101,6 +103,10 @@ public final class ApiRequest {
   /** {@link System#nanoTime()} after the request's head was read. */
   public long startNanos() {
     return startNanos;
+  }
+
+  public RequestTimes times() {
+    return times;
   }
 
   /**
@@ -174,6 +180,7 @@ public final class ApiRequest {
    */
   void admitted(Submitter by) {
     slot.authenticated((by == null ? Submitter.NOBODY : by).participant());
+    times.admitted(System.nanoTime());
     submitter = by;
   }
 

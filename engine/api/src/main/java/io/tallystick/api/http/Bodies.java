@@ -60,6 +60,7 @@ public final class Bodies {
         .thenApply(
             bytes -> {
               request.holds(bytes.length);
+              request.times().bodyArrived(System.nanoTime());
               return bytes;
             });
   }

@@ -26,6 +26,7 @@ public final class RequestHandler {
   private final Bodies bodies;
   private final UnreadAnswers unread;
   private final HttpMetrics metrics;
+  private final StageMetrics stages;
   private final Map<Router.Route, HttpMetrics.RouteTimers> timers = new HashMap<>();
   private final HttpMetrics.RouteTimers unmatched;
   private final ErrorLog errors = new ErrorLog(System::nanoTime);
@@ -43,7 +44,9 @@ public final class RequestHandler {
       ApiSettings.Binding binding,
       int port,
       Bodies bodies,
+      StageMetrics stages,
       MeterRegistry registry) {
+    this.stages = stages;
     this.router = router;
     this.hotSegments = List.of(hotPath.substring(1).split("/"));
     this.guard = new RequestGuard(binding.allowedHosts(), port, binding.tls().isPresent());
@@ -167,7 +170,9 @@ public final class RequestHandler {
       metrics.problem(problem.code());
     }
     int status = response.status();
-    pending.timers().record(status, System.nanoTime() - pending.request().startNanos());
+    long endNanos = System.nanoTime();
+    pending.timers().record(status, endNanos - pending.request().startNanos());
+    stages.record(pending.request().times(), endNanos);
     return response;
   }
 

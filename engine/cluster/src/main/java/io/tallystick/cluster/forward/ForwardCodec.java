@@ -4,13 +4,16 @@ import io.tallystick.cluster.forward.ForwardMessage.Answer;
 import io.tallystick.cluster.forward.ForwardMessage.Bundle;
 import io.tallystick.cluster.forward.ForwardMessage.Forward;
 import io.tallystick.cluster.forward.ForwardMessage.Refusal;
+import io.tallystick.cluster.forward.ForwardMessage.Trace;
 import io.tallystick.cluster.forward.ForwardMessage.Unreadable;
-import io.tallystick.cluster.wire.Bundler;
+import io.tallystick.cluster.outbox.Bundler;
 import io.tallystick.cluster.wire.WireCodec;
 import io.tallystick.cluster.wire.WireErrors;
 import io.tallystick.cluster.wire.WireReader;
 import io.tallystick.cluster.wire.WireWriter;
 import io.tallystick.settlement.Body;
+import io.tallystick.settlement.ClockReading;
+import io.tallystick.settlement.ReturnPath;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,23 +24,30 @@ import java.util.List;
  * and {@link OutcomeCodec} have the rest.
  *
  * <pre>
- * kind 1, body:     address text; then, by version: history i64, remaining ms i32, body
+ * kind 1, body:     address text; then, by version: history i64, remaining ms i32, body;
+ *                   version 2 adds i64 clock, i64 submitted at, i64 run and i64 sequence of the
+ *                   return path (0 and 0 for none)
  * kind 2, answer:   outcome
  * kind 3, refusal:  error
  * kind 4, bundle:   i32 messages; each: i32 length, a whole message of another kind
+ * kind 5, an answer that was also sent along the body's return path: outcome
  * </pre>
  *
  * Sender, sequence and address of a body stand in every version: one that is not known here can
  * still be refused, and it did not enter.
  */
 final class ForwardCodec implements WireCodec<ForwardMessage> {
-  /** The layout used for writing. */
   static final int VERSION = 1;
+
+  /** The layout of a body with a trace. */
+  static final int TRACED = 2;
 
   private static final int BODY = 1;
   private static final int ANSWER = 2;
   private static final int REFUSAL = 3;
   private static final int BUNDLE = 4;
+  private static final int PASSED_ON = 5;
+  private static final int TRACE_BYTES = 4 * Long.BYTES;
   private static final int HEAD_BYTES = WireWriter.HEADER_BYTES + 2 * Long.BYTES;
 
   @Override
@@ -53,7 +63,7 @@ final class ForwardCodec implements WireCodec<ForwardMessage> {
               + ((Bundle) message)
                   .messages().stream().mapToInt(one -> Integer.BYTES + bytesMax(one)).sum();
       case BODY -> bodyBytes((Forward) message);
-      case ANSWER -> HEAD_BYTES + OutcomeCodec.bytesMax(((Answer) message).outcome());
+      case ANSWER, PASSED_ON -> HEAD_BYTES + OutcomeCodec.bytesMax(((Answer) message).outcome());
       default -> HEAD_BYTES + WireErrors.bytes(((Refusal) message).reason());
     };
   }
@@ -63,15 +73,16 @@ final class ForwardCodec implements WireCodec<ForwardMessage> {
         + WireWriter.textBytes(forward.address())
         + Long.BYTES
         + Integer.BYTES
-        + BodyCodec.bytes(forward.body());
+        + BodyCodec.bytes(forward.body())
+        + (forward.trace() == null ? 0 : TRACE_BYTES);
   }
 
   private static int kind(ForwardMessage message) {
     if (message instanceof Forward) {
       return BODY;
     }
-    if (message instanceof Answer) {
-      return ANSWER;
+    if (message instanceof Answer answer) {
+      return answer.passedOn() ? PASSED_ON : ANSWER;
     }
     if (message instanceof Refusal) {
       return REFUSAL;
@@ -84,20 +95,36 @@ final class ForwardCodec implements WireCodec<ForwardMessage> {
 
   @Override
   public void write(ForwardMessage message, ByteBuffer target) {
-    WireWriter out = WireWriter.begin(target, VERSION, kind(message));
+    boolean traced = message instanceof Forward forward && forward.trace() != null;
+    WireWriter out = WireWriter.begin(target, traced ? TRACED : VERSION, kind(message));
     out.i64(message.sender()).i64(message.sequence());
     if (message instanceof Forward forward) {
       out.text(forward.address()).i64(forward.history()).i32(forward.remainingMs());
       BodyCodec.write(out, forward.body());
+      if (traced) {
+        write(out, forward.trace());
+      }
     } else if (message instanceof Answer answer) {
       OutcomeCodec.write(out, answer.outcome());
     } else if (message instanceof Refusal refusal) {
       WireErrors.write(out, refusal.reason());
     } else if (message instanceof Bundle bundle) {
       out.i32(bundle.messages().size());
-      bundle.messages().forEach(one -> out.nested(this, one));
+      bundle.messages().forEach(one -> out.nested(this::write, one));
     }
     out.finish();
+  }
+
+  private static void write(WireWriter out, Trace trace) {
+    ReturnPath path = trace.returnPath();
+    out.i64(trace.submitted().clock()).i64(trace.submitted().nanos());
+    out.i64(path == null ? 0 : path.run()).i64(path == null ? 0 : path.sequence());
+  }
+
+  private static Trace trace(WireReader in) {
+    ClockReading submitted = new ClockReading(in.i64(), in.i64());
+    ReturnPath path = new ReturnPath(in.i64(), in.i64());
+    return new Trace(submitted, path.run() == 0 ? null : path);
   }
 
   @Override
@@ -128,7 +155,8 @@ final class ForwardCodec implements WireCodec<ForwardMessage> {
     }
     ForwardMessage message =
         switch (in.kind()) {
-          case ANSWER -> new Answer(sender, sequence, OutcomeCodec.read(in));
+          case ANSWER, PASSED_ON ->
+              new Answer(sender, sequence, OutcomeCodec.read(in), in.kind() == PASSED_ON);
           case REFUSAL -> new Refusal(sender, sequence, WireErrors.read(in));
           default -> throw WireReader.damaged("a message of the unknown kind " + in.kind());
         };
@@ -138,7 +166,7 @@ final class ForwardCodec implements WireCodec<ForwardMessage> {
 
   private static ForwardMessage body(WireReader in, long sender, long sequence) {
     String address = in.text();
-    if (in.version() != VERSION) {
+    if (in.version() != VERSION && in.version() != TRACED) {
       return new Unreadable(
           sender, sequence, address, "a body of the unknown layout " + in.version());
     }
@@ -146,8 +174,9 @@ final class ForwardCodec implements WireCodec<ForwardMessage> {
     int remainingMs = in.i32();
     try {
       Body body = BodyCodec.read(in);
+      Trace trace = in.version() == TRACED ? trace(in) : null;
       in.end();
-      return new Forward(sender, sequence, address, history, remainingMs, body);
+      return new Forward(sender, sequence, address, history, remainingMs, body, trace);
     } catch (BodyCodec.Unknown unknown) {
       return new Unreadable(sender, sequence, address, unknown.getMessage());
     }

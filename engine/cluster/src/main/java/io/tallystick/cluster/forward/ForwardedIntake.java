@@ -4,24 +4,29 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.Props;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Behaviors;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cluster.forward.ForwardMessage.Answer;
 import io.tallystick.cluster.forward.ForwardMessage.Bundle;
 import io.tallystick.cluster.forward.ForwardMessage.Forward;
+import io.tallystick.cluster.forward.ForwardMessage.Trace;
 import io.tallystick.cluster.forward.ForwardMessage.Unreadable;
 import io.tallystick.cluster.forward.LeaderView.Leader;
-import io.tallystick.cluster.wire.Bundler;
+import io.tallystick.cluster.lanes.Lane;
+import io.tallystick.cluster.outbox.Bundler;
+import io.tallystick.cluster.outbox.Outboxes;
+import io.tallystick.cluster.outbox.Wait;
 import io.tallystick.cluster.wire.WireErrors;
+import io.tallystick.ordering.transport.SendersThread;
 import io.tallystick.settlement.Intake;
 import io.tallystick.settlement.Outcome;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,9 +57,10 @@ public final class ForwardedIntake implements AutoCloseable {
       ForwardSettings settings,
       long history,
       Intake local,
-      LeaderView leaders) {
+      LeaderView leaders,
+      PeerLinks links) {
     // These numbers survive a restart of the actor; otherwise a duplicate could be accepted.
-    Receiver receiver = new Receiver(system, settings, history, local, leaders);
+    Receiver receiver = new Receiver(system, settings, history, local, leaders, links);
     Behavior<ForwarderCommand> behavior =
         Behaviors.receiveMessage(
             message ->
@@ -65,7 +71,7 @@ public final class ForwardedIntake implements AutoCloseable {
         system.systemActorOf(
             Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume()),
             settings.intakeName(),
-            Props.empty()));
+            SendersThread.dispatcher()));
   }
 
   /** Accepts no further bodies; earlier ones still get their responses. */
@@ -82,18 +88,21 @@ public final class ForwardedIntake implements AutoCloseable {
     private final LeaderView leaders;
     private final SeenSequences seen = new SeenSequences(SENDERS_MAX);
     private final Answerers answerers;
+    private final PeerLinks links;
 
     Receiver(
         ActorSystem<?> system,
         ForwardSettings settings,
         long history,
         Intake local,
-        LeaderView leaders) {
+        LeaderView leaders,
+        PeerLinks links) {
+      this.links = links;
       this.settings = settings;
       this.history = history;
       this.local = local;
       this.leaders = leaders;
-      this.answerers = new Answerers(system, settings);
+      this.answerers = new Answerers(system, settings, links.outboxes());
     }
 
     Behavior<ForwarderCommand> receive(ForwarderCommand message) {
@@ -136,7 +145,8 @@ public final class ForwardedIntake implements AutoCloseable {
         answerer.refuse(forward, ForwardErrors.notLeader(settings.electionMs()));
         return;
       }
-      long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(forward.remainingMs());
+      long arrivedNanos = System.nanoTime();
+      long deadlineNanos = arrivedNanos + TimeUnit.MILLISECONDS.toNanos(forward.remainingMs());
       CompletionStage<Outcome> submitted;
       try {
         submitted = local.submit(forward.body(), deadlineNanos);
@@ -147,11 +157,28 @@ public final class ForwardedIntake implements AutoCloseable {
       submitted.whenComplete(
           (outcome, failure) -> {
             if (failure == null) {
-              answerer.answer(forward, outcome);
+              answerer.answer(answer(forward, arrivedNanos, outcome));
             } else {
               answerer.refuse(forward, reason(failure));
             }
           });
+    }
+
+    /** The response for the sender, after that for the caller's node if there is a path to it. */
+    private Answer answer(Forward forward, long arrivedNanos, Outcome settled) {
+      Trace trace = forward.trace();
+      if (trace == null) {
+        return new Answer(forward.sender(), forward.sequence(), settled.withTimes(null));
+      }
+      OptionalLong submitted = links.outboxes().clocks().toLocal(trace.submitted());
+      Outcome outcome =
+          settled.withTimes(
+              submitted.isEmpty() || settled.times() == null
+                  ? null
+                  : settled.times().forwardedIn(arrivedNanos - submitted.getAsLong()));
+      boolean passedOn =
+          trace.returnPath() != null && links.directAnswers().send(trace.returnPath(), outcome);
+      return new Answer(forward.sender(), forward.sequence(), outcome, passedOn);
     }
 
     /** Only the product's own errors show whether the body entered. */
@@ -172,7 +199,7 @@ public final class ForwardedIntake implements AutoCloseable {
     private record Key(String address, boolean bundled) {}
 
     private final ActorRefResolver resolver;
-    private final Executor executor;
+    private final Outboxes outboxes;
     private final ForwardSettings settings;
     private final Map<Key, Answerer> known =
         new LinkedHashMap<>(16, 0.75f, true) {
@@ -184,9 +211,9 @@ public final class ForwardedIntake implements AutoCloseable {
           }
         };
 
-    Answerers(ActorSystem<?> system, ForwardSettings settings) {
+    Answerers(ActorSystem<?> system, ForwardSettings settings, Outboxes outboxes) {
       this.resolver = ActorRefResolver.get(system);
-      this.executor = system.executionContext();
+      this.outboxes = outboxes;
       this.settings = settings;
     }
 
@@ -197,28 +224,30 @@ public final class ForwardedIntake implements AutoCloseable {
     private Answerer create(Key key) {
       String system = key.address + "/system/";
       ActorRef<ForwardMessage> ordinary = resolver.resolveActorRef(system + settings.answersName());
-      Bundler<ForwardMessage> bundler =
-          new Bundler<>(executor, ForwardCodec::bytesMax, all -> ordinary.tell(new Bundle(all)));
       return new Answerer(
-          key.bundled ? bundler::add : ordinary::tell,
+          new Bundler<>(
+              outboxes.to(ordinary, Lane.ORDINARY),
+              ordinary,
+              ForwardCodec::bytesMax,
+              all -> key.bundled ? List.of(new Bundle(all)) : all),
           resolver.resolveActorRef(system + settings.largeAnswersName()));
     }
   }
 
   /** Sends responses to one node. */
-  private record Answerer(Consumer<ForwardMessage> ordinary, ActorRef<ForwardMessage> large) {
-    void answer(Forward forward, Outcome outcome) {
-      ForwardMessage answer =
-          new ForwardMessage.Answer(forward.sender(), forward.sequence(), outcome);
-      if (OutcomeCodec.bytesMax(outcome) <= ForwardSettings.ORDINARY_BYTES_MAX) {
-        ordinary.accept(answer);
+  private record Answerer(Bundler<ForwardMessage> ordinary, ActorRef<ForwardMessage> large) {
+    void answer(Answer answer) {
+      if (OutcomeCodec.bytesMax(answer.outcome()) <= ForwardSettings.ORDINARY_BYTES_MAX) {
+        // No caller waits for an answer that was passed on: it only ends the sender's wait.
+        ordinary.add(answer, answer.passedOn() ? Wait.NEXT_MESSAGE : Wait.NONE);
       } else {
         large.tell(answer);
       }
     }
 
     void refuse(ForwardMessage forward, TallystickException reason) {
-      ordinary.accept(new ForwardMessage.Refusal(forward.sender(), forward.sequence(), reason));
+      ordinary.add(
+          new ForwardMessage.Refusal(forward.sender(), forward.sequence(), reason), Wait.NONE);
     }
   }
 }

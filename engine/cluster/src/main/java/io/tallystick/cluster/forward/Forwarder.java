@@ -13,8 +13,12 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.tallystick.cluster.forward.ForwarderCommand.Send;
 import io.tallystick.cluster.forward.ForwarderCommand.Signal;
-import io.tallystick.cluster.wire.Bundler;
+import io.tallystick.cluster.lanes.Lane;
+import io.tallystick.cluster.outbox.Bundler;
+import io.tallystick.cluster.outbox.Outboxes;
+import io.tallystick.cluster.outbox.Wait;
 import io.tallystick.cluster.wire.OwnAddress;
+import io.tallystick.settlement.ReturnPath;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +33,7 @@ final class Forwarder extends AbstractBehavior<ForwarderCommand> {
   private final ForwardSettings settings;
   private final LeaderView leaders;
   private final BooleanSupplier bundles;
+  private final Outboxes outboxes;
   private final TimerScheduler<ForwarderCommand> timers;
   private final ActorRefResolver resolver;
   private final String ownAddress;
@@ -44,8 +49,10 @@ final class Forwarder extends AbstractBehavior<ForwarderCommand> {
       TimerScheduler<ForwarderCommand> timers,
       ForwardSettings settings,
       LeaderView leaders,
-      BooleanSupplier bundles) {
+      BooleanSupplier bundles,
+      Outboxes outboxes) {
     super(context);
+    this.outboxes = outboxes;
     this.settings = settings;
     this.leaders = leaders;
     this.bundles = bundles;
@@ -59,12 +66,13 @@ final class Forwarder extends AbstractBehavior<ForwarderCommand> {
    * @param bundles whether every possible leader can read bundles
    */
   static Behavior<ForwarderCommand> create(
-      ForwardSettings settings, LeaderView leaders, BooleanSupplier bundles) {
+      ForwardSettings settings, LeaderView leaders, BooleanSupplier bundles, Outboxes outboxes) {
     Behavior<ForwarderCommand> forwarder =
         Behaviors.setup(
             context ->
                 Behaviors.withTimers(
-                    timers -> new Forwarder(context, timers, settings, leaders, bundles)));
+                    timers ->
+                        new Forwarder(context, timers, settings, leaders, bundles, outboxes)));
     return Behaviors.supervise(forwarder).onFailure(SupervisorStrategy.restart());
   }
 
@@ -72,7 +80,6 @@ final class Forwarder extends AbstractBehavior<ForwarderCommand> {
   public Receive<ForwarderCommand> createReceive() {
     return newReceiveBuilder()
         .onMessage(Send.class, this::send)
-        .onMessage(ForwarderCommand.Flush.class, this::flush)
         .onMessage(ForwardMessage.class, this::received)
         .onMessageEquals(Signal.LOOK, this::look)
         .onMessageEquals(Signal.STOP, Behaviors::stopped)
@@ -88,11 +95,15 @@ final class Forwarder extends AbstractBehavior<ForwarderCommand> {
       return this;
     }
     sequence++;
-    if (outstanding.isEmpty()) {
+    if (!timers.isTimerActive(Signal.LOOK)) {
       timers.startTimerWithFixedDelay(Signal.LOOK, LOOK_EVERY);
     }
     // Recorded first: if anything fails after this, the body may have been sent.
-    outstanding.add(sequence, send.body(), send.deadlineNanos(), send.leader(), send.reply());
+    ReturnPath returnPath = send.trace().returnPath();
+    outstanding.add(
+        sequence, send.body(), send.deadlineNanos(), send.leader(), returnPath, send.reply());
+    // A transfer from another node has already waited for a round there.
+    boolean waits = send.body().rows() == 1 && returnPath == null;
     intakeAt(send.address())
         .add(
             new ForwardMessage.Forward(
@@ -101,7 +112,9 @@ final class Forwarder extends AbstractBehavior<ForwarderCommand> {
                 ownAddress,
                 send.leader().history(),
                 (int) Math.min(leftMs, Integer.MAX_VALUE),
-                send.body()));
+                send.body(),
+                outboxes.isCurrent(send.address()) ? send.trace() : null),
+            waits ? Wait.ROUND : Wait.NONE);
     return this;
   }
 
@@ -109,26 +122,16 @@ final class Forwarder extends AbstractBehavior<ForwarderCommand> {
     if (!address.equals(target)) {
       ActorRef<ForwardMessage> intake =
           resolver.resolveActorRef(address + "/system/" + settings.intakeName());
-      ActorRef<ForwarderCommand> self = getContext().getSelf();
       toIntake =
           new Bundler<>(
-              send -> self.tell(new ForwarderCommand.Flush(send)),
+              outboxes.to(intake, Lane.LARGE),
+              intake,
               ForwardCodec::bytesMax,
-              bodies -> {
-                if (bundles.getAsBoolean()) {
-                  intake.tell(new ForwardMessage.Bundle(bodies));
-                } else {
-                  bodies.forEach(intake::tell);
-                }
-              });
+              bodies ->
+                  bundles.getAsBoolean() ? List.of(new ForwardMessage.Bundle(bodies)) : bodies);
       target = address;
     }
     return toIntake;
-  }
-
-  private Behavior<ForwarderCommand> flush(ForwarderCommand.Flush flush) {
-    flush.send().run();
-    return this;
   }
 
   private Behavior<ForwarderCommand> received(ForwardMessage message) {
@@ -137,7 +140,7 @@ final class Forwarder extends AbstractBehavior<ForwarderCommand> {
     } else {
       take(message);
     }
-    return restIfIdle();
+    return this;
   }
 
   private void take(ForwardMessage response) {
@@ -145,7 +148,7 @@ final class Forwarder extends AbstractBehavior<ForwarderCommand> {
       return;
     }
     if (response instanceof ForwardMessage.Answer answer) {
-      outstanding.answered(answer.sequence(), answer.outcome());
+      outstanding.answered(answer.sequence(), answer.outcome(), answer.passedOn());
     } else if (response instanceof ForwardMessage.Refusal refusal) {
       outstanding.refused(refusal.sequence(), refusal.reason());
     }
@@ -153,10 +156,6 @@ final class Forwarder extends AbstractBehavior<ForwarderCommand> {
 
   private Behavior<ForwarderCommand> look() {
     fail(outstanding.giveUp(System.nanoTime(), leaders));
-    return restIfIdle();
-  }
-
-  private Behavior<ForwarderCommand> restIfIdle() {
     if (outstanding.isEmpty()) {
       timers.cancel(Signal.LOOK);
     }

@@ -12,14 +12,12 @@ sealed interface ForwarderCommand permits ForwardMessage, ForwarderCommand.Own {
 
   record Send(
       Body body,
+      ForwardMessage.Trace trace,
       long deadlineNanos,
       Leader leader,
       akka.actor.Address address,
       CompletableFuture<Outcome> reply)
       implements Own {}
-
-  /** Sends the bodies that the actor has accepted by now. */
-  record Flush(Runnable send) implements Own {}
 
   /** Check for bodies that must be given up. */
   enum Signal implements Own {

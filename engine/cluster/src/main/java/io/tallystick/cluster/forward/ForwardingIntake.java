@@ -4,16 +4,20 @@ import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import io.tallystick.base.Checks;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.forward.LeaderView.Leader;
+import io.tallystick.cluster.outbox.Outboxes;
+import io.tallystick.cluster.outbox.RoundPace;
 import io.tallystick.ledger.format.BatchFormat;
 import io.tallystick.ordering.transport.PeerAddresses;
+import io.tallystick.ordering.transport.SendersThread;
 import io.tallystick.settlement.Body;
+import io.tallystick.settlement.ClockReading;
 import io.tallystick.settlement.Intake;
 import io.tallystick.settlement.Outcome;
+import io.tallystick.settlement.ReturnPath;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -35,6 +39,7 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
   private final Intake local;
   private final LeaderView leaders;
   private final PeerAddresses addresses;
+  private final RoundPace pace;
   private final ActorRef<ForwarderCommand> forwarder;
   private final ActorRef<ForwarderCommand> largeAnswers;
   private final AtomicInteger bodies = new AtomicInteger();
@@ -47,24 +52,36 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
 
   private volatile boolean closed;
 
+  /**
+   * Where a body goes, and by when.
+   *
+   * @param returnPath null for none
+   */
+  private record Route(Leader leader, Address address, long deadlineNanos, ReturnPath returnPath) {}
+
   private ForwardingIntake(
       ActorSystem<?> system,
       ForwardSettings settings,
       Intake local,
       LeaderView leaders,
       PeerAddresses addresses,
-      BooleanSupplier bundles) {
+      BooleanSupplier bundles,
+      Outboxes outboxes) {
+    this.pace = outboxes.pace();
     this.settings = settings;
     this.local = local;
     this.leaders = leaders;
     this.addresses = addresses;
     this.forwarder =
         system.systemActorOf(
-            Forwarder.create(settings, leaders, bundles), settings.answersName(), Props.empty());
+            Forwarder.create(settings, leaders, bundles, outboxes),
+            settings.answersName(),
+            SendersThread.dispatcher());
     // The receiver's name determines the lane of a message, so large responses require a separate
     // actor.
     this.largeAnswers =
-        system.systemActorOf(passOnTo(forwarder), settings.largeAnswersName(), Props.empty());
+        system.systemActorOf(
+            passOnTo(forwarder), settings.largeAnswersName(), SendersThread.dispatcher());
   }
 
   private static Behavior<ForwarderCommand> passOnTo(ActorRef<ForwarderCommand> forwarder) {
@@ -90,13 +107,14 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
       Intake local,
       LeaderView leaders,
       PeerAddresses addresses,
-      BooleanSupplier bundles) {
-    return new ForwardingIntake(system, settings, local, leaders, addresses, bundles);
+      BooleanSupplier bundles,
+      Outboxes outboxes) {
+    return new ForwardingIntake(system, settings, local, leaders, addresses, bundles, outboxes);
   }
 
   /**
    * Starts forwarding on a node without a ring, which never leads. It does not know the group's
-   * format, so it sends no bundles.
+   * format, so it sends no bundles or packets.
    */
   public static ForwardingIntake onGateway(
       ActorSystem<?> system,
@@ -106,11 +124,17 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
     Intake none =
         (body, deadlineNanos) ->
             CompletableFuture.failedFuture(ForwardErrors.notLeader(settings.electionMs()));
-    return new ForwardingIntake(system, settings, none, leaders, addresses, () -> false);
+    return new ForwardingIntake(
+        system, settings, none, leaders, addresses, () -> false, Outboxes.onGateway(system));
   }
 
   @Override
   public CompletionStage<Outcome> submit(Body body, long deadlineNanos) {
+    return submit(body, deadlineNanos, null);
+  }
+
+  @Override
+  public CompletionStage<Outcome> submit(Body body, long deadlineNanos, ReturnPath path) {
     Leader leader = leaders.leader();
     if (leader != null && leader.here()) {
       return local.submit(body, deadlineNanos);
@@ -123,34 +147,34 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
     if (refusal != null) {
       return CompletableFuture.failedFuture(refusal);
     }
+    Route route = new Route(leader, address, deadlineNanos, path);
     if (body.rowsFormat() > BatchFormat.FIRST) {
-      return send(body, deadlineNanos, leader, address)
+      return send(body, route)
           .exceptionallyCompose(
               problem ->
                   CompletableFuture.failedStage(
                       ForwardErrors.isUnreadable(problem) ? body.rowsUnreadable() : problem));
     }
     if (!body.isAnnotated()) {
-      return send(body, deadlineNanos, leader, address);
+      return send(body, route);
     }
     return leader.equals(olderLeader)
-        ? sendPlain(body, deadlineNanos, leader, address)
-        : send(body, deadlineNanos, leader, address)
+        ? sendPlain(body, route)
+        : send(body, route)
             .exceptionallyCompose(
                 problem -> {
                   if (!ForwardErrors.isUnreadable(problem)) {
                     return CompletableFuture.failedStage(problem);
                   }
                   olderLeader = leader;
-                  return sendPlain(body, deadlineNanos, leader, address);
+                  return sendPlain(body, route);
                 });
   }
 
   /** Sends a body to a leader with an earlier release; fails if information would be lost. */
-  private CompletionStage<Outcome> sendPlain(
-      Body body, long deadlineNanos, Leader leader, Address address) {
+  private CompletionStage<Outcome> sendPlain(Body body, Route route) {
     try {
-      return send(body.withoutAnnotations(), deadlineNanos, leader, address);
+      return send(body.withoutAnnotations(), route);
     } catch (TallystickException unfinished) {
       return CompletableFuture.failedFuture(unfinished);
     }
@@ -166,25 +190,31 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
     return deadlineNanos - System.nanoTime() <= 0 ? ForwardErrors.deadlinePassed() : null;
   }
 
-  private CompletionStage<Outcome> send(
-      Body body, long deadlineNanos, Leader leader, Address address) {
+  private CompletionStage<Outcome> send(Body body, Route route) {
     int size = BodyCodec.bytes(body);
     Checks.inRange(size, 1, BodyCodec.BYTES_MAX, "bytes of a body");
     if (!take(size)) {
       return CompletableFuture.failedFuture(ForwardErrors.full());
     }
+    long submittedNanos = System.nanoTime();
+    pace.began();
     CompletableFuture<Outcome> reply = new CompletableFuture<>();
     // Released before the caller is notified, so that its next request finds room.
     CompletionStage<Outcome> answered =
         reply.whenComplete(
             (outcome, failure) -> {
               release(size);
+              pace.ended(System.nanoTime() - submittedNanos);
               if (failure == null) {
                 confirmed.incrementAndGet();
               }
             });
     sent.incrementAndGet();
-    forwarder.tell(new ForwarderCommand.Send(body, deadlineNanos, leader, address, reply));
+    ForwardMessage.Trace trace =
+        new ForwardMessage.Trace(ClockReading.local(submittedNanos), route.returnPath);
+    forwarder.tell(
+        new ForwarderCommand.Send(
+            body, trace, route.deadlineNanos, route.leader, route.address, reply));
     if (closed) {
       // The actor may have stopped before it received the message.
       reply.completeExceptionally(ForwardErrors.unknown("the node stopped"));

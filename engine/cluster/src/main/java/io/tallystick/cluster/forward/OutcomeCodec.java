@@ -3,7 +3,9 @@ package io.tallystick.cluster.forward;
 import io.tallystick.cluster.wire.WireReader;
 import io.tallystick.cluster.wire.WireWriter;
 import io.tallystick.settlement.Body;
+import io.tallystick.settlement.ClockReading;
 import io.tallystick.settlement.Outcome;
+import io.tallystick.settlement.StageTimes;
 
 /**
  * Bytes of an outcome. Rows of one body that were created have timestamps that follow each other,
@@ -12,18 +14,21 @@ import io.tallystick.settlement.Outcome;
  * <pre>
  * i64  height
  * i32  rows
- * u8   flags: 1 first results follow, 2 balances follow, 4 amounts follow
+ * u8   flags: 1 first results follow, 2 balances follow, 4 amounts follow, 8 times follow
  * i64  base: a row that is not listed was created (result 0) at base + row
  * i32  listed rows; each: i32 row (ascending), i32 result, i64 timestamp;
  *      with flag 1 also i32 first result, i64 first timestamp (0 and 0 where not listed)
  *      with flag 2: rows × 8 × i64, as in Outcome
  *      with flag 4: rows × i64, as in Outcome
+ *      with flag 8: 5 × i64, as in StageTimes; i64 the leader's clock, i64 applied at
  * </pre>
  */
 final class OutcomeCodec {
   private static final int FIRSTS = 1;
   private static final int BALANCES = 2;
   private static final int AMOUNTS = 4;
+  private static final int TIMES = 8;
+  private static final int TIMES_BYTES = 7 * Long.BYTES;
   private static final int BALANCES_PER_ROW = 8;
   private static final int FIXED_BYTES = 2 * Long.BYTES + 2 * Integer.BYTES + 1;
   private static final int LISTED_BYTES = 2 * (Integer.BYTES + Long.BYTES) + Integer.BYTES;
@@ -37,7 +42,8 @@ final class OutcomeCodec {
 
   static int bytesMax(Outcome outcome) {
     return bytesMax(outcome.results().length, outcome.balances() != null)
-        + (outcome.amounts() == null ? 0 : outcome.amounts().length * Long.BYTES);
+        + (outcome.amounts() == null ? 0 : outcome.amounts().length * Long.BYTES)
+        + (outcome.times() == null ? 0 : TIMES_BYTES);
   }
 
   static void write(WireWriter out, Outcome outcome) {
@@ -47,7 +53,8 @@ final class OutcomeCodec {
     long base = base(outcome);
     out.i64(outcome.height()).i32(rows);
     int amounts = outcome.amounts() == null ? 0 : AMOUNTS;
-    out.u8((firsts ? FIRSTS : 0) | (balances ? BALANCES : 0) | amounts).i64(base);
+    int times = outcome.times() == null ? 0 : TIMES;
+    out.u8((firsts ? FIRSTS : 0) | (balances ? BALANCES : 0) | amounts | times).i64(base);
     int listed = 0;
     for (int row = 0; row < rows; row++) {
       listed += isPlain(outcome, row, base) ? 0 : 1;
@@ -69,6 +76,20 @@ final class OutcomeCodec {
     for (int row = 0; amounts != 0 && row < rows; row++) {
       out.i64(outcome.amounts()[row]);
     }
+    if (times != 0) {
+      write(out, outcome.times());
+    }
+  }
+
+  private static void write(WireWriter out, StageTimes times) {
+    out.i64(times.toLeaderNanos()).i64(times.ingressNanos()).i64(times.fsyncNanos());
+    out.i64(times.majorityNanos()).i64(times.applyNanos());
+    out.i64(times.applied().clock()).i64(times.applied().nanos());
+  }
+
+  private static StageTimes times(WireReader in) {
+    return new StageTimes(
+        in.i64(), in.i64(), in.i64(), in.i64(), in.i64(), new ClockReading(in.i64(), in.i64()));
   }
 
   private static long base(Outcome outcome) {
@@ -91,7 +112,7 @@ final class OutcomeCodec {
     long height = in.i64();
     int rows = in.count(1, Body.ROWS_MAX, "rows of an answer");
     int flags = in.u8();
-    if ((flags & ~(FIRSTS | BALANCES | AMOUNTS)) != 0) {
+    if ((flags & ~(FIRSTS | BALANCES | AMOUNTS | TIMES)) != 0) {
       throw WireReader.damaged("an answer with the unknown flags " + flags);
     }
     boolean firsts = (flags & FIRSTS) != 0;
@@ -117,8 +138,9 @@ final class OutcomeCodec {
     }
     long[] balances = (flags & BALANCES) == 0 ? null : longs(in, rows * BALANCES_PER_ROW);
     long[] amounts = (flags & AMOUNTS) == 0 ? null : longs(in, rows);
+    StageTimes times = (flags & TIMES) == 0 ? null : times(in);
     return new Outcome(
-        height, results, timestamps, firstResults, firstTimestamps, amounts, balances);
+        height, results, timestamps, firstResults, firstTimestamps, amounts, balances, times);
   }
 
   private static long[] longs(WireReader in, int count) {

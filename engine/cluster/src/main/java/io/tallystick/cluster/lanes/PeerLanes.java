@@ -33,6 +33,9 @@ final class PeerLanes {
   private int backoff = 1;
   private long confirmedWork;
 
+  /** Each transfer reads this, so it takes no lock. */
+  private volatile List<Lane> silent = List.of();
+
   /**
    * Only grows until the large lane responds: a message stays in it after its sender has given up.
    */
@@ -50,6 +53,7 @@ final class PeerLanes {
     if (lane == Lane.LARGE) {
       transitRounds = 0;
     }
+    findSilent();
   }
 
   /** Confirmed work proves that the large lane delivers, while its probes wait behind more. */
@@ -59,12 +63,13 @@ final class PeerLanes {
     }
     confirmedWork = work.confirmed();
     transitRounds = Math.max(transitRounds, work.transitMs() / Lanes.ROUND_MS);
+    findSilent();
   }
 
   /** Counts a round; returns whether to reconnect now. */
   synchronized boolean nextRound() {
     round++;
-    List<Lane> silent = silent();
+    findSilent();
     if (!silent.isEmpty()) {
       silentInRound = round;
     } else if (round - silentInRound >= CALM_ROUNDS) {
@@ -88,12 +93,20 @@ final class PeerLanes {
     return lane == Lane.LARGE ? transitRounds : 0;
   }
 
-  synchronized boolean isSilent(Lane lane) {
-    return round - heardInRound.getOrDefault(lane, 0L) >= silentRounds + transit(lane);
+  private void findSilent() {
+    silent =
+        Stream.of(Lane.values())
+            .filter(
+                lane -> round - heardInRound.getOrDefault(lane, 0L) >= silentRounds + transit(lane))
+            .toList();
   }
 
-  synchronized List<Lane> silent() {
-    return Stream.of(Lane.values()).filter(this::isSilent).toList();
+  boolean isSilent(Lane lane) {
+    return silent.contains(lane);
+  }
+
+  List<Lane> silent() {
+    return silent;
   }
 
   /** A new peer is not silent, but it is confirmed only once all its lanes have responded. */

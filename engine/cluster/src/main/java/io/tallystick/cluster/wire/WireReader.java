@@ -94,11 +94,16 @@ public final class WireReader {
 
   /** Checks and opens what {@link WireWriter#nested} wrote. */
   public WireReader nested() {
+    return of(nestedBytes());
+  }
+
+  /** The same for a message in another layout, which its own reader checks. */
+  public ByteBuffer nestedBytes() {
     int length = i32();
     need(length);
     ByteBuffer message = in.slice(in.position(), length);
     in.position(in.position() + length);
-    return of(message);
+    return message;
   }
 
   /** Reads a text, which may be null. */

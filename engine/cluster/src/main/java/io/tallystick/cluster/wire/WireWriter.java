@@ -4,6 +4,7 @@ import io.tallystick.base.Checks;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.function.BiConsumer;
 import java.util.zip.CRC32C;
 
 /** Writes a message at a buffer's position. */
@@ -63,9 +64,9 @@ public final class WireWriter {
   }
 
   /** Writes a whole message of its own, preceded by its length. */
-  public <M> WireWriter nested(WireCodec<M> codec, M message) {
+  public <M> WireWriter nested(BiConsumer<M, ByteBuffer> writer, M message) {
     int lengthAt = out.position();
-    codec.write(message, out.putInt(0));
+    writer.accept(message, out.putInt(0));
     out.putInt(lengthAt, out.position() - lengthAt - Integer.BYTES);
     return this;
   }

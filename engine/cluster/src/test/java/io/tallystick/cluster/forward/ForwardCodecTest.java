@@ -221,7 +221,7 @@ class ForwardCodecTest {
   @Test
   void aBodyOfALaterLayoutCanBeRefused() {
     byte[] bytes = bytes(new Forward(3, 4, ADDRESS, 0x1122, 1_000, Samples.transfers(1)));
-    bytes[0] = 2;
+    bytes[0] = ForwardCodec.TRACED + 1;
     Unreadable came = (Unreadable) read(resummed(bytes));
     assertThat(came.sender()).isEqualTo(3);
     assertThat(came.sequence()).isEqualTo(4);

@@ -7,6 +7,8 @@ import akka.actor.typed.ActorSystem;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.forward.LeaderView.Leader;
+import io.tallystick.cluster.lanes.Connectivity;
+import io.tallystick.cluster.outbox.Outboxes;
 import io.tallystick.cluster.wire.TestSystems;
 import io.tallystick.cluster.wire.WireErrors;
 import io.tallystick.settlement.Outcome;
@@ -31,6 +33,12 @@ abstract class ForwardingCase {
   private static ActorSystem<Void> system1;
   private static ActorSystem<Void> system2;
   static ActorSystem<Void> system3;
+
+  static PeerLinks links1;
+  private static PeerLinks links2;
+
+  /** Whether the replicas send each other the messages of this release. */
+  static volatile boolean current;
 
   static final long HISTORY = 77;
 
@@ -59,6 +67,18 @@ abstract class ForwardingCase {
     system1 = systems.start();
     system2 = systems.start();
     system3 = systems.start();
+    links1 = links(system1);
+    links2 = links(system2);
+  }
+
+  static PeerLinks links(ActorSystem<?> system) {
+    return new PeerLinks(
+        Connectivity.UNBROKEN,
+        Outboxes.onReplica(system, peer -> current && isReplica(peer)));
+  }
+
+  private static boolean isReplica(Address node) {
+    return node.equals(TestSystems.address(system1)) || node.equals(TestSystems.address(system2));
   }
 
   @AfterAll
@@ -72,19 +92,20 @@ abstract class ForwardingCase {
 
   @BeforeEach
   void start() {
+    current = true;
     settings = settings(++groupsUsed);
     settings.check(systems.config());
     addresses.put(1, TestSystems.address(system1));
     addresses.put(2, TestSystems.address(system2));
     addresses.put(3, TestSystems.address(system3));
-    open.add(ForwardedIntake.start(system1, settings, HISTORY, ring1, view(1)));
-    open.add(ForwardedIntake.start(system2, settings, HISTORY, ring2, view(2)));
+    open.add(ForwardedIntake.start(system1, settings, HISTORY, ring1, view(1), links1));
+    open.add(ForwardedIntake.start(system2, settings, HISTORY, ring2, view(2), links2));
     node1 =
         ForwardingIntake.onReplica(
-            system1, settings, ring1, view(1), addresses::get, () -> bundles);
+            system1, settings, ring1, view(1), addresses::get, () -> bundles, links1.outboxes());
     node2 =
         ForwardingIntake.onReplica(
-            system2, settings, ring2, view(2), addresses::get, () -> bundles);
+            system2, settings, ring2, view(2), addresses::get, () -> bundles, links2.outboxes());
     gateway = ForwardingIntake.onGateway(system3, settings, view(3), addresses::get);
     open.addAll(List.of(node1, node2, gateway));
   }

@@ -19,7 +19,7 @@ class ForwardingLimitsTest extends ForwardingCase {
   @Test
   void whatWaitsForALostLeaderIsOpenAndNotSentToTheNext() {
     ActorSystem<Void> mortal = systems.start();
-    ForwardedIntake.start(mortal, settings, HISTORY, ring1, view(1));
+    ForwardedIntake.start(mortal, settings, HISTORY, ring1, view(1), links(mortal));
     addresses.put(1, TestSystems.address(mortal));
     ring1.hold();
     CompletionStage<Outcome> first = node2.submit(Samples.transfers(5), inMs(60_000));

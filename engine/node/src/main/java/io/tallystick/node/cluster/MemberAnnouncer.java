@@ -101,6 +101,7 @@ final class MemberAnnouncer implements AutoCloseable {
   private void tick() {
     try {
       announce();
+      service.releases().refresh(System.nanoTime());
       followSmallestHeap();
       formats.keep();
       manager.observeMembers();
@@ -128,6 +129,7 @@ final class MemberAnnouncer implements AutoCloseable {
     for (int node : directory.all().keySet()) {
       if (node != self.node()) {
         link.tellFormat(node);
+        link.tell(node, new MemberMessage.ReadsMessages(self.node(), PeerReleases.MESSAGES));
         link.tell(node, hello);
         link.tell(node, new MemberMessage.Built(self.node(), BuildVersion.commit()));
         link.tell(node, new MemberMessage.Heap(self.node(), ledgerRoom.ownHeapBytes()));

@@ -111,6 +111,8 @@ public final class MemberLink {
       service.hello(hello);
     } else if (message instanceof MemberMessage.Reads reads) {
       service.reads(reads);
+    } else if (message instanceof MemberMessage.ReadsMessages reads) {
+      service.readsMessages(reads);
     } else if (message instanceof MemberMessage.Built built) {
       service.built(built);
     } else if (message instanceof MemberMessage.Heap heap) {

@@ -183,6 +183,11 @@ public sealed interface MemberMessage {
    */
   record Built(int from, String commit) implements MemberMessage {}
 
+  /**
+   * The newest {@link PeerReleases#MESSAGES} that the sender can read; before each {@link Hello}.
+   */
+  record ReadsMessages(int from, int messages) implements MemberMessage {}
+
   /** The sender's maximum heap, sent with each {@link Hello}. */
   record Heap(int from, long bytes) implements MemberMessage {}
 

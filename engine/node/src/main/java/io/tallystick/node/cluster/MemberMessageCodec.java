@@ -45,6 +45,9 @@ final class MemberMessageCodec {
   /** A refusal with this request number is a {@link MemberMessage.Heap}. */
   private static final long HEAP_REQUEST = -2;
 
+  /** A refusal with this request number is a {@link MemberMessage.ReadsMessages}. */
+  private static final long MESSAGES_REQUEST = -3;
+
   private MemberMessageCodec() {}
 
   static byte[] encode(MemberMessage message) {
@@ -96,10 +99,6 @@ final class MemberMessageCodec {
       // Earlier releases log an error for each unknown type, but silently drop a response to a
       // request that they never made. Request numbers are above 0.
       request(out, DONE, reads.from(), -reads.format());
-    } else if (message instanceof MemberMessage.Built built) {
-      report(out, built.from(), BUILT_REQUEST, "built", built.commit());
-    } else if (message instanceof MemberMessage.Heap heap) {
-      report(out, heap.from(), HEAP_REQUEST, "heap", Long.toString(heap.bytes()));
     } else if (message instanceof MemberMessage.Removed removed) {
       request(out, REMOVED, removed.from(), 0);
       replica(out, removed.replica());
@@ -124,6 +123,18 @@ final class MemberMessageCodec {
     } else if (message instanceof MemberMessage.LogCheckpoint checkpoint) {
       request(out, LOG_CHECKPOINT, checkpoint.from(), 0);
       bytes(out, checkpoint.note());
+    } else {
+      writeReport(message, out);
+    }
+  }
+
+  private static void writeReport(MemberMessage message, DataOutputStream out) throws IOException {
+    if (message instanceof MemberMessage.Built built) {
+      report(out, built.from(), BUILT_REQUEST, "built", built.commit());
+    } else if (message instanceof MemberMessage.Heap heap) {
+      report(out, heap.from(), HEAP_REQUEST, "heap", Long.toString(heap.bytes()));
+    } else if (message instanceof MemberMessage.ReadsMessages reads) {
+      report(out, reads.from(), MESSAGES_REQUEST, "messages", Integer.toString(reads.messages()));
     }
   }
 
@@ -311,6 +322,9 @@ final class MemberMessageCodec {
     }
     if (request == HEAP_REQUEST) {
       return new MemberMessage.Heap(from, Long.parseLong(message));
+    }
+    if (request == MESSAGES_REQUEST) {
+      return new MemberMessage.ReadsMessages(from, Integer.parseInt(message));
     }
     boolean ofField = in.available() > 0;
     return new MemberMessage.Refused(

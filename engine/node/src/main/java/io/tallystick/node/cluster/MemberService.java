@@ -36,6 +36,8 @@ public interface MemberService {
   /** Another node reports the format that it can read. */
   void reads(MemberMessage.Reads reads);
 
+  void readsMessages(MemberMessage.ReadsMessages reads);
+
   void built(MemberMessage.Built built);
 
   void heap(MemberMessage.Heap heap);

@@ -12,10 +12,12 @@ import io.tallystick.cluster.forward.ForwardSettings;
 import io.tallystick.cluster.forward.ForwardedIntake;
 import io.tallystick.cluster.forward.ForwardingIntake;
 import io.tallystick.cluster.forward.OrderingLeader;
-import io.tallystick.cluster.lanes.Connectivity;
+import io.tallystick.cluster.forward.PeerLinks;
 import io.tallystick.cluster.lookup.LookupServer;
 import io.tallystick.cluster.membership.ClusterMembership;
 import io.tallystick.cluster.membership.RaftView;
+import io.tallystick.cluster.outbox.Outboxes;
+import io.tallystick.cluster.outbox.RaftOutboxes;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.NodeFutures;
 import io.tallystick.node.NodeOptions;
@@ -86,6 +88,7 @@ public final class NodeCluster implements AutoCloseable {
   private final EpochWatch epochs;
   private final MemberAnnouncer announcer;
   private final NodeLinks links;
+  private final PeerLinks peerLinks;
   private final CompletableFuture<Pipelines> started = new CompletableFuture<>();
   private Agreement agreement;
   private ForwardingIntake intake;
@@ -109,7 +112,9 @@ public final class NodeCluster implements AutoCloseable {
     place.peers().addresses().forEach((node, at) -> directory.put(node, at.toString()));
     this.format = new GroupFormat(place.node(), () -> order.membership());
     this.formats = new FormatsFile(folder, format);
-    this.service = new ReplicaService(replica.replica(), format, this::learnAddress, ends::removed);
+    PeerReleases releases = new PeerReleases(directory, this::mayBeMember);
+    this.service =
+        new ReplicaService(replica.replica(), format, releases, this::learnAddress, ends::removed);
     // Before the first response: empty nodes would form a new group with one that seems empty.
     known.ifPresent(this::found);
     this.link = new MemberLink(system, place.node(), settings.group().name(), directory, service);
@@ -128,6 +133,7 @@ public final class NodeCluster implements AutoCloseable {
             DeparturesFile.open(folder));
     this.links = new NodeLinks(system, place.node(), settings, directory, this::status);
     parts.add("links", links);
+    this.peerLinks = new PeerLinks(links, Outboxes.onReplica(system, releases::isCurrent));
     ClusterMembership.start(
         system,
         new ClusterMembership.Parts(
@@ -152,8 +158,17 @@ public final class NodeCluster implements AutoCloseable {
     started.complete(pipelines);
   }
 
-  public Connectivity connectivity() {
-    return links;
+  public PeerLinks links() {
+    return peerLinks;
+  }
+
+  /** Whether all members can read the times in an outcome, as far as this node knows. */
+  public boolean readsTimes() {
+    return service.releases().noneIsEarlier();
+  }
+
+  private boolean mayBeMember(int node) {
+    return order == null || order.membership().all().stream().anyMatch(one -> one.node() == node);
   }
 
   /** Receives the reasons for which a replica must leave the group. */
@@ -301,7 +316,12 @@ public final class NodeCluster implements AutoCloseable {
         orderings.replica(
             replica.replica(),
             members(),
-            new ArteryTransport(orderings.system(), identity.name(), history(), directory),
+            new ArteryTransport(
+                orderings.system(),
+                identity.name(),
+                history(),
+                directory,
+                new RaftOutboxes(peerLinks.outboxes())),
             store);
     order = ordering;
     ordering.listen(new ElectionLog(place.node(), System::nanoTime, LOG::warn, LOG::info));
@@ -398,7 +418,7 @@ public final class NodeCluster implements AutoCloseable {
     parts.add(
         "forwarded bodies",
         ForwardedIntake.start(
-            system, forward, history(), readableAnswers(pipelines.intake()), leader));
+            system, forward, history(), readableAnswers(pipelines.intake()), leader, peerLinks));
     intake =
         ForwardingIntake.onReplica(
             system,
@@ -406,7 +426,8 @@ public final class NodeCluster implements AutoCloseable {
             pipelines.intake(),
             leader,
             directory,
-            () -> format.allows(GroupFormat.SALTED));
+            () -> format.allows(GroupFormat.SALTED),
+            peerLinks.outboxes());
     parts.add("forwarding", intake);
     links.opened(ordering::membership, intake);
     return intake;

@@ -12,6 +12,7 @@ import io.tallystick.cluster.lanes.Lane;
 import io.tallystick.cluster.lanes.LaneWork;
 import io.tallystick.cluster.lanes.Lanes;
 import io.tallystick.cluster.membership.ClusterMembers;
+import io.tallystick.cluster.wire.SentMessages;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.ordering.OrderingStatus;
 import io.tallystick.ordering.raft.FollowerStatus;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 /** A replica's connections to the other nodes: which of them work, and their meters. */
@@ -134,6 +136,9 @@ final class NodeLinks implements Connectivity, AutoCloseable {
   void meters(MeterRegistry registry) {
     FunctionCounter.builder("tallystick.cluster.lane.reconnects", lanes, Lanes::reconnects)
         .description("Times that a peer responded again after its connections were replaced")
+        .register(registry);
+    FunctionCounter.builder("tallystick.cluster.messages", SentMessages.of(system), LongAdder::sum)
+        .description("Messages that this node has sent to other nodes")
         .register(registry);
     MultiGauge up =
         MultiGauge.builder("tallystick.cluster.lane.up")

@@ -42,6 +42,7 @@ final class ReplicaService implements MemberService, AutoCloseable {
 
   private final ReplicaId replica;
   private final GroupFormat format;
+  private final PeerReleases releases;
   private final Map<Integer, Heard> heard = new ConcurrentHashMap<>();
   private final Map<Integer, String> commits = new ConcurrentHashMap<>();
 
@@ -79,10 +80,12 @@ final class ReplicaService implements MemberService, AutoCloseable {
   ReplicaService(
       ReplicaId replica,
       GroupFormat format,
+      PeerReleases releases,
       BiConsumer<Integer, String> onAddress,
       Runnable onRemoved) {
     this.replica = replica;
     this.format = format;
+    this.releases = releases;
     this.onAddress = onAddress;
     this.onRemoved = onRemoved;
     this.reads =
@@ -261,12 +264,22 @@ final class ReplicaService implements MemberService, AutoCloseable {
     long now = System.nanoTime();
     heard.put(hello.from(), new Heard(hello, now));
     format.announced(hello.from(), now);
+    releases.announced(hello.from(), now);
     onAddress.accept(hello.from(), hello.address());
   }
 
   @Override
   public void reads(MemberMessage.Reads reads) {
     format.reported(reads.from(), reads.format(), System.nanoTime());
+  }
+
+  @Override
+  public void readsMessages(MemberMessage.ReadsMessages reads) {
+    releases.reported(reads.from(), reads.messages(), System.nanoTime());
+  }
+
+  PeerReleases releases() {
+    return releases;
   }
 
   @Override

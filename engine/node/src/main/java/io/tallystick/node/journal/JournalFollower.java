@@ -23,6 +23,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +41,7 @@ public final class JournalFollower implements Duty, AutoCloseable {
   private final SealedBatchStore store;
   private final BooleanSupplier leads;
   private final JournalReach reach;
+  private final JournalDelays delays;
   private final Optional<Supplier<JournalWriter>> writers;
   private final Consumer<Throwable> failed;
   // A writer must end before the next one starts.
@@ -58,11 +60,13 @@ public final class JournalFollower implements Duty, AutoCloseable {
       SealedBatchStore store,
       BooleanSupplier leads,
       JournalReach reach,
+      JournalDelays delays,
       Optional<Supplier<JournalWriter>> writers,
       Consumer<Throwable> failed) {
     this.store = store;
     this.leads = leads;
     this.reach = reach;
+    this.delays = delays;
     this.writers = writers;
     this.failed = failed;
   }
@@ -86,8 +90,9 @@ public final class JournalFollower implements Duty, AutoCloseable {
       JournalReach reach,
       Supplier<? extends CompletionStage<?>> sealedBarrier,
       Consumer<Throwable> failed) {
+    JournalDelays delays = new JournalDelays();
     if (cassandra == null) {
-      return new JournalFollower(store, leads, reach, Optional.empty(), failed);
+      return new JournalFollower(store, leads, reach, delays, Optional.empty(), failed);
     }
     // The height from which an epoch was restored is already in the journal.
     reach.heard(identity.restoredHeight() > 0 ? identity.restoredHeight() : JournalStatus.UNKNOWN);
@@ -97,6 +102,7 @@ public final class JournalFollower implements Duty, AutoCloseable {
         store,
         leads,
         reach,
+        delays,
         Optional.of(
             () ->
                 JournalWriter.start(
@@ -108,6 +114,7 @@ public final class JournalFollower implements Duty, AutoCloseable {
                     status -> {
                       if (status.state() == JournalStatus.State.UP) {
                         reach.written(status.journalledHeight());
+                        delays.journalled(status.journalledHeight(), System.nanoTime());
                       }
                       stopIfOther(status, failed);
                     })),
@@ -173,14 +180,21 @@ public final class JournalFollower implements Duty, AutoCloseable {
     if (old != null) {
       old.close();
       reach.left();
+      delays.forget();
     }
   }
 
   public void unitClosed() {
     JournalWriter now = writer;
     if (now != null) {
+      delays.closed(store.lastHeight(), System.nanoTime());
       now.poke();
     }
+  }
+
+  /** Sets the listener for the nanoseconds from the closing of a unit until Cassandra has it. */
+  public void onJournalled(LongConsumer listener) {
+    delays.listen(listener);
   }
 
   /**

@@ -1,20 +1,39 @@
 package io.tallystick.node.launch;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.tallystick.cluster.forward.PeerLinks;
 import io.tallystick.cluster.lanes.Connectivity;
 import io.tallystick.node.publiclog.LogLink;
 import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.pipeline.Members;
+import io.tallystick.settlement.ClockReading;
 import io.tallystick.settlement.Intake;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** The parts that differ between a single node and a node of a cluster. */
+/**
+ * The parts that differ between a single node and a node of a cluster.
+ *
+ * @param readsTimes whether all members can read the times in an outcome
+ * @param links empty on a single node
+ */
 record GroupComponents(
     ReplicaId replica,
     GroupFormat format,
+    BooleanSupplier readsTimes,
     Intake intake,
     Members members,
     LogLink log,
-    Connectivity connectivity,
-    Consumer<MeterRegistry> meters) {}
+    Optional<PeerLinks> links,
+    Consumer<MeterRegistry> meters) {
+
+  Connectivity connectivity() {
+    return links.map(PeerLinks::connectivity).orElse(Connectivity.UNBROKEN);
+  }
+
+  ClockReading.Converter clocks() {
+    return links.map(peers -> peers.outboxes().clocks()).orElse(ClockReading.Converter.LOCAL_ONLY);
+  }
+}

@@ -3,7 +3,6 @@ package io.tallystick.node.launch;
 import akka.actor.typed.ActorSystem;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.cluster.lanes.Connectivity;
 import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.NodeFutures;
@@ -206,12 +205,13 @@ public final class LocalNode implements RunningNode {
       return new GroupComponents(
           NodeOrdering.ONLY,
           GroupFormat.alone(),
+          () -> true,
           folder.isDrill()
               ? Drill.withPayOutsHeld(pipelines.intake(), identity.epoch())
               : pipelines.intake(),
           NodeMembers.alone(ordering),
           LogLink.NONE,
-          Connectivity.UNBROKEN,
+          Optional.empty(),
           registry -> {});
     }
     Intake intake = cluster.open(system, settings, ordering, pipelines, store);
@@ -220,10 +220,11 @@ public final class LocalNode implements RunningNode {
     return new GroupComponents(
         cluster.replica(),
         cluster.format(),
+        cluster::readsTimes,
         intake,
         cluster.membersOf(ordering, pipelines),
         cluster.logLink(),
-        cluster.connectivity(),
+        Optional.of(cluster.links()),
         cluster::meters);
   }
 

@@ -12,14 +12,14 @@ import io.tallystick.account.cluster.ShardedAccounts;
 import io.tallystick.account.cluster.ShardingSettings;
 import io.tallystick.account.guard.GuardSettings;
 import io.tallystick.account.journal.EntityJournal;
-import io.tallystick.cluster.lanes.Connectivity;
+import io.tallystick.cluster.forward.PeerLinks;
 import io.tallystick.config.NodeSettings;
-import io.tallystick.node.NodeOptions;
 import io.tallystick.node.Teardown;
 import io.tallystick.node.journal.WaitingWatch;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.raft.Role;
 import io.tallystick.pipeline.Pipelines;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -27,7 +27,6 @@ import java.util.function.Supplier;
 /** Starts a node's account actors. */
 final class NodeAccountActors {
   private final ActorSystem<?> system;
-  private final NodeOptions.Place place;
   private final AccountSettings bounds;
   private final ShardingSettings sharding;
   private final EntityJournal policies;
@@ -36,12 +35,10 @@ final class NodeAccountActors {
 
   NodeAccountActors(
       ActorSystem<?> system,
-      NodeOptions.Place place,
       NodeSettings settings,
       EntityJournal policies,
       MeterRegistry registry) {
     this.system = system;
-    this.place = place;
     this.bounds = bounds(settings.accounts());
     // The actors of a lost leader are bypassed by the time that its successor is elected.
     this.sharding =
@@ -55,7 +52,7 @@ final class NodeAccountActors {
       Ordering ordering,
       AccountEngine engine,
       Pipelines pipelines,
-      Connectivity connectivity,
+      Optional<PeerLinks> links,
       Teardown teardown) {
     BooleanSupplier leads = () -> ordering.status().role() == Role.LEADER;
     new PolicyWarmUp(system, pipelines::anyGuardedAccount, policies, PolicyWarmUp.LOOK_INTERVAL)
@@ -63,13 +60,13 @@ final class NodeAccountActors {
     Supplier<CompletionStage<Boolean>> anyClaimed =
         () -> pipelines.read(() -> pipelines.ledgerReads().claimedAccounts() > 0);
     Accounts accounts;
-    if (place.isAlone()) {
+    if (links.isEmpty()) {
       accounts = NodeAccounts.alone(system, engine, policies, bounds, stats);
     } else {
 
       NodeMeters.bind(registry, Cluster.get(system));
       ShardedAccounts sharded =
-          new ShardedAccounts(system, engine, policies, bounds, sharding, connectivity, stats);
+          new ShardedAccounts(system, engine, policies, bounds, sharding, links.get(), stats);
       teardown.add("account actors", sharded);
       accounts = sharded.accounts();
     }

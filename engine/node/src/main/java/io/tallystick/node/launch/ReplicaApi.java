@@ -60,12 +60,12 @@ final class ReplicaApi {
             parts.cassandra(), options.place().isAlone(), folder, parts.identity(), teardown);
     EntityJournal policies = parts.archive().recovering(journal, pipelines);
     Accounts accounts =
-        new NodeAccountActors(parts.system(), options.place(), settings, policies, registry)
+        new NodeAccountActors(parts.system(), settings, policies, registry)
             .open(
                 parts.ordering(),
                 accountEngine(queries),
                 pipelines,
-                parts.group().connectivity(),
+                parts.group().links(),
                 teardown);
     parts.group().meters().accept(registry);
     PublicLog log =
@@ -104,6 +104,7 @@ final class ReplicaApi {
     NodeMeters.bindLimits(registry, folder, settings);
     NodeMeters.bind(registry, status);
     CassandraMeters.bind(registry, parts.cassandra());
+    BatchMeters.bind(registry, pipelines, parts.journal());
     HoldMeters.bind(registry, pipelines);
     PositionMeters.bind(registry, pipelines);
   }
@@ -111,7 +112,12 @@ final class ReplicaApi {
   private RingAccountEngine accountEngine(EngineQueries queries) {
     GroupComponents group = parts.group();
     return new RingAccountEngine(
-        options.place().node(), group.intake(), group.format(), parts.pipelines(), queries);
+        options.place().node(),
+        group.intake(),
+        group.format(),
+        group.readsTimes(),
+        parts.pipelines(),
+        queries);
   }
 
   private URI listen(
@@ -131,6 +137,7 @@ final class ReplicaApi {
                 accounts,
                 log,
                 () -> DiscardedPayOuts.read(folder),
+                parts.group().clocks(),
                 registry),
             "the HTTP port");
     teardown.add("http", () -> NodeHttp.closed(system, server.stop(), "HTTP to stop"));

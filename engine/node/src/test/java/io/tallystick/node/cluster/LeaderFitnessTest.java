@@ -34,7 +34,11 @@ class LeaderFitnessTest {
 
   private static ReplicaService service(int node) {
     return new ReplicaService(
-        new ReplicaId(node, 1), GroupFormat.alone(), (other, address) -> {}, () -> {});
+        new ReplicaId(node, 1),
+        GroupFormat.alone(),
+        new PeerReleases(other -> null, other -> true),
+        (other, address) -> {},
+        () -> {});
   }
 
   private static long rightNanos() {

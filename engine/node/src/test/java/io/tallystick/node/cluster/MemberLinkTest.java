@@ -74,6 +74,9 @@ class MemberLinkTest {
     public void reads(MemberMessage.Reads reads) {}
 
     @Override
+    public void readsMessages(MemberMessage.ReadsMessages reads) {}
+
+    @Override
     public void built(MemberMessage.Built built) {}
 
     @Override

@@ -41,6 +41,7 @@ class MemberMessageCodecTest {
         new MemberMessage.Reads(2, 2),
         new MemberMessage.Built(2, "b8628f6"),
         new MemberMessage.Heap(2, 6L << 30),
+        new MemberMessage.ReadsMessages(2, 1),
         new MemberMessage.Removed(1, REPLICA),
         new MemberMessage.Invited(2, 4, "10.0.0.4:25520"),
         new MemberMessage.Standing(2, 1_795_000_000_123_456_789L, -1, 600_000_000),

@@ -15,6 +15,7 @@ class JournalFollowerTest {
             null,
             () -> true,
             new JournalReach(),
+            new JournalDelays(),
             Optional.of(
                 () -> {
                   throw new OutOfMemoryError("unable to create native thread");

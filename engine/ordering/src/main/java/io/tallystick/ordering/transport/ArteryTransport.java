@@ -6,7 +6,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
@@ -40,12 +39,20 @@ import org.slf4j.LoggerFactory;
  */
 public final class ArteryTransport implements RaftTransport {
   private static final Logger LOG = LoggerFactory.getLogger(ArteryTransport.class);
-  private static final String RECEIVERS = "tallystick.ordering.receivers-dispatcher";
   private static final long STOP_MS_MAX = 5_000;
 
   /** How to reach a node while it stays at this address. */
   private record Peer(
       Address address, ActorRef<RaftEnvelope> control, ActorRef<RaftEnvelope> append) {}
+
+  /** Passes messages to Artery. Called by the ordering thread. */
+  @FunctionalInterface
+  public interface Sender {
+    /** Sends each message at once and by itself. */
+    Sender DIRECT = ActorRef::tell;
+
+    void send(ActorRef<RaftEnvelope> receiver, RaftEnvelope envelope);
+  }
 
   /** An actor, and a stage that completes when it has ended. */
   private record Receiver(ActorRef<RaftEnvelope> actor, CompletableFuture<Void> ended) {}
@@ -54,6 +61,7 @@ public final class ArteryTransport implements RaftTransport {
   private final String group;
   private final long history;
   private final PeerAddresses addresses;
+  private final Sender sender;
   private final Map<Integer, Peer> peers = new HashMap<>();
   private final List<Receiver> receivers = new ArrayList<>();
 
@@ -65,7 +73,8 @@ public final class ArteryTransport implements RaftTransport {
    * @param addresses of the other nodes
    */
   public ArteryTransport(
-      ActorSystem<?> system, String group, long history, PeerAddresses addresses) {
+      ActorSystem<?> system, String group, long history, PeerAddresses addresses, Sender sender) {
+    this.sender = sender;
     this.system = system;
     this.group = group;
     this.history = history;
@@ -97,9 +106,7 @@ public final class ArteryTransport implements RaftTransport {
   private Receiver receive(Consumer<RaftMessage> receiver, String name) {
     CompletableFuture<Void> ended = new CompletableFuture<>();
     return new Receiver(
-        system.systemActorOf(
-            behavior(receiver, ended), name, DispatcherSelector.fromConfig(RECEIVERS)),
-        ended);
+        system.systemActorOf(behavior(receiver, ended), name, SendersThread.dispatcher()), ended);
   }
 
   private Behavior<RaftEnvelope> behavior(
@@ -142,7 +149,8 @@ public final class ArteryTransport implements RaftTransport {
               address, resolve(address, controlActor(group)), resolve(address, appendActor(group)));
       peers.put(message.to().node(), peer);
     }
-    (message.bulk() ? peer.append() : peer.control()).tell(new RaftEnvelope(history, message));
+    sender.send(
+        message.bulk() ? peer.append() : peer.control(), new RaftEnvelope(history, message));
   }
 
   private ActorRef<RaftEnvelope> resolve(Address address, String actor) {

@@ -9,4 +9,9 @@ import io.tallystick.ordering.raft.RaftMessage;
  *     epoch, or of another group with the same name, must not participate
  * @param message the Raft message
  */
-public record RaftEnvelope(long history, RaftMessage message) {}
+public record RaftEnvelope(long history, RaftMessage message) {
+  /** Its size between nodes. */
+  public int bytes() {
+    return RaftMessageCodec.bytes(message);
+  }
+}

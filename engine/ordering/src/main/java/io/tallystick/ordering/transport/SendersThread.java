@@ -1,5 +1,7 @@
 package io.tallystick.ordering.transport;
 
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.Props;
 import akka.dispatch.DispatcherPrerequisites;
 import akka.dispatch.ExecutorServiceConfigurator;
 import akka.dispatch.ExecutorServiceFactory;
@@ -23,6 +25,11 @@ import java.util.concurrent.TimeUnit;
 public final class SendersThread extends ExecutorServiceConfigurator {
   private static final int NESTED_MAX = 32;
   private static final long SPARE_IDLE_S = 10;
+
+  /** For an actor that receives messages from other nodes, or sends them there. */
+  public static Props dispatcher() {
+    return DispatcherSelector.fromConfig("tallystick.ordering.receivers-dispatcher");
+  }
 
   /** Called by Akka; the parameters are not used. */
   public SendersThread(Config config, DispatcherPrerequisites prerequisites) {

@@ -162,8 +162,10 @@ public final class ApplyStage implements EventHandler<CommitSlot> {
     alarms.report(ledgerReads.positions());
     clock.applied(entry.stampNs());
     gauge = gaugeNow();
+    slot.appliedNanos = System.nanoTime();
+    slot.ownRows = callers == null ? 0 : callers.rows();
     if (callers != null) {
-      Replies.send(callers, height, slot.output);
+      Replies.send(callers, slot);
     }
     ids.insert(slot.output);
     slot.checkpoint = checkpoints.afterBatch(ledger, slot.entry, height, unitOpen);

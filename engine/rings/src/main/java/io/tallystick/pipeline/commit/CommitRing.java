@@ -1,6 +1,7 @@
 package io.tallystick.pipeline.commit;
 
 import com.lmax.disruptor.EventHandler;
+import com.lmax.disruptor.EventTranslator;
 import com.lmax.disruptor.RingBuffer;
 import com.lmax.disruptor.Sequence;
 import com.lmax.disruptor.WaitStrategy;
@@ -19,11 +20,17 @@ public final class CommitRing implements AutoCloseable {
   private final RingBuffer<CommitSlot> ring;
   private final AtomicBoolean poked = new AtomicBoolean();
   private final AtomicBoolean pokeMissed = new AtomicBoolean();
+  private volatile BatchMeter meter = (ownRows, sealNanos) -> {};
 
   public CommitRing(int slots, WaitStrategy wait, ThreadFactory threads, FatalFailure failures) {
     disruptor = new Disruptor<>(CommitSlot::new, slots, threads, ProducerType.MULTI, wait);
     disruptor.setDefaultExceptionHandler(failures);
     ring = disruptor.getRingBuffer();
+  }
+
+  /** Sets the meter for batches. */
+  public void measureWith(BatchMeter newMeter) {
+    meter = newMeter;
   }
 
   public void start(EventHandler<CommitSlot> apply, EventHandler<CommitSlot> seal) {
@@ -59,6 +66,9 @@ public final class CommitRing implements AutoCloseable {
     @Override
     public void onEvent(CommitSlot slot, long sequence, boolean endOfBatch) throws Exception {
       seal.onEvent(slot, sequence, endOfBatch);
+      if (slot.isBatch()) {
+        meter.sealed(slot.ownRows, System.nanoTime() - slot.appliedNanos);
+      }
       // Volatile: if a thread finds no free slot after this check, this stage sees it.
       done.setVolatile(sequence);
       if (pokeMissed.compareAndSet(true, false)) {
@@ -71,11 +81,19 @@ public final class CommitRing implements AutoCloseable {
    * Publishes a settled entry; waits while the ring is full. Disruptor's own method would wake up
    * every 50 µs meanwhile, which costs a replica that is behind a tenth of its CPU time.
    *
+   * @param durableNanos when the entry reached this node's disk
    * @param isOver whether the ring has stopped, in which case the entry is dropped
    */
-  void publish(CommittedEntry entry, BooleanSupplier isOver) {
+  void publish(CommittedEntry entry, long durableNanos, BooleanSupplier isOver) {
+    long settledNanos = System.nanoTime();
+    EventTranslator<CommitSlot> fill =
+        (slot, sequence) -> {
+          slot.set(entry);
+          slot.durableNanos = durableNanos;
+          slot.settledNanos = settledNanos;
+        };
     long nanos = ParkingBackoff.FIRST_NANOS;
-    while (!ring.tryPublishEvent((slot, sequence) -> slot.set(entry)) && !isOver.getAsBoolean()) {
+    while (!ring.tryPublishEvent(fill) && !isOver.getAsBoolean()) {
       nanos = ParkingBackoff.park(nanos);
     }
   }

@@ -21,6 +21,15 @@ public final class CommitSlot {
   /** A checkpoint that starts right after this batch, or null. */
   CheckpointJob checkpoint;
 
+  /** When the entry reached this node's disk, was settled here, and was applied; for metrics. */
+  long durableNanos;
+
+  long settledNanos;
+  long appliedNanos;
+
+  /** Rows of the batch if this node proposed it; otherwise 0. */
+  int ownRows;
+
   long balanceCheckLow;
   long balanceCheckHigh;
   int rulesVersion;

@@ -2,23 +2,33 @@ package io.tallystick.pipeline.commit;
 
 import io.tallystick.ledger.ApplyOutput;
 import io.tallystick.pipeline.ingress.PendingBatch;
+import io.tallystick.settlement.ClockReading;
 import io.tallystick.settlement.Outcome;
+import io.tallystick.settlement.StageTimes;
 import java.util.Arrays;
 
 /** Sends the results of an applied batch to its callers. */
 final class Replies {
   private Replies() {}
 
-  static void send(PendingBatch batch, long height, ApplyOutput output) {
+  static void send(PendingBatch batch, CommitSlot slot) {
+    long departedNanos = batch.departedNanos();
+    long logNanos = Math.max(0, slot.settledNanos - departedNanos);
+    long fsyncNanos = Math.max(0, Math.min(slot.durableNanos - departedNanos, logNanos));
+    long applyNanos = slot.appliedNanos - slot.settledNanos;
+    ClockReading applied = ClockReading.local(slot.appliedNanos);
     int first = 0;
     for (PendingBatch.Caller caller : batch.callers()) {
-      caller.reply().complete(outcome(caller, height, output, first));
+      long ingressNanos = departedNanos - caller.enteredNanos();
+      StageTimes times =
+          new StageTimes(0, ingressNanos, fsyncNanos, logNanos - fsyncNanos, applyNanos, applied);
+      caller.reply().complete(outcome(caller, slot.height, slot.output, first, times));
       first += caller.rows();
     }
   }
 
   private static Outcome outcome(
-      PendingBatch.Caller caller, long height, ApplyOutput output, int first) {
+      PendingBatch.Caller caller, long height, ApplyOutput output, int first, StageTimes times) {
     int end = first + caller.rows();
     boolean anyFailedBefore = false;
     for (int event = first; event < end && !anyFailedBefore; event++) {
@@ -36,7 +46,8 @@ final class Replies {
                 output.balances(),
                 first * ApplyOutput.BALANCES_PER_EVENT,
                 end * ApplyOutput.BALANCES_PER_EVENT)
-            : null);
+            : null,
+        times);
   }
 
   private static long[] amounts(ApplyOutput output, int first, int end) {

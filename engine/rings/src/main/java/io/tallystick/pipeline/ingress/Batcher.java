@@ -128,7 +128,8 @@ public final class Batcher implements EventHandler<IngressSlot> {
         body.kind() == BodyKind.TRANSFERS
             && !body.submitter().isNobody()
             && format.allows(GroupFormat.LIMITS);
-    pending.add(new PendingBatch.Caller(body.rows(), body.balances(), slot.reply));
+    pending.add(
+        new PendingBatch.Caller(body.rows(), body.balances(), slot.enteredNanos, slot.reply));
   }
 
   private void require(IngressSlot slot) {

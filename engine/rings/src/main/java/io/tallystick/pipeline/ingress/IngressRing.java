@@ -99,8 +99,13 @@ public final class IngressRing implements Intake, AutoCloseable {
       return reply;
     }
     int bytes = body.waitingBytes();
+    long enteredNanos = System.nanoTime();
     if (queuedBytes.addAndGet(bytes) > queuedBytesMax
-        || !ring.tryPublishEvent((slot, sequence) -> slot.set(body, reply, deadlineNanos))) {
+        || !ring.tryPublishEvent(
+            (slot, sequence) -> {
+              slot.set(body, reply, deadlineNanos);
+              slot.enteredNanos = enteredNanos;
+            })) {
       queuedBytes.addAndGet(-bytes);
       reply.completeExceptionally(
           TallystickException.retry(

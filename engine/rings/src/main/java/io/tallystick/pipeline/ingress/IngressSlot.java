@@ -13,6 +13,9 @@ public final class IngressSlot {
   CompletableFuture<Outcome> reply;
   long deadlineNanos;
 
+  /** When the body entered the ring. */
+  long enteredNanos;
+
   boolean isTick() {
     return body == null;
   }

@@ -7,13 +7,19 @@ import java.util.concurrent.CompletableFuture;
 
 /** The callers of a proposed batch, in the order of its bodies. */
 public final class PendingBatch {
-  /** The caller of one body. */
-  public record Caller(int rows, boolean balances, CompletableFuture<Outcome> reply) {}
+  /**
+   * The caller of one body.
+   *
+   * @param enteredNanos when the body entered the ingress ring
+   */
+  public record Caller(
+      int rows, boolean balances, long enteredNanos, CompletableFuture<Outcome> reply) {}
 
   private final List<Caller> callers = new ArrayList<>();
   private int rows;
   private long term;
   private long timestamp;
+  private long departedNanos;
 
   public void add(Caller caller) {
     callers.add(caller);
@@ -23,6 +29,15 @@ public final class PendingBatch {
   void stamp(long ofTerm, long ofTimestamp) {
     this.term = ofTerm;
     this.timestamp = ofTimestamp;
+  }
+
+  void departed(long nowNanos) {
+    departedNanos = nowNanos;
+  }
+
+  /** When it was proposed. */
+  public long departedNanos() {
+    return departedNanos;
   }
 
   public List<Caller> callers() {

@@ -5,7 +5,6 @@ import io.tallystick.base.TallystickException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
@@ -25,12 +24,6 @@ public final class ProposalsInFlight {
   /** One is written to the log while the other is applied and its callers are answered. */
   static final int SMALL_MAX = 2;
 
-  /**
-   * Longest interval between a proposal under load and the next small one. At 11,000 requests a
-   * second, half of it took 1.5 times the CPU time and twice the p99.
-   */
-  static final long SPACING_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
-
   /** How often a waiting small proposal checks for further bodies. */
   private static final long LOOK_MS = 1;
 
@@ -41,6 +34,7 @@ public final class ProposalsInFlight {
   private final ArrayDeque<PendingBatch> waiting = new ArrayDeque<>();
 
   private final RecentCallers recent = new RecentCallers();
+  private final CommitTime commits = new CommitTime();
 
   /** When the newest proposal was sent. */
   private long departedNanos;
@@ -106,9 +100,10 @@ public final class ProposalsInFlight {
     return recent.expected();
   }
 
+  /** Under load, the spacing ends early once the expected callers wait and nothing is in flight. */
   private synchronized long spacingLeftNanos(long waitingCallers) {
-    return recent.isUnderLoad() && waitingCallers < recent.expected()
-        ? departedNanos + SPACING_NANOS - nanoTime.getAsLong()
+    return recent.isUnderLoad() && (waitingCallers < recent.expected() || !waiting.isEmpty())
+        ? departedNanos + commits.spacingNanos() - nanoTime.getAsLong()
         : 0;
   }
 
@@ -141,6 +136,7 @@ public final class ProposalsInFlight {
     waiting.addLast(batch);
     recent.add(batch.callers().size());
     departedNanos = nanoTime.getAsLong();
+    batch.departed(departedNanos);
   }
 
   /** Removes a proposal that never entered the log. */
@@ -164,11 +160,13 @@ public final class ProposalsInFlight {
       }
       if (!waiting.isEmpty() && waiting.peekFirst().is(term, timestamp)) {
         arrived = waiting.removeFirst();
+        commits.add(nanoTime.getAsLong() - arrived.departedNanos());
       }
       if (arrived != null || !lost.isEmpty()) {
         notifyAll();
       }
     }
+    wake();
     fail(lost, "the node lost leadership meanwhile");
     return arrived;
   }

@@ -87,7 +87,7 @@ class IngressRingTest {
   void underLoadBodiesLeaveOnceAsManyWaitAsRecentlyCameTogether() {
     PendingBatch batch = new PendingBatch();
     for (int i = 0; i < 6; i++) {
-      batch.add(new PendingBatch.Caller(1, false, new CompletableFuture<>()));
+      batch.add(new PendingBatch.Caller(1, false, 0, new CompletableFuture<>()));
     }
     batch.stamp(1, 7);
     flight.depart(batch);

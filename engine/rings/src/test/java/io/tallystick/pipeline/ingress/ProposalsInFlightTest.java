@@ -13,6 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProposalsInFlightTest {
   private final AtomicLong nanoTime = new AtomicLong(Long.MAX_VALUE - 7);
@@ -34,7 +36,7 @@ class ProposalsInFlightTest {
   void aProposalOfAnEarlierTermIsGivenUpOnceALaterOneArrives() {
     CompletableFuture<Outcome> reply = new CompletableFuture<>();
     PendingBatch late = depart(3, 100);
-    late.add(new PendingBatch.Caller(1, false, reply));
+    late.add(new PendingBatch.Caller(1, false, 0, reply));
     PendingBatch next = depart(5, 200);
     assertThat(flight.arrive(5, 200)).isSameAs(next);
     assertThat(reply).isCompletedExceptionally();
@@ -91,7 +93,7 @@ class ProposalsInFlightTest {
     land(RecentCallers.UNDER_LOAD);
     assertThat(flight.isTurn(1, 1)).as("after many callers").isFalse();
     assertThat(flight.isTurn(ProposalsInFlight.SMALL_BYTES, 1)).as("a large one").isTrue();
-    nanoTime.addAndGet(ProposalsInFlight.SPACING_NANOS - 1);
+    nanoTime.addAndGet(CommitTime.SPACING_NANOS_MIN - 1);
     CompletableFuture<Boolean> waited = awaitTurn(new AtomicLong(1));
     Awaitility.await().during(20, TimeUnit.MILLISECONDS).until(() -> !waited.isDone());
     nanoTime.addAndGet(1);
@@ -107,15 +109,53 @@ class ProposalsInFlightTest {
     assertThat(flight.isTurn(1, 10)).isTrue();
   }
 
+  @ParameterizedTest(name = "commits of {0} µs: {1} µs")
+  @CsvSource({"100, 1000", "500, 1000", "1200, 2400", "2000, 4000", "90000, 4000"})
+  void theSpacingFollowsTheTimeOfACommit(long commitMicros, long spacingMicros) {
+    for (int proposal = 0; proposal < 200; proposal++) {
+      board(10);
+      nanoTime.addAndGet(1_000 * commitMicros);
+      flight.arrive(1, 1);
+    }
+    land(10);
+    nanoTime.addAndGet(1_000 * spacingMicros * 85 / 100);
+    assertThat(flight.isTurn(1, 1)).isFalse();
+    nanoTime.addAndGet(1_000 * spacingMicros * 15 / 100);
+    assertThat(flight.isTurn(1, 1)).isTrue();
+  }
+
+  @Test
+  void underLoadASecondSmallProposalKeepsItsDistanceHoweverManyCallersWait() {
+    board(10);
+    assertThat(flight.isTurn(1, 50)).isFalse();
+    nanoTime.addAndGet(CommitTime.SPACING_NANOS_MAX);
+    assertThat(flight.isTurn(1, 1)).isTrue();
+  }
+
+  @Test
+  void aLoneCallerNeverWaitsHoweverSlowCommitsAre() {
+    for (int proposal = 0; proposal < 50; proposal++) {
+      assertThat(flight.isTurn(1, 1)).isTrue();
+      board(1);
+      assertThat(flight.isTurn(1, 1)).isTrue();
+      nanoTime.addAndGet(1_500_000);
+      flight.arrive(1, 1);
+    }
+  }
+
   /** Completes one proposal immediately. */
   private void land(int callers) {
+    board(callers);
+    flight.arrive(1, 1);
+  }
+
+  private void board(int callers) {
     PendingBatch batch = new PendingBatch();
     for (int i = 0; i < callers; i++) {
-      batch.add(new PendingBatch.Caller(1, false, new CompletableFuture<>()));
+      batch.add(new PendingBatch.Caller(1, false, 0, new CompletableFuture<>()));
     }
     batch.stamp(1, 1);
     flight.depart(batch);
-    flight.arrive(1, 1);
   }
 
   private CompletableFuture<Boolean> awaitTurn(AtomicLong waitingBytes) {
@@ -133,7 +173,7 @@ class ProposalsInFlightTest {
   void whatIsLostIsOfUnknownOutcomeAndSaysThatARetryIsSafe() {
     CompletableFuture<Outcome> reply = new CompletableFuture<>();
     PendingBatch batch = new PendingBatch();
-    batch.add(new PendingBatch.Caller(1, false, reply));
+    batch.add(new PendingBatch.Caller(1, false, 0, reply));
     batch.stamp(1, 1);
     flight.depart(batch);
     flight.failAll("leadership was lost", false);

@@ -409,7 +409,7 @@ class BatcherTest {
   private static PendingBatch underWay(long term, int rows) {
     PendingBatch batch = new PendingBatch();
     batch.stamp(term, 1);
-    batch.add(new PendingBatch.Caller(rows, false, new CompletableFuture<>()));
+    batch.add(new PendingBatch.Caller(rows, false, 0, new CompletableFuture<>()));
     return batch;
   }
 

@@ -126,7 +126,14 @@ final class ScopedBody {
     }
     long height = part == null ? 0 : part.height();
     return new Outcome(
-        height, allResults, timestamps, firstResults, firstTimestamps, amounts, balances);
+        height,
+        allResults,
+        timestamps,
+        firstResults,
+        firstTimestamps,
+        amounts,
+        balances,
+        part == null ? null : part.times());
   }
 
   private void judgeChain(int begin, int end, Set<Integer> outOfScope) {

@@ -211,7 +211,7 @@ public final class Submissions {
             settledChains.told(body, settled),
             Duration.ofMillis(timeouts.outcomeLookupMs()),
             Deadline::readTimedOut)
-        .exceptionally(failure -> settled);
+        .handle((told, failure) -> failure == null ? told.withTimes(settled.times()) : settled);
   }
 
   /**

@@ -156,12 +156,13 @@ public final class Writes {
               if (elsewhere.isPresent() && needsReplica(rows)) {
                 return pass(request, body, rows, balances);
               }
+              Function<Outcome, Answer> encode = outcome -> jsonAnswer(rows, outcome);
               return submissions.submit(
                   rows,
                   request.submitter(),
                   balances,
                   deadlineNanos,
-                  outcome -> jsonAnswer(rows, outcome));
+                  rows.kind() == BodyKind.TRANSFERS ? timed(request, encode) : encode);
             });
   }
 
@@ -206,9 +207,20 @@ public final class Writes {
   }
 
   private CompletionStage<Answer> submit(ApiRequest request, Body records, long deadlineNanos) {
+    Function<Outcome, Answer> encode = timed(request, binaryAnswer(request));
     return BinaryResults.isDetailed(request.header("Accept"))
-        ? submissions.submitDetailed(records, deadlineNanos, binaryAnswer(request))
-        : submissions.submit(records, null, deadlineNanos, binaryAnswer(request));
+        ? submissions.submitDetailed(records, deadlineNanos, encode)
+        : submissions.submit(records, null, deadlineNanos, encode);
+  }
+
+  /** Notes that the request's transfers are submitted now, and later the times of their stages. */
+  private static Function<Outcome, Answer> timed(
+      ApiRequest request, Function<Outcome, Answer> encode) {
+    request.times().submitted(System.nanoTime());
+    return outcome -> {
+      request.times().settled(outcome.times());
+      return encode.apply(outcome);
+    };
   }
 
   private static Body binaryBody(ApiRequest request, byte[] records) {

@@ -1,6 +1,4 @@
-package io.tallystick.account.cluster;
-
-import java.util.concurrent.TimeUnit;
+package io.tallystick.cluster.outbox;
 
 /**
  * Converts another node's {@link System#nanoTime()} to this node's, so that a deadline counts the
@@ -8,16 +6,20 @@ import java.util.concurrent.TimeUnit;
  * its own transit time, so the smallest recent value is the best estimate. A converted time is late
  * by the transit time of the fastest recent message.
  */
-final class PeerClock {
-  /** A measurement counts for one to two such periods, because clocks drift. */
-  static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(15);
+public final class PeerClock {
+  private final long periodNanos;
 
   private long periodBeganNanos;
   private long smallest;
   private long smallestBefore;
 
-  /** Begins with the first message of the other node's run. */
-  PeerClock(long sentNanos, long nowNanos) {
+  /**
+   * Begins with the first message of the other node's run.
+   *
+   * @param periodNanos a measurement counts for one to two such periods, because clocks drift
+   */
+  public PeerClock(long periodNanos, long sentNanos, long nowNanos) {
+    this.periodNanos = periodNanos;
     periodBeganNanos = nowNanos;
     smallest = nowNanos - sentNanos;
     smallestBefore = smallest;
@@ -27,9 +29,9 @@ final class PeerClock {
    * Records a message. Only a message ends a period, so those that were stuck during a long pause
    * are compared with the ones before it.
    */
-  void received(long sentNanos, long nowNanos) {
+  public void received(long sentNanos, long nowNanos) {
     long difference = nowNanos - sentNanos;
-    if (nowNanos - periodBeganNanos >= PERIOD_NANOS) {
+    if (nowNanos - periodBeganNanos >= periodNanos) {
       periodBeganNanos = nowNanos;
       smallestBefore = smallest;
       smallest = difference;
@@ -38,7 +40,12 @@ final class PeerClock {
     }
   }
 
-  long toLocal(long peerNanos) {
-    return peerNanos + Math.min(smallest, smallestBefore);
+  public long toLocal(long peerNanos) {
+    return peerNanos + differenceNanos();
+  }
+
+  /** By how much this node's clock is ahead, plus the shortest recent transit time. */
+  long differenceNanos() {
+    return Math.min(smallest, smallestBefore);
   }
 }

@@ -1,4 +1,4 @@
-package io.tallystick.account.cluster;
+package io.tallystick.cluster.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PeerClockTest {
+  private static final long PERIOD_NANOS = 15_000_000_000L;
+
   /** The peer's clock is this far ahead; nanoTime has an arbitrary origin and may overflow. */
   private static final long AHEAD = Long.MAX_VALUE - 1_000;
 
@@ -33,7 +35,7 @@ class PeerClockTest {
     for (String message : messages.split(" ")) {
       sent = AHEAD + nanos(message.split(">")[0]);
       now = nanos(message.split(">")[1]);
-      clock = clock == null ? new PeerClock(sent, now) : clock;
+      clock = clock == null ? new PeerClock(PERIOD_NANOS, sent, now) : clock;
       clock.received(sent, now);
     }
     assertThat(clock.toLocal(sent + nanos("10000")) - now)
