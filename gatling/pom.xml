@@ -32,11 +32,13 @@
       </exclusions>
     </dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
+    <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <!-- Of the command alone: simulations in other projects run without it. -->
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><optional>true</optional></dependency>
     <!-- Their classes are in this module's jar, so that it needs no other of ours. -->
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-baseline</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-charts</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-load-common</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-protocol</artifactId><scope>provided</scope></dependency>
     <dependency>
       <!-- It runs on Gatling's Netty. -->

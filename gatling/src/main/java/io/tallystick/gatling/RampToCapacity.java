@@ -16,7 +16,6 @@ import io.tallystick.gatling.settings.RunSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.LoggerFactory;
 
 /**
  * Raises the rate level by level until p99 exceeds its bound, and reports the highest level that
@@ -67,8 +66,7 @@ public final class RampToCapacity extends CustomerSimulation {
   }
 
   @Override
-  public void after() {
-    LoggerFactory.getLogger(RampToCapacity.class).info(search.outcome());
-    super.after();
+  protected List<String> findings() {
+    return List.of(search.outcome());
   }
 }

@@ -1,15 +1,16 @@
 package io.tallystick.gatling.command;
 
-import com.typesafe.config.ConfigFactory;
 import io.gatling.core.Predef$;
 import io.gatling.core.config.GatlingConfiguration;
 import io.gatling.javaapi.core.Simulation;
 import io.tallystick.base.process.Ports;
 import io.tallystick.baseline.ComparisonOptions;
 import io.tallystick.baseline.Kind;
+import io.tallystick.baseline.MergeOptions;
+import io.tallystick.baseline.Recording;
+import io.tallystick.client.ApiClient;
 import io.tallystick.gatling.ledger.NoServerException;
 import io.tallystick.gatling.program.ProgramSetup;
-import io.tallystick.gatling.run.LedgerSimulation;
 import io.tallystick.gatling.run.MeasuredSimulation;
 import io.tallystick.gatling.run.ProgramSimulation;
 import io.tallystick.gatling.settings.Parameter;
@@ -19,12 +20,12 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -47,7 +48,8 @@ import picocli.CommandLine.Spec;
       "0:every assertion held",
       "1:an assertion failed, Gatling reported errors, or the run is worse than --baseline",
       "2:wrong usage",
-      "3:no server"
+      "3:no server",
+      "130:cut short by Ctrl-C; 143 by SIGTERM"
     })
 final class GatlingCommand implements Callable<Integer> {
   private static final int DONE = 0;
@@ -73,7 +75,10 @@ final class GatlingCommand implements Callable<Integer> {
       description = "A parameter of the simulation, or a setting of Gatling.")
   Map<String, String> properties = new LinkedHashMap<>();
 
-  @Option(names = "--url", paramLabel = "URL", description = "The node or gateway under load.")
+  @Option(
+      names = "--url",
+      paramLabel = "URL",
+      description = "The node or gateway under load, or several separated by commas.")
   String url;
 
   @Option(
@@ -90,10 +95,7 @@ final class GatlingCommand implements Callable<Integer> {
       description = "Private key that signs every request.")
   String key;
 
-  @Option(
-      names = "--without-cassandra",
-      description = "Start the temporary node without Cassandra. Not with --url.")
-  boolean withoutCassandra;
+  @Mixin TemporaryNodeOptions node = new TemporaryNodeOptions();
 
   @Option(
       names = "--setup",
@@ -107,12 +109,16 @@ final class GatlingCommand implements Callable<Integer> {
 
   @Mixin ComparisonOptions comparison = new ComparisonOptions();
 
+  @Mixin MergeOptions merge = new MergeOptions();
+
   @Option(
       names = {"-h", "--help"},
       description = "Print this help, or the parameters of SIMULATION.")
   boolean help;
 
   @Spec CommandSpec spec;
+
+  Interruption interruption = new Interruption();
 
   @Override
   public Integer call() throws IOException, InterruptedException {
@@ -150,11 +156,15 @@ final class GatlingCommand implements Callable<Integer> {
   private int run(Path folder, PrintWriter out) throws IOException, InterruptedException {
     if (!help) {
       beginOutput();
+      if (merge.isGiven()) {
+        return merge(out);
+      }
     }
-    Class<? extends Simulation> type = simulation();
+    ChosenSimulation chosen = new ChosenSimulation(name, spec.commandLine());
+    Class<? extends Simulation> type = chosen.type();
     boolean hasUrl = setProperties();
     Predef$.MODULE$._configuration_$eq(GatlingConfiguration.load());
-    Simulation simulation = create(type);
+    Simulation simulation = chosen.create(type);
     Map<String, Parameter> parameters =
         simulation instanceof MeasuredSimulation ours ? ours.parameters() : Map.of();
     if (help) {
@@ -169,7 +179,7 @@ final class GatlingCommand implements Callable<Integer> {
     }
     Kind kind = new Kind("gatling " + type.getSimpleName(), compared(simulation));
     comparison.check(kind);
-    GatlingRun run = new GatlingRun(type, results(), folder, output);
+    GatlingRun run = new GatlingRun(type, results(), folder, output, interruption);
     return simulation instanceof ProgramSimulation program
         ? runOnProgram(program, hasUrl, kind, run, out)
         : runOnNode(simulation, hasUrl, kind, run, out);
@@ -196,23 +206,39 @@ final class GatlingCommand implements Callable<Integer> {
   private int runOnNode(
       Simulation simulation, boolean hasUrl, Kind kind, GatlingRun run, PrintWriter out)
       throws IOException, InterruptedException {
-    if (hasUrl && withoutCassandra) {
-      throw wrong("--without-cassandra cannot be combined with --url");
+    Target target = new Target(simulation);
+    try {
+      target.useCertificates(tls != null, run.folder());
+      if (hasUrl) {
+        refuseNodeOptions("--url");
+        target.check(out);
+      }
+    } catch (IllegalArgumentException e) {
+      throw wrong(e.getMessage());
     }
-    if (hasUrl && simulation instanceof LedgerSimulation ours) {
-      ours.server().reach();
+    try (TemporaryServers servers = hasUrl ? null : startNode("--url URL", run.folder(), out)) {
+      return measure(System.getProperty("url"), target.clients(), kind, run, out);
     }
-    if (simulation instanceof LedgerSimulation ours && ours.tls().isPresent()) {
-      ours.tls().get().gatlingSettings(run.folder()).forEach(System::setProperty);
-      // Gatling keeps the properties that it read first.
-      ConfigFactory.invalidateCaches();
+  }
+
+  private void refuseNodeOptions(String server) {
+    if (node.given().isPresent()) {
+      throw wrong(
+          node.given().get()
+              + " cannot be combined with "
+              + server
+              + ": it is for a temporary node");
     }
-    if (hasUrl) {
-      return measure(System.getProperty("url"), kind, run, out);
+  }
+
+  private int merge(PrintWriter out) throws IOException, InterruptedException {
+    boolean runs = name != null || url != null || setup != null || !properties.isEmpty();
+    if (runs || tls != null || key != null || node.given().isPresent()) {
+      throw wrong("--merge runs nothing, so it takes no simulation, parameters or server");
     }
-    try (TemporaryServers servers = startNode("--url URL", run.folder(), out)) {
-      return measure(System.getProperty("url"), kind, run, out);
-    }
+    int code = merge.run(comparison, out);
+    output.end("merge", code, comparison.objections());
+    return code;
   }
 
   private int runOnProgram(
@@ -225,13 +251,11 @@ final class GatlingCommand implements Callable<Integer> {
           name + " does not connect to a node, so it takes no --url or --key: use " + option);
     }
     if (simulation.address().isPresent()) {
-      if (withoutCassandra) {
-        throw wrong("--without-cassandra cannot be combined with -D" + parameter);
-      }
+      refuseNodeOptions("-D" + parameter);
       if (simulation.lacksTls()) {
         throw wrong("this " + parameter + " requires TLS: add --tls with the set-up's tls/client");
       }
-      return measure(System.getProperty(parameter), kind, run, out);
+      return measure(System.getProperty(parameter), List.of(), kind, run, out);
     }
     if (simulation.tls().isPresent()) {
       throw wrong("--tls requires " + option);
@@ -246,7 +270,7 @@ final class GatlingCommand implements Callable<Integer> {
       if (files.usesTls()) {
         System.setProperty("tls", home.resolve(ProgramSetup.CLIENT_TLS).toString());
       }
-      return measure(System.getProperty(parameter), kind, run, out);
+      return measure(System.getProperty(parameter), servers.clients(), kind, run, out);
     }
   }
 
@@ -280,7 +304,8 @@ final class GatlingCommand implements Callable<Integer> {
     }
   }
 
-  private int measure(String server, Kind kind, GatlingRun run, PrintWriter out)
+  private int measure(
+      String server, List<ApiClient> nodes, Kind kind, GatlingRun run, PrintWriter out)
       throws IOException, InterruptedException {
     out.println(run.simulation().getSimpleName() + " against " + server);
     out.flush();
@@ -289,47 +314,17 @@ final class GatlingCommand implements Callable<Integer> {
     if (comparison.judgesSpread() && !MeasuredSimulation.class.isAssignableFrom(run.simulation())) {
       out.println("warm-up run, not compared");
       out.flush();
-      code = run.run(out, new LinkedHashMap<>());
+      code = run.run(nodes, out, new Recording());
     }
     if (code == DONE) {
-      code = comparison.run(kind, out, values -> run.run(out, values));
+      code = comparison.runRecorded(kind, out, recording -> run.run(nodes, out, recording));
     }
-    output.end(run.simulation().getName(), code, comparison.objections());
+    if (interruption.exitCode() != 0) {
+      output.aborted(run.simulation().getName(), "cut short by a signal");
+    } else {
+      output.end(run.simulation().getName(), code, comparison.objections());
+    }
     return code;
-  }
-
-  private Class<? extends Simulation> simulation() throws IOException {
-    if (name == null) {
-      throw wrong("name a simulation: " + names());
-    }
-    if (name.endsWith(SourceFile.SUFFIX)) {
-      return compile();
-    }
-    return Simulations.find(name)
-        .orElseThrow(() -> wrong("unknown simulation " + name + ". Available: " + names()));
-  }
-
-  private Class<? extends Simulation> compile() throws IOException {
-    Path classes =
-        GatlingMain.classes().orElseThrow(() -> wrong("only the launcher can run a .java file"));
-    try {
-      SourceFile source = SourceFile.read(Path.of(name));
-      source.compile(classes, spec.commandLine().getErr());
-      return Simulations.load(source.className())
-          .orElseThrow(
-              () ->
-                  wrong(
-                      name
-                          + " must declare the class "
-                          + source.className()
-                          + ", extending Simulation"));
-    } catch (IllegalArgumentException e) {
-      throw wrong(e.getMessage());
-    }
-  }
-
-  private static String names() {
-    return Simulations.all().stream().map(Class::getSimpleName).collect(Collectors.joining(", "));
   }
 
   private ParameterException wrong(String problem) {
@@ -352,14 +347,6 @@ final class GatlingCommand implements Callable<Integer> {
   private static void set(String property, String value) {
     if (value != null) {
       System.setProperty(property, value);
-    }
-  }
-
-  private Simulation create(Class<? extends Simulation> type) {
-    try {
-      return Simulations.create(type);
-    } catch (IllegalArgumentException e) {
-      throw wrong(e.getMessage());
     }
   }
 
@@ -388,9 +375,14 @@ final class GatlingCommand implements Callable<Integer> {
   private TemporaryServers startNode(String option, Path folder, PrintWriter out) {
     String remedy = "add " + option + ", or put tallystick on the PATH to start a temporary one";
     Path launcher = GatlingMain.launcher().orElseThrow(() -> wrong("no server: " + remedy));
+    if (node.problem().isPresent()) {
+      throw wrong(node.problem().get());
+    }
+    node.note(System.getenv("TALLYSTICK_JAVA_OPTS"))
+        .ifPresent(note -> out.println("note: " + note));
     out.println("starting a node");
     out.flush();
     int port = URI.create(System.getProperty("url")).getPort();
-    return new TemporaryServers(launcher, folder, port, withoutCassandra);
+    return new TemporaryServers(launcher, folder, port, node);
   }
 }

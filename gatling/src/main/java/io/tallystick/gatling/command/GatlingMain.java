@@ -31,7 +31,9 @@ public final class GatlingMain {
 
   public static void main(String[] arguments) {
     classes().ifPresent(TemporaryFolder::deleteAtExit);
-    CommandLine line = new CommandLine(new GatlingCommand());
+    GatlingCommand command = new GatlingCommand();
+    command.interruption = Interruption.ofProcess();
+    CommandLine line = new CommandLine(command);
     line.setCommandName(COMMAND);
     line.setParameterExceptionHandler(GatlingMain::refuse);
     System.exit(line.execute(arguments));

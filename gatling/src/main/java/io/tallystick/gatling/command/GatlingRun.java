@@ -1,19 +1,17 @@
 package io.tallystick.gatling.command;
 
-import io.gatling.app.Gatling$;
+import io.gatling.app.RunResult;
 import io.gatling.javaapi.core.Simulation;
-import io.tallystick.baseline.Metric;
+import io.tallystick.baseline.Recording;
+import io.tallystick.client.ApiClient;
 import io.tallystick.gatling.run.Figures;
+import io.tallystick.gatling.run.MeasuredSimulation;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.UUID;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Runs a simulation once with Gatling.
@@ -22,64 +20,71 @@ import java.util.stream.Stream;
  * @param folder for files of this command
  */
 record GatlingRun(
-    Class<? extends Simulation> simulation, Path results, Path folder, RunOutput output) {
+    Class<? extends Simulation> simulation,
+    Path results,
+    Path folder,
+    RunOutput output,
+    Interruption interruption) {
   private static final int DONE = 0;
   private static final int FAILED = 1;
-  private static final String REPORT_PAGE = "index.html";
 
-  /** Runs it, prints a summary line and the report's location. Returns the exit code. */
-  int run(PrintWriter out, Map<Metric, Double> values) throws IOException {
+  /**
+   * Runs it, prints its figures and the report's location. Returns the exit code.
+   *
+   * @param nodes a client for each node whose metrics the report shows
+   */
+  int run(List<ApiClient> nodes, PrintWriter out, Recording recording) throws IOException {
+    int code;
+    int signalled;
+    try {
+      code = runAndReport(nodes, out, recording);
+    } finally {
+      signalled = interruption.runEnds();
+      out.flush();
+    }
+    return signalled == 0 ? code : signalled;
+  }
+
+  private int runAndReport(List<ApiClient> nodes, PrintWriter out, Recording recording)
+      throws IOException {
     Path file = folder.resolve("figures.json");
     Files.deleteIfExists(file);
     System.setProperty(Figures.PROPERTY, file.toString());
-    Set<Path> older = reports();
-    String description = "run " + UUID.randomUUID();
-    String[] arguments = {
-      "-s", simulation.getName(), "-rf", results.toString(), "-rd", description
-    };
+    Engine engine = new Engine(simulation, results);
+    RunWatch watch = new RunWatch(nodes, MeasuredSimulation.class.isAssignableFrom(simulation));
     LoggedErrors logged = new LoggedErrors();
-    boolean passed;
+    RunResult result;
     try (logged) {
-      passed = output.gatling(() -> Gatling$.MODULE$.fromArgs(arguments)) == DONE;
+      result = output.gatling(() -> engine.load(watch, interruption));
     }
-    // Gatling does not return its report's folder, and other processes may write reports there too.
-    Optional<RunLog> log =
-        reports().stream()
-            .filter(report -> !older.contains(report))
-            .map(RunLog::read)
-            .filter(one -> one.description().equals(description))
-            .findAny();
-    if (log.isPresent()) {
-      output.assertions(log.get(), out);
-      Optional<String> errors = log.get().errors().or(logged::summary);
+    boolean cutShort = interruption.exitCode() != 0;
+    if (cutShort && !watch.hasRequests()) {
+      out.println("Cut short before a measured request had ended, so there is no report.");
+      return FAILED;
+    }
+    // Without assertions Gatling prints none, which would fail for the missing part of the run.
+    boolean passed =
+        output.gatling(
+            () -> engine.report(cutShort ? new RunResult(result.runId(), false) : result));
+    RunLog log = RunLog.read(results.resolve(result.runId()));
+    if (!cutShort) {
+      output.assertions(log, out);
+      Optional<String> errors = log.errors().or(logged::summary);
       errors.ifPresent(found -> output.errors(found, out));
       passed &= errors.isEmpty();
-      out.println("report: " + log.get().folder().resolve(REPORT_PAGE));
     }
     // Simulations of this module exclude their warm-up, and know how many transfers they settled.
-    if (Files.exists(file)) {
-      publish(Figures.read(file), values, out);
-    } else if (log.isPresent()) {
-      publish(log.get().figures(), values, out);
-    }
-    out.flush();
+    boolean hasOwn = Files.exists(file);
+    String summary =
+        hasOwn
+            ? Figures.read(file).summary()
+            : watch.plainFigures().addTo(recording, log.successesPerSecond());
+    List<String> findings = hasOwn ? Figures.readInto(recording, file) : List.of();
+    ReportAdditions additions =
+        new ReportAdditions(
+            summary, cutShort ? List.of() : findings, watch.addTo(recording), cutShort);
+    additions.write(log.folder(), recording);
+    additions.print(log.folder(), out);
     return passed ? DONE : FAILED;
-  }
-
-  private static void publish(Figures figures, Map<Metric, Double> values, PrintWriter out) {
-    values.putAll(figures.values());
-    out.println(figures.summary());
-  }
-
-  /** The folders of all finished reports. */
-  private Set<Path> reports() throws IOException {
-    if (!Files.isDirectory(results)) {
-      return Set.of();
-    }
-    try (Stream<Path> folders = Files.list(results)) {
-      return folders
-          .filter(one -> Files.exists(one.resolve(REPORT_PAGE)))
-          .collect(Collectors.toSet());
-    }
   }
 }

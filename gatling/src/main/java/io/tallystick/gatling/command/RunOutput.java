@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 import scala.Console;
 
@@ -16,7 +16,7 @@ import scala.Console;
 final class RunOutput {
   @Option(
       names = "--quiet",
-      description = "Print only failures, the report's path and one line for each run.")
+      description = "Print only failures, and each run's summary and report path.")
   boolean quiet;
 
   @Option(
@@ -40,8 +40,8 @@ final class RunOutput {
   }
 
   /** Runs Gatling. It prints through Scala's console, which its threads inherit. */
-  int gatling(IntSupplier run) {
-    return quiet ? Console.withOut(OutputStream.nullOutputStream(), run::getAsInt) : run.getAsInt();
+  <T> T gatling(Supplier<T> run) {
+    return quiet ? Console.withOut(OutputStream.nullOutputStream(), run::get) : run.get();
   }
 
   /** Reports the assertions of the next run. Gatling has printed them unless it was quiet. */

@@ -5,14 +5,18 @@ import io.tallystick.base.process.Launcher;
 import io.tallystick.base.process.LogEnd;
 import io.tallystick.base.process.NodeProcess;
 import io.tallystick.base.process.Waiting;
+import io.tallystick.client.ApiClient;
 import io.tallystick.gatling.ledger.NoServerException;
+import io.tallystick.gatling.ledger.Nodes;
 import io.tallystick.gatling.program.ProgramSetup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The node of a run that names no server, and a program on it. Closing stops both. */
 final class TemporaryServers implements AutoCloseable {
@@ -29,17 +33,17 @@ final class TemporaryServers implements AutoCloseable {
    * @param launcher the script {@code tallystick}
    * @throws NoServerException with the end of its log
    */
-  TemporaryServers(Path launcher, Path folder, int port, boolean withoutCassandra) {
+  TemporaryServers(Path launcher, Path folder, int port, TemporaryNodeOptions options) {
     this.launcher = launcher.toAbsolutePath();
     this.folder = folder;
     try {
       this.node =
           NodeProcess.start(
-                  Launcher.of(launcher),
+                  deafToCtrlC(options.launcher(launcher)),
                   folder.resolve("data"),
                   port,
                   folder.resolve("node.log"),
-                  withoutCassandra ? List.of("--without-cassandra") : List.of())
+                  options.arguments())
               .requireReady();
     } catch (TallystickException e) {
       throw new NoServerException(e.getMessage(), e);
@@ -62,7 +66,7 @@ final class TemporaryServers implements AutoCloseable {
             "TALLYSTICK_URL", node.url().toString(),
             "LISTEN_HOST", "");
     Process program =
-        new Launcher(List.of("/bin/sh"), environment, home)
+        deafToCtrlC(new Launcher(List.of("/bin/sh"), environment, home))
             .start(log, List.of(ProgramSetup.SCRIPT));
     programs.push(program);
     boolean ended =
@@ -74,6 +78,22 @@ final class TemporaryServers implements AutoCloseable {
           "the program did not start; its last output:\n" + LogEnd.lines(log, LINES_SHOWN));
     }
     return home;
+  }
+
+  /** A client for the node's metrics. */
+  List<ApiClient> clients() {
+    return new Nodes(List.of(node.url()), Optional.empty()).clients(Optional.empty());
+  }
+
+  /**
+   * Ctrl-C reaches every process of the terminal. A server that stopped at once would fail the last
+   * requests and lose its metrics, so this command stops it after the report.
+   */
+  private static Launcher deafToCtrlC(Launcher launcher) {
+    List<String> words =
+        new ArrayList<>(List.of("/bin/sh", "-c", "trap '' INT; exec \"$@\"", "sh"));
+    words.addAll(launcher.prefix());
+    return new Launcher(words, launcher.environment(), launcher.folder());
   }
 
   @Override

@@ -1,131 +1,105 @@
 package io.tallystick.gatling.ledger;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.client.ApiClient;
+import io.tallystick.client.ClientOptions;
+import io.tallystick.client.Retries;
 import io.tallystick.gatling.signing.ClientTls;
 import io.tallystick.gatling.signing.RequestSigner;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import javax.net.ssl.SSLException;
+import java.util.Set;
+import java.util.function.Supplier;
 
-/** Sends the requests that prepare a run; they are not measured. */
+/** Sends the requests that prepare a run through the Java client; they are not measured. */
 final class LedgerClient {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
-  private static final int ATTEMPTS_MAX = 100;
-  private static final long BACK_OFF_MS = 100;
-  private static final int OK = 200;
-  private static final int FORBIDDEN = 403;
-  private static final int TOO_MANY_REQUESTS = 429;
-  private static final int SERVER_ERROR = 500;
+  private static final long RETRY_FOR_MS = 15_000;
+  private static final Set<String> NO_CONNECTION =
+      Set.of("unreachable", "connection_broken", "tls_not_trusted");
 
-  private final URI url;
-  private final RequestSigner signer;
-  private final HttpClient client;
+  private final ApiClient api;
 
-  /**
-   * @param signer signs the requests; null if the node requires no signatures
-   * @param tls certificates for https; empty for those of the JDK
-   */
-  LedgerClient(URI url, RequestSigner signer, Optional<ClientTls> tls) {
-    this.url = url;
-    this.signer = signer;
-    HttpClient.Builder builder =
-        HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT);
-    tls.ifPresent(certificates -> builder.sslContext(certificates.context()));
-    client = builder.build();
+  LedgerClient(List<URI> urls, Optional<RequestSigner> signer, Optional<ClientTls> tls) {
+    api = connect(urls, signer, tls, TIMEOUT);
+  }
+
+  /** A client that repeats no request. */
+  static ApiClient connect(
+      List<URI> urls, Optional<RequestSigner> signer, Optional<ClientTls> tls, Duration timeout) {
+    ClientOptions options = ClientOptions.of(urls).answerWithin(timeout).retryFor(Duration.ZERO);
+    if (tls.isPresent()) {
+      options = options.over(tls.get().context());
+    }
+    if (signer.isPresent()) {
+      options =
+          options.signedThrough(
+              (method, target, body) -> signer.get().headers(method, target, body.orElse(null)));
+    }
+    return io.tallystick.client.LedgerClient.connect(options).api();
   }
 
   /** Waits for any response. */
   void reach() {
-    send(HttpRequest.newBuilder(url.resolve("/v1/status")).timeout(TIMEOUT).GET().build());
-  }
-
-  /**
-   * Posts a body and retries while the node is unavailable or the outcome is unknown. Retries with
-   * the same ids are safe.
-   *
-   * @return the answer's text
-   * @throws IllegalStateException if the node refuses it
-   * @throws NoServerException if none answers
-   */
-  String post(String path, String contentType, byte[] body) {
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(url.resolve(path))
-            .timeout(TIMEOUT)
-            .header("Content-Type", contentType)
-            .POST(BodyPublishers.ofByteArray(body));
-    HttpResponse<String> answer = send(signed(request, path, body));
-    for (int i = 1; i < ATTEMPTS_MAX && isWorthAnother(answer.statusCode()); i++) {
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(BACK_OFF_MS));
-      answer = send(signed(request, path, body));
-    }
-    if (answer.statusCode() == FORBIDDEN) {
-      throw new ForbiddenException("POST " + path + " answered 403 " + answer.body());
-    }
-    if (answer.statusCode() != OK) {
-      throw new IllegalStateException(
-          "POST " + path + " answered " + answer.statusCode() + " " + answer.body());
-    }
-    return answer.body();
-  }
-
-  /**
-   * Reads a path once.
-   *
-   * @throws IllegalStateException if the node refuses it
-   * @throws NoServerException if none answers
-   */
-  String get(String path) {
-    HttpRequest.Builder request = HttpRequest.newBuilder(url.resolve(path)).timeout(TIMEOUT).GET();
-    if (signer != null) {
-      signer.headers("GET", path, null).forEach(request::setHeader);
-    }
-    HttpResponse<String> answer = send(request.build());
-    if (answer.statusCode() != OK) {
-      throw new IllegalStateException(
-          "GET " + path + " answered " + answer.statusCode() + " " + answer.body());
-    }
-    return answer.body();
-  }
-
-  /** A load balancer may return any 5xx after forwarding the request. */
-  private static boolean isWorthAnother(int status) {
-    return status == TOO_MANY_REQUESTS || status >= SERVER_ERROR;
-  }
-
-  /** Each attempt is signed again, since signatures expire after a minute. */
-  private HttpRequest signed(HttpRequest.Builder request, String path, byte[] body) {
-    if (signer != null) {
-      signer.headers("POST", path, body).forEach(request::setHeader);
-    }
-    return request.build();
-  }
-
-  private HttpResponse<String> send(HttpRequest request) {
     try {
-      return client.send(request, BodyHandlers.ofString());
-    } catch (SSLException e) {
-      throw new NoServerException(
-          "no TLS connection to "
-              + url
-              + ": "
-              + e.getMessage()
-              + ". --tls DIR takes the server's ca.crt, and tls.crt and tls.key if it requires a"
-              + " client certificate.",
-          e);
-    } catch (IOException e) {
-      throw new NoServerException(
-          "no response from " + url + ". Check the address, and that the node is running.", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while preparing " + url, e);
+      api.get("/v1/status");
+    } catch (TallystickException failure) {
+      if (isNoConnection(failure)) {
+        throw noServer(failure);
+      }
     }
+  }
+
+  /**
+   * Posts a body, and retries while the ledger is unavailable or the outcome is unknown. Retries
+   * with the same ids are safe.
+   *
+   * @throws IllegalStateException if the node refuses it, caused by the client's exception
+   * @throws NoServerException if none answers
+   */
+  JsonNode post(String path, JsonNode body) {
+    return send("POST " + path, () -> api.post(path, body));
+  }
+
+  /** Reads a path, with the same retries and exceptions. */
+  JsonNode get(String path) {
+    return send("GET " + path, () -> api.get(path));
+  }
+
+  /** Whether a request failed because its key lacks a role. */
+  static boolean isForbidden(IllegalStateException refusal) {
+    return refusal.getCause() instanceof TallystickException cause
+        && cause.kind() == ErrorKind.FORBIDDEN;
+  }
+
+  private static JsonNode send(String request, Supplier<JsonNode> attempt) {
+    try {
+      return Retries.of(RETRY_FOR_MS).run(attempt);
+    } catch (TallystickException failure) {
+      if (isNoConnection(failure) || failure.kind() == ErrorKind.OUTCOME_UNKNOWN) {
+        throw noServer(failure);
+      }
+      throw new IllegalStateException(
+          request + " failed (" + failure.code() + "): " + failure.getMessage(), failure);
+    }
+  }
+
+  private static boolean isNoConnection(TallystickException failure) {
+    return NO_CONNECTION.contains(failure.code()) || failure.getCause() instanceof IOException;
+  }
+
+  private static NoServerException noServer(TallystickException failure) {
+    String remedy =
+        failure.code().equals("unreachable") || !failure.getMessage().contains("https:")
+            ? "Check the address, and that the node is running."
+            : "--tls DIR takes the server's ca.crt, and tls.crt and tls.key if it requires a client"
+                + " certificate.";
+    return new NoServerException(
+        failure.getMessage().replaceAll("\\.?$", "") + ". " + remedy, failure);
   }
 }

@@ -1,15 +1,16 @@
 package io.tallystick.gatling.ledger;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.TextNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.gatling.signing.ClientTls;
 import io.tallystick.gatling.signing.RequestSigner;
 import io.tallystick.gatling.transfer.BodyFormat;
 import io.tallystick.gatling.transfer.Transfer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -17,8 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.slf4j.LoggerFactory;
 
@@ -29,8 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class LedgerSetup {
   private static final int ROWS_MAX = 8_190;
   private static final int SCALE = 2;
-  private static final String JSON = "application/json";
-  private static final Pattern RESULT = Pattern.compile("\"result\"\\s*:\\s*\"([a-z0-9_]+)\"");
+  private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final Set<String> DONE = Set.of("created", "exists");
 
   private final LedgerClient client;
@@ -41,7 +39,12 @@ public final class LedgerSetup {
    * @param tls certificates for https; empty for those of the JDK
    */
   public LedgerSetup(URI url, Optional<RequestSigner> signer, Optional<ClientTls> tls) {
-    client = new LedgerClient(url, signer.orElse(null), tls);
+    this(List.of(url), signer, tls);
+  }
+
+  /** The same with several nodes of one ledger. Requests move on from one that fails. */
+  public LedgerSetup(List<URI> urls, Optional<RequestSigner> signer, Optional<ClientTls> tls) {
+    client = new LedgerClient(urls, signer, tls);
   }
 
   /**
@@ -57,9 +60,12 @@ public final class LedgerSetup {
   public void open(List<Accounts> accounts) {
     for (Accounts some : accounts) {
       declare(some.currency().name(), SCALE);
-      String terms = "\",\"ledger\":" + some.currency().number() + ",\"code\":" + some.code() + "}";
       sendAccounts(
-          some.currency().name(), some.count(), place -> "{\"id\":\"" + some.number(place) + terms);
+          some.currency().name(),
+          some.count(),
+          place ->
+              account(Long.toString(some.number(place)), some.code())
+                  .put("ledger", some.currency().number()));
     }
   }
 
@@ -79,14 +85,10 @@ public final class LedgerSetup {
 
   private Map<String, Ledgers.Ledger> declared() {
     Map<String, Ledgers.Ledger> declared = new HashMap<>();
-    try {
-      for (JsonNode one : new ObjectMapper().readTree(client.get("/v1/ledgers")).path("ledgers")) {
-        declared.put(
-            one.path("code").asText(),
-            new Ledgers.Ledger((int) one.path("id").asLong(), one.path("scale").asInt()));
-      }
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("GET /v1/ledgers returned no JSON", e);
+    for (JsonNode one : client.get("/v1/ledgers").path("ledgers")) {
+      declared.put(
+          one.path("code").asText(),
+          new Ledgers.Ledger((int) one.path("id").asLong(), one.path("scale").asInt()));
     }
     return declared;
   }
@@ -97,39 +99,46 @@ public final class LedgerSetup {
       declare(currency, scale(currency));
     }
     List<String> all = List.copyOf(names);
-    String terms = ",\"ledger\":\"" + currency + "\",\"code\":1}";
-    sendAccounts(currency, all.size(), i -> "{\"id\":" + TextNode.valueOf(all.get(i)) + terms);
+    sendAccounts(currency, all.size(), i -> account(all.get(i), 1).put("ledger", currency));
   }
 
   /** Settles transfers for the run to read. */
   public void settle(List<Transfer> transfers) {
     for (int from = 0; from < transfers.size(); from += ROWS_MAX) {
       List<Transfer> some = transfers.subList(from, Math.min(transfers.size(), from + ROWS_MAX));
-      send("/v1/transfers", BodyFormat.JSON.encode(some));
+      try {
+        send("/v1/transfers", MAPPER.readTree(BodyFormat.JSON.encode(some)));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
     }
   }
 
   /** A key without the role {@code operator} uses existing ledgers. */
   private void declare(String currency, int scale) {
-    String body = "{\"code\":\"" + currency + "\",\"scale\":" + scale + "}";
     try {
-      send("/v1/ledgers", body.getBytes(StandardCharsets.US_ASCII));
-    } catch (ForbiddenException e) {
+      send("/v1/ledgers", MAPPER.createObjectNode().put("code", currency).put("scale", scale));
+    } catch (IllegalStateException e) {
+      if (!LedgerClient.isForbidden(e)) {
+        throw e;
+      }
       LoggerFactory.getLogger(LedgerSetup.class).debug("ledger {} not declared", currency, e);
     }
   }
 
-  private void sendAccounts(String currency, int count, IntFunction<String> row) {
+  private static ObjectNode account(String id, int code) {
+    return MAPPER.createObjectNode().put("id", id).put("code", code);
+  }
+
+  private void sendAccounts(String currency, int count, IntFunction<JsonNode> row) {
     for (int from = 0; from < count; from += ROWS_MAX) {
-      String body =
-          IntStream.range(from, Math.min(count, from + ROWS_MAX))
-              .mapToObj(row)
-              .collect(Collectors.joining(",", "[", "]"));
-      sendAccounts(currency, body.getBytes(StandardCharsets.UTF_8));
+      ArrayNode body = MAPPER.createArrayNode();
+      IntStream.range(from, Math.min(count, from + ROWS_MAX)).mapToObj(row).forEach(body::add);
+      sendAccounts(currency, body);
     }
   }
 
-  private void sendAccounts(String currency, byte[] body) {
+  private void sendAccounts(String currency, JsonNode body) {
     for (String result : results("/v1/accounts", body)) {
       if (result.equals("ledger_not_found")) {
         throw new IllegalStateException(
@@ -143,7 +152,7 @@ public final class LedgerSetup {
     }
   }
 
-  private void send(String path, byte[] body) {
+  private void send(String path, JsonNode body) {
     results(path, body).forEach(result -> require(DONE.contains(result), path, result));
   }
 
@@ -153,11 +162,7 @@ public final class LedgerSetup {
     }
   }
 
-  private List<String> results(String path, byte[] body) {
-    return RESULT
-        .matcher(client.post(path, JSON, body))
-        .results()
-        .map(row -> row.group(1))
-        .toList();
+  private List<String> results(String path, JsonNode body) {
+    return client.post(path, body).findValuesAsText("result");
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Creates the ledgers and accounts of a run before the measurement. Uses {@code transfer} and
- * {@code signing}. Existing ones are kept.
+ * Creates the ledgers and accounts of a run before the measurement, and chooses the node for each
+ * request. Uses {@code transfer} and {@code signing}. Existing ones are kept.
  */
 package io.tallystick.gatling.ledger;

@@ -4,16 +4,21 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.SynchronizedHistogram;
 
 /** A run's measurements, by request name. Thread-safe. */
 public final class Measurements {
   private static final double MS_PER_SECOND = 1_000;
+  private static final int DIGITS = 3;
 
   private final ResponseTimes all = new ResponseTimes();
   private final ConcurrentMap<String, ResponseTimes> byRequest = new ConcurrentHashMap<>();
   private final ConcurrentMap<String, LongAdder> refusals = new ConcurrentHashMap<>();
+  private final Histogram fine = new SynchronizedHistogram(DIGITS);
   private final LongAdder transfers = new LongAdder();
   private final AtomicLong firstSentMs = new AtomicLong(Long.MAX_VALUE);
   private final AtomicLong lastDoneMs = new AtomicLong(Long.MIN_VALUE);
@@ -26,6 +31,12 @@ public final class Measurements {
    * @param settled number of transfers that it settled; 0 for a read
    */
   public void succeeded(String request, long sentMs, int responseMs, int settled) {
+    succeeded(request, sentMs, responseMs, TimeUnit.MILLISECONDS.toMicros(responseMs), settled);
+  }
+
+  /** The same with the response time also in microseconds, for comparisons with a baseline. */
+  public void succeeded(String request, long sentMs, int responseMs, long micros, int settled) {
+    fine.recordValue(Math.max(0, micros));
     all.add(responseMs);
     byRequest.computeIfAbsent(request, name -> new ResponseTimes()).add(responseMs);
     transfers.add(settled);
@@ -55,6 +66,11 @@ public final class Measurements {
   /** Response times of all successful requests. */
   public ResponseTimes responseTimes() {
     return all;
+  }
+
+  /** A copy of the same in microseconds, to three digits. */
+  public Histogram responseMicros() {
+    return fine.copy();
   }
 
   /** Response times of the successful requests of one name. */

@@ -3,7 +3,6 @@ package io.tallystick.gatling.run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -15,6 +14,7 @@ public final class CapacitySearch {
   private static final double MISSED_SHARE_MAX = 0.01;
 
   private final List<Level> levels = new ArrayList<>();
+  private final double highestPerSecond;
 
   /**
    * @param ratePerSecond of the highest level
@@ -24,8 +24,10 @@ public final class CapacitySearch {
    */
   public CapacitySearch(double ratePerSecond, int count, int seconds, int p99Ms) {
     List<Integer> lengths = Parts.of(seconds, count);
+    highestPerSecond = ratePerSecond;
+    List<Double> rates = io.tallystick.load.common.CapacitySearch.levels(ratePerSecond, count);
     for (int i = 1; i <= count; i++) {
-      double rate = ratePerSecond * i / count;
+      double rate = rates.get(i - 1);
       String name = String.format(Locale.ROOT, "level %02d: %,.0f / s", i, rate);
       levels.add(new Level(new Phase(name, rate, lengths.get(i - 1)), p99Ms));
     }
@@ -48,32 +50,21 @@ public final class CapacitySearch {
 
   /** The rate of the highest level that held, in requests a second; 0 if none did. */
   public double heldPerSecond() {
-    int held = heldLevels();
-    return held == 0 ? 0 : levels.get(held - 1).phase().ratePerSecond();
-  }
-
-  private int heldLevels() {
-    return (int) levels.stream().takeWhile(level -> !level.isBroken()).count();
+    return replayed().held();
   }
 
   /** Summary of the search. */
   public String outcome() {
-    Optional<Level> broken = levels.stream().filter(Level::isBroken).findFirst();
-    int held = heldLevels();
-    String highest =
-        held == 0
-            ? "no rate stayed within it"
-            : "the highest rate within it is " + levels.get(held - 1).told();
-    return broken
-        .map(level -> "Capacity: " + level.told() + " exceeded the limit; " + highest + ".")
-        .orElse(
-            "Capacity: every rate stayed within the limit; the highest is "
-                + highest(levels)
-                + ".");
+    return replayed().outcome("requests");
   }
 
-  private static String highest(List<Level> levels) {
-    return levels.get(levels.size() - 1).told();
+  /** A level's responses may arrive during the next level, so all are judged afterwards. */
+  private io.tallystick.load.common.CapacitySearch replayed() {
+    var search = io.tallystick.load.common.CapacitySearch.byLevels(highestPerSecond, levels.size());
+    for (int i = 0; search.next().isPresent(); i++) {
+      search.tried(!levels.get(i).isBroken());
+    }
+    return search;
   }
 
   /** One rate and the outcome of its requests. Thread-safe. */
@@ -108,10 +99,6 @@ public final class CapacitySearch {
     /** True as soon as the misses exceed what the whole level allows. */
     boolean isBroken() {
       return missed.sum() > missedMax;
-    }
-
-    private String told() {
-      return String.format(Locale.ROOT, "%,.0f requests a second", phase.ratePerSecond());
     }
   }
 }

@@ -4,15 +4,20 @@ import static io.gatling.javaapi.core.CoreDsl.ByteArrayBody;
 import static io.gatling.javaapi.http.HttpDsl.http;
 import static io.gatling.javaapi.http.HttpDsl.status;
 
+import com.typesafe.config.ConfigFactory;
+import io.gatling.commons.validation.Failure;
+import io.gatling.commons.validation.Validation;
 import io.gatling.http.client.Request;
 import io.gatling.javaapi.core.CheckBuilder;
 import io.gatling.javaapi.core.Session;
+import io.gatling.javaapi.core.internal.Expressions;
 import io.gatling.javaapi.http.HttpProtocolBuilder;
 import io.gatling.javaapi.http.HttpRequestActionBuilder;
 import io.tallystick.gatling.feed.FedTransfers;
 import io.tallystick.gatling.feed.TransferRows;
 import io.tallystick.gatling.ledger.Accounts;
 import io.tallystick.gatling.ledger.LedgerSetup;
+import io.tallystick.gatling.ledger.Nodes;
 import io.tallystick.gatling.settings.RunSettings;
 import io.tallystick.gatling.settings.Settings;
 import io.tallystick.gatling.signing.BankKeys;
@@ -23,6 +28,7 @@ import io.tallystick.gatling.transfer.BodyFormat;
 import io.tallystick.gatling.transfer.Details;
 import io.tallystick.gatling.transfer.Transfer;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,14 +38,28 @@ import java.util.function.Function;
  * Ledger requests for a plain Gatling {@code Simulation}. Each has an absolute address and its own
  * signature, so a scenario can mix them with requests to other servers, which stay unsigned.
  *
- * @param url the node or gateway
+ * @param url the node or gateway; of several, the first
  * @param signer empty if the ledger requires no signatures
  * @param tls certificates for {@link #setup}; empty for those of the JDK
  * @param keys participants that each sign for their own accounts, in place of {@code signer}
+ * @param nodes among which {@link #submit} and {@link #get} choose
  */
 public record LedgerProtocol(
-    URI url, Optional<RequestSigner> signer, Optional<ClientTls> tls, Optional<BankKeys> keys) {
+    URI url,
+    Optional<RequestSigner> signer,
+    Optional<ClientTls> tls,
+    Optional<BankKeys> keys,
+    Nodes nodes) {
   static final String TRANSFERS = "/v1/transfers";
+
+  /** With several URLs. Gatling's own minute would hold up the users of a silent node. */
+  static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  /** One node or gateway. */
+  public LedgerProtocol(
+      URI url, Optional<RequestSigner> signer, Optional<ClientTls> tls, Optional<BankKeys> keys) {
+    this(url, signer, tls, keys, new Nodes(List.of(url), tls));
+  }
 
   /** One key, or none, for all requests. */
   public LedgerProtocol(URI url, Optional<RequestSigner> signer, Optional<ClientTls> tls) {
@@ -49,16 +69,18 @@ public record LedgerProtocol(
   /** Reads the parameters {@code url}, {@code key}, {@code keyId}, {@code keys} and {@code tls}. */
   public static LedgerProtocol ofSystem() {
     Settings settings = Settings.ofSystem();
+    List<URI> urls = settings.urls("url", RunSettings.USUAL.url().toString());
+    Optional<ClientTls> tls = ClientTls.of(settings);
     return new LedgerProtocol(
-        settings.url("url", RunSettings.USUAL.url().toString()),
-        RequestSigner.of(settings),
-        ClientTls.of(settings),
-        BankKeys.of(settings));
+        urls.get(0), RequestSigner.of(settings), tls, BankKeys.of(settings), new Nodes(urls, tls));
   }
 
-  /** Gatling's protocol with the ledger as its base address. It signs nothing. */
+  /**
+   * Gatling's protocol with the ledger as its base address. It signs nothing. Of several addresses,
+   * each user keeps one, even if its node fails.
+   */
   public HttpProtocolBuilder httpProtocol() {
-    return http.baseUrl(url.toString())
+    return http.baseUrls(nodes.urls().stream().map(URI::toString).toList())
         .disableWarmUp()
         .disableCaching()
         .disableFollowRedirect()
@@ -74,16 +96,17 @@ public record LedgerProtocol(
   public void open(List<Accounts> accounts) {
     if (keys.isEmpty()) {
       setup().open(accounts);
-      return;
+    } else {
+      for (RequestSigner bank : keys.get().signers().values()) {
+        new LedgerSetup(nodes.urls(), Optional.of(bank), tls).open(accounts);
+      }
     }
-    for (RequestSigner bank : keys.get().signers().values()) {
-      new LedgerSetup(url, Optional.of(bank), tls).open(accounts);
-    }
+    nodes.probe();
   }
 
   /** Opens ledgers and accounts, in {@code before()}. */
   public LedgerSetup setup() {
-    return new LedgerSetup(url, signer, tls);
+    return new LedgerSetup(nodes.urls(), signer, tls);
   }
 
   /**
@@ -91,22 +114,50 @@ public record LedgerProtocol(
    * own, put a {@code List<Transfer>} into the session attribute {@link TransferRows#KEY}.
    */
   public HttpRequestActionBuilder submit(String name, BodyFormat format) {
-    return signed(post(name, address(TRANSFERS), format, FedTransfers::next))
+    return signed(
+            limited(
+                post(name, nodes, format, session -> format.encode(FedTransfers.next(session))),
+                nodes,
+                TIMEOUT))
         .check(allCreated(format));
   }
 
   /** An unsigned request with transfers from the session. */
   static HttpRequestActionBuilder post(
-      String name, String url, BodyFormat format, Function<Session, List<Transfer>> rows) {
+      String name, Nodes nodes, BodyFormat format, Function<Session, byte[]> body) {
     return http(name)
-        .post(url)
+        .post(session -> address(nodes, TRANSFERS))
         .header("Content-Type", format.contentType())
-        .body(ByteArrayBody(session -> format.encode(rows.apply(session))));
+        .body(ByteArrayBody(body));
+  }
+
+  /** An unsigned GET request. */
+  static HttpRequestActionBuilder get(String name, Nodes nodes, String path) {
+    if (nodes.urls().size() == 1) {
+      return http(name).get(address(nodes, path));
+    }
+    var expression = Expressions.toStringExpression(path);
+    return http(name)
+        .get(
+            session -> {
+              Validation<String> resolved = expression.apply(session.asScala());
+              if ((Object) resolved instanceof Failure missing) {
+                throw new IllegalArgumentException(missing.message());
+              }
+              return address(nodes, resolved.toOption().get());
+            });
+  }
+
+  /** Gives up on a silent node early if there are others, unless the user has set a timeout. */
+  static HttpRequestActionBuilder limited(
+      HttpRequestActionBuilder request, Nodes nodes, Duration timeout) {
+    boolean isSet = ConfigFactory.load("gatling").hasPath("gatling.http.requestTimeout");
+    return nodes.urls().size() == 1 || isSet ? request : request.requestTimeout(timeout);
   }
 
   /** A GET request for a path, which may contain Gatling expressions. */
   public HttpRequestActionBuilder get(String name, String path) {
-    return signed(http(name).get(address(path)));
+    return signed(limited(get(name, nodes, path), nodes, TIMEOUT));
   }
 
   /** Signs any request to the ledger. */
@@ -154,7 +205,12 @@ public record LedgerProtocol(
     return List.copyOf(checks);
   }
 
-  private String address(String path) {
-    return url.toString().replaceFirst("/$", "") + path;
+  /** A path that is a whole URL stays as it is. */
+  private static String address(Nodes nodes, String path) {
+    if (path.startsWith("http://") || path.startsWith("https://")) {
+      return path;
+    }
+    String base = nodes.next().toString();
+    return (base.endsWith("/") ? base.substring(0, base.length() - 1) : base) + path;
   }
 }

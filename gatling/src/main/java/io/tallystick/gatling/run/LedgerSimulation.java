@@ -7,11 +7,13 @@ import io.gatling.javaapi.core.Session;
 import io.gatling.javaapi.http.HttpProtocolBuilder;
 import io.tallystick.gatling.ledger.Accounts;
 import io.tallystick.gatling.ledger.LedgerSetup;
+import io.tallystick.gatling.ledger.Nodes;
 import io.tallystick.gatling.settings.RunSettings;
 import io.tallystick.gatling.settings.Settings;
 import io.tallystick.gatling.signing.BankKeys;
 import io.tallystick.gatling.signing.RequestSigner;
 import io.tallystick.gatling.transfer.IdSequence;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -22,7 +24,8 @@ import java.util.OptionalInt;
 public abstract class LedgerSimulation extends MeasuredSimulation {
   private final Optional<RequestSigner> signer = RequestSigner.of(settings());
   private final IdSequence ids = new IdSequence();
-  private final MeasuredRequests requests = new MeasuredRequests(measurements());
+  private final Nodes nodes;
+  private final MeasuredRequests requests;
   private Optional<BankKeys> keys = Optional.empty();
 
   /**
@@ -34,6 +37,10 @@ public abstract class LedgerSimulation extends MeasuredSimulation {
 
   private LedgerSimulation(Settings settings, RunSettings usual) {
     super(settings, RunSettings.read(settings, usual));
+    nodes = new Nodes(settings.urls("url", usual.url().toString()), tls());
+    // A request that is merely slower than the bound must still count in the percentiles.
+    long timeoutMs = Math.max(LedgerProtocol.TIMEOUT.toMillis(), 2L * run().p99Ms());
+    requests = new MeasuredRequests(measurements(), nodes, Duration.ofMillis(timeoutMs));
   }
 
   /** The accounts that the run uses. */
@@ -110,7 +117,7 @@ public abstract class LedgerSimulation extends MeasuredSimulation {
   }
 
   private LedgerProtocol ledger() {
-    return new LedgerProtocol(run().url(), signer, tls(), keys);
+    return new LedgerProtocol(run().url(), signer, tls(), keys, nodes);
   }
 
   private HttpProtocolBuilder protocol() {

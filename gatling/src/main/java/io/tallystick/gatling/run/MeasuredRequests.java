@@ -3,29 +3,36 @@ package io.tallystick.gatling.run;
 import static io.gatling.javaapi.core.CoreDsl.bodyBytes;
 import static io.gatling.javaapi.core.CoreDsl.exec;
 import static io.gatling.javaapi.core.CoreDsl.responseTimeInMillis;
-import static io.gatling.javaapi.http.HttpDsl.http;
 import static io.gatling.javaapi.http.HttpDsl.status;
 
 import io.gatling.javaapi.core.ChainBuilder;
 import io.gatling.javaapi.core.CheckBuilder;
 import io.gatling.javaapi.core.Session;
 import io.gatling.javaapi.http.HttpRequestActionBuilder;
+import io.tallystick.gatling.ledger.Nodes;
 import io.tallystick.gatling.measure.Measurements;
 import io.tallystick.gatling.transfer.Answer;
+import io.tallystick.gatling.transfer.BodyFormat;
+import io.tallystick.gatling.transfer.Transfer;
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /**
  * Requests whose response times and refusals are counted. Failures have the ledger's error code,
  * also in Gatling's report.
+ *
+ * @param timeout of a request if there are several nodes
  */
-record MeasuredRequests(Measurements measurements) {
+record MeasuredRequests(Measurements measurements, Nodes nodes, Duration timeout) {
   private static final String STATUS = "tallystick.status";
   private static final String ANSWER = "tallystick.answer";
   private static final String RESPONSE_MS = "tallystick.responseMs";
   private static final String SENT_MS = "tallystick.sentMs";
+  private static final String STOPWATCH = "tallystick.stopwatch";
   private static final String NO_ANSWER = "no answer";
   private static final byte[] EMPTY = {};
 
@@ -33,7 +40,7 @@ record MeasuredRequests(Measurements measurements) {
   ChainBuilder get(String name, String path) {
     return send(
         name,
-        http(name).get(path),
+        LedgerProtocol.get(name, nodes, path),
         session -> 0,
         (session, body) -> Answer.toRead(statusOf(session), body));
   }
@@ -50,9 +57,37 @@ record MeasuredRequests(Measurements measurements) {
       ToIntFunction<Session> settles,
       BiFunction<Session, byte[], String> code) {
     return exec(session ->
-            session.removeAll(ANSWER, RESPONSE_MS).set(SENT_MS, System.currentTimeMillis()))
-        .exec(request.check(checks(code)))
+            session
+                .removeAll(ANSWER, RESPONSE_MS)
+                .set(SENT_MS, System.currentTimeMillis())
+                .set(STOPWATCH, new Stopwatch()))
+        .exec(
+            LedgerProtocol.limited(request, nodes, timeout)
+                .transformResponse(
+                    (response, session) -> {
+                      stopwatch(session).stop();
+                      return response;
+                    })
+                .check(checks(code)))
         .exec(session -> count(session, name, settles.applyAsInt(session)));
+  }
+
+  /** A request with transfers. As in Gatling's own times, encoding the body does not count. */
+  HttpRequestActionBuilder post(
+      String name, BodyFormat format, Function<Session, List<Transfer>> rows) {
+    return LedgerProtocol.post(
+        name,
+        nodes,
+        format,
+        session -> {
+          byte[] body = format.encode(rows.apply(session));
+          stopwatch(session).restart();
+          return body;
+        });
+  }
+
+  private static Stopwatch stopwatch(Session session) {
+    return session.get(STOPWATCH);
   }
 
   /** Checks that fail with the result code of a response, and keep it in the session. */
@@ -101,7 +136,8 @@ record MeasuredRequests(Measurements measurements) {
     long sentMs = session.getLong(SENT_MS);
     OptionalInt responseMs = responseMs(session);
     if (responseMs.isPresent()) {
-      measurements.succeeded(name, sentMs, responseMs.getAsInt(), settles);
+      measurements.succeeded(
+          name, sentMs, responseMs.getAsInt(), stopwatch(session).micros(), settles);
     } else {
       String code = session.contains(ANSWER) ? session.getString(ANSWER) : NO_ANSWER;
       measurements.failed(sentMs, System.currentTimeMillis(), code);

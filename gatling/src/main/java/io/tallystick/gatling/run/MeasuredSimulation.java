@@ -130,14 +130,20 @@ public abstract class MeasuredSimulation extends Simulation {
     return Figures.of(measurements, false);
   }
 
+  /** Results in sentences, which head the report of a run that was not cut short. */
+  protected List<String> findings() {
+    return List.of();
+  }
+
   /** Prints a summary line, unless the command prints it from the file of figures. */
   @Override
   public void after() {
     String summary = summary();
     Optional<Path> file = Figures.file();
     if (file.isPresent()) {
-      new Figures(summary, figures()).write(file.get());
+      new Figures(summary, figures()).write(file.get(), measurements, findings());
     } else {
+      findings().forEach(LoggerFactory.getLogger(MeasuredSimulation.class)::info);
       LoggerFactory.getLogger(MeasuredSimulation.class).info(summary);
     }
   }

@@ -27,11 +27,12 @@ record ProgramAction(
   @SuppressWarnings("FutureReturnValueIgnored") // An outcome includes the failures.
   public void execute(Session session) {
     long sentMs = gatling.clock().nowMillis();
+    Stopwatch watch = new Stopwatch();
     send.apply(new io.gatling.javaapi.core.Session(session))
-        .thenAccept(outcome -> next.$bang(ended(session, sentMs, outcome)));
+        .thenAccept(outcome -> next.$bang(ended(session, sentMs, watch.stop(), outcome)));
   }
 
-  private Session ended(Session session, long sentMs, Outcome outcome) {
+  private Session ended(Session session, long sentMs, Stopwatch watch, Outcome outcome) {
     long doneMs = gatling.clock().nowMillis();
     boolean failed = outcome.failure().isPresent();
     if (!session.scenario().startsWith(MeasuredSimulation.WARM_UP)) {
@@ -49,7 +50,8 @@ record ProgramAction(
       if (failed) {
         measurements.failed(sentMs, doneMs, outcome.failure().get());
       } else {
-        measurements.succeeded(outcome.request(), sentMs, (int) (doneMs - sentMs), 1);
+        measurements.succeeded(
+            outcome.request(), sentMs, (int) (doneMs - sentMs), watch.micros(), 1);
       }
     }
     return (failed ? session.markAsFailed() : session).logGroupRequestTimings(sentMs, doneMs);

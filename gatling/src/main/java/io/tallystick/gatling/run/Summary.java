@@ -1,10 +1,10 @@
 package io.tallystick.gatling.run;
 
+import io.tallystick.baseline.Metric;
 import io.tallystick.gatling.measure.Measurements;
 import io.tallystick.gatling.measure.ResponseTimes;
 import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
 /** A run in one line. */
@@ -23,6 +23,7 @@ final class Summary {
 
   private static String line(Measurements measured, String unit, String successes) {
     ResponseTimes times = measured.responseTimes();
+    Map<Metric, Double> percentiles = Figures.percentiles(measured);
     String line =
         String.format(
             Locale.ROOT,
@@ -31,8 +32,8 @@ final class Summary {
             unit,
             times.count(),
             successes,
-            ms(times.percentile(50)),
-            ms(times.percentile(99)));
+            ms(percentiles.get(Figures.P50)),
+            ms(percentiles.get(Figures.P99)));
     String refusals = counts(measured.refusals());
     return line + (refusals.isEmpty() ? "; none failed" : "; failed: " + refusals);
   }
@@ -43,7 +44,7 @@ final class Summary {
         .collect(Collectors.joining(", "));
   }
 
-  private static String ms(OptionalInt time) {
-    return time.isPresent() ? String.format(Locale.ROOT, "%,d ms", time.getAsInt()) : "not known";
+  private static String ms(Double time) {
+    return time != null ? String.format(Locale.ROOT, "%,.2f ms", time) : "not known";
   }
 }

@@ -83,8 +83,7 @@ public final class TransferRequests {
   private ChainBuilder post(String name, String key, ToIntFunction<Session> rows) {
     return requests.send(
         name,
-        LedgerProtocol.post(
-            name, LedgerProtocol.TRANSFERS, format, session -> FedTransfers.in(session, key)),
+        requests.post(name, format, session -> FedTransfers.in(session, key)),
         rows,
         (session, body) ->
             Answer.toTransfers(

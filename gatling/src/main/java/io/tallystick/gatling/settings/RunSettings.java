@@ -6,7 +6,7 @@ import java.net.URI;
 /**
  * Settings common to all simulations.
  *
- * @param url where the node or gateway listens
+ * @param url where the node or gateway listens; of several, the first
  * @param ratePerSecond average number of users that start each second; 0.1 to 100,000
  * @param seconds duration for which users start; 1 to 86,400
  * @param warmUpSeconds duration of the unreported warm-up before that; 0 to 3,600
@@ -76,7 +76,7 @@ public record RunSettings(
   public static RunSettings read(Settings settings, RunSettings usual) {
     RunSettings common = readWithoutLedger(settings, usual);
     return new RunSettings(
-        settings.url("url", usual.url.toString()),
+        settings.urls("url", usual.url.toString()).get(0),
         common.ratePerSecond,
         common.seconds,
         common.warmUpSeconds,

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -17,6 +18,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads and validates a simulation's parameters from system properties.
@@ -26,6 +28,7 @@ import java.util.stream.Collectors;
  */
 public final class Settings {
   private static final Pattern ADDRESS = Pattern.compile("([^/\\s]+):([1-9][0-9]{0,4})");
+  private static final String URL_RULE = "http://HOST:PORT or https://HOST:PORT, without a path";
   private static final int PORT_MAX = 65_535;
 
   private final UnaryOperator<String> properties;
@@ -92,17 +95,28 @@ public final class Settings {
 
   /** An http or https address without path, query or slash at its end. */
   public URI url(String name, String fallback) {
-    String rule = "http://HOST:PORT or https://HOST:PORT, without a path";
-    String given = text(name, fallback, rule);
-    String text = given.isEmpty() ? fallback : given;
+    String given = text(name, fallback, URL_RULE);
+    return parseUrl(name, given.isEmpty() ? fallback : given);
+  }
+
+  /** One or more such addresses, separated by commas; a repeated one counts once. */
+  public List<URI> urls(String name, String fallback) {
+    String given = text(name, fallback, URL_RULE + "; several are separated by commas");
+    return Stream.of((given.isEmpty() ? fallback : given).split(",", -1))
+        .map(one -> parseUrl(name, one.strip()))
+        .distinct()
+        .toList();
+  }
+
+  private static URI parseUrl(String name, String text) {
     try {
       URI url = new URI(text);
       boolean http = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
       boolean bare = url.getPath() != null && url.getPath().isEmpty() && url.getQuery() == null;
-      require(http && bare && url.getHost() != null, name, text, rule);
+      require(http && bare && url.getHost() != null, name, text, URL_RULE);
       return url;
     } catch (URISyntaxException e) {
-      throw refused(name, text, rule, e);
+      throw refused(name, text, URL_RULE, e);
     }
   }
 

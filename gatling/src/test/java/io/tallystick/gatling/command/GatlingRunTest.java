@@ -1,13 +1,15 @@
 package io.tallystick.gatling.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
+import io.gatling.charts.stats.Group;
 import io.gatling.charts.stats.LogFileData;
 import io.gatling.charts.stats.LogFileReader$;
 import io.gatling.charts.stats.PercentVsTimePlot;
 import io.gatling.core.config.GatlingConfiguration;
 import io.tallystick.base.ScriptedServer;
-import io.tallystick.baseline.Metric;
+import io.tallystick.baseline.Recording;
 import io.tallystick.gatling.SteadyState;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -33,6 +35,9 @@ final class GatlingRunTest {
   private static final int EXACT = Integer.MAX_VALUE;
   private static final Option<String> ALL = Option.empty();
 
+  private static final Group P99_GROUP =
+      new Group(CollectionConverters.asScala(List.of("p99 of successful requests")).toList());
+
   @TempDir Path folder;
   private final AtomicInteger transfers = new AtomicInteger();
 
@@ -55,17 +60,22 @@ final class GatlingRunTest {
   void percentilesAreThoseOfSuccessfulRequestsInTheLog() throws Exception {
     settings.forEach(System::setProperty);
     StringWriter output = new StringWriter();
-    Map<Metric, Double> values = new HashMap<>();
+    Recording recording = new Recording();
     int code;
     try (ScriptedServer ledger = new ScriptedServer(this::answer)) {
       System.setProperty("url", ledger.url().toString());
       GatlingRun run =
-          new GatlingRun(SteadyState.class, folder.resolve("results"), folder, new RunOutput());
-      code = run.run(new PrintWriter(output), values);
+          new GatlingRun(
+              SteadyState.class,
+              folder.resolve("results"),
+              folder,
+              new RunOutput(),
+              new Interruption());
+      code = run.run(List.of(), new PrintWriter(output), recording);
     }
     assertThat(code).as(output.toString()).isZero();
     List<String> lines = output.toString().lines().toList();
-    Path report = Path.of(lines.get(0).replace("report: ", ""));
+    Path report = Path.of(lines.get(lines.size() - 2).replace("report: ", ""));
     assertThat(report).exists();
     LogFileData log =
         LogFileReader$.MODULE$
@@ -84,10 +94,14 @@ final class GatlingRunTest {
     long count = succeeded.values().stream().mapToLong(Long::longValue).sum();
     assertThat(count).isBetween(100L, all - 1);
     Map<String, Double> named = new HashMap<>();
-    values.forEach((metric, value) -> named.put(metric.name(), value));
-    assertThat(named)
-        .containsEntry("p50_ms", percentile(succeeded, count, 50))
-        .containsEntry("p99_ms", percentile(succeeded, count, 99));
+    recording.values().forEach((metric, value) -> named.put(metric.name(), value));
+    // The log has whole milliseconds. The finer time begins just before Gatling's, and ends after
+    // it.
+    assertThat(named.get("p50_ms")).isCloseTo(percentile(succeeded, count, 50), within(2.0));
+    assertThat(recording.latenciesOf("all").getTotalCount()).isEqualTo(count);
+    assertThat(named.get("p99_ms")).isGreaterThan(percentile(succeeded, count, 99) - 1.1);
+    assertThat(log.groupCumulatedResponseTimeGeneralStats(P99_GROUP, Option.empty()).get().max())
+        .isEqualTo((int) percentile(succeeded, count, 99));
     assertThat(lines.get(lines.size() - 1))
         .contains(count + " requests succeeded", "failed: queue_full " + (all - count));
   }

@@ -11,6 +11,7 @@ import io.gatling.javaapi.core.ChainBuilder;
 import io.gatling.javaapi.core.Simulation;
 import io.tallystick.base.ScriptedServer;
 import io.tallystick.baseline.Metric;
+import io.tallystick.baseline.Recording;
 import io.tallystick.gatling.feed.Authorisations;
 import io.tallystick.gatling.feed.BankRows;
 import io.tallystick.gatling.feed.Feed;
@@ -60,8 +61,10 @@ final class PlainSimulationTest {
         ScriptedServer ledger = new ScriptedServer(PlainSimulationTest::refuseTransfers)) {
       System.setProperty("url", ledger.url().toString());
       System.setProperty("shop.url", shop.url().toString());
-      GatlingRun run = new GatlingRun(Checkout.class, folder.resolve("results"), folder, output);
-      int code = run.run(new PrintWriter(printed), new HashMap<>());
+      GatlingRun run =
+          new GatlingRun(
+              Checkout.class, folder.resolve("results"), folder, output, new Interruption());
+      int code = run.run(List.of(), new PrintWriter(printed), new Recording());
       output.end("Checkout", code, List.of());
       assertThat(code).isEqualTo(1);
       assertThat(shop.requests()).hasSize(10).containsOnly("GET /basket HTTP/1.1");
@@ -91,14 +94,15 @@ final class PlainSimulationTest {
   void eachRequestHasFiguresOfItsOwnAndFailuresAreOneToo() throws Exception {
     RunOutput output = new RunOutput();
     output.quiet = true;
-    Map<Metric, Double> values = new HashMap<>();
+    Recording recording = new Recording();
     try (ScriptedServer shop = new ScriptedServer(PlainSimulationTest::answerSlowly);
         ScriptedServer ledger = new ScriptedServer(PlainSimulationTest::refuseTransfers)) {
       System.setProperty("url", ledger.url().toString());
       System.setProperty("shop.url", shop.url().toString());
-      new GatlingRun(Checkout.class, folder.resolve("results"), folder, output)
-          .run(new PrintWriter(new StringWriter()), values);
+      new GatlingRun(Checkout.class, folder.resolve("results"), folder, output, new Interruption())
+          .run(List.of(), new PrintWriter(new StringWriter()), recording);
     }
+    Map<Metric, Double> values = recording.values();
     Map<String, Double> judged = new HashMap<>();
     values.keySet().stream()
         .filter(Metric::judged)
@@ -147,8 +151,10 @@ final class PlainSimulationTest {
               return ScriptedServer.json(200, Collections.nCopies(count, result).toString());
             })) {
       System.setProperty("url", ledger.url().toString());
-      GatlingRun run = new GatlingRun(Feeders.class, folder.resolve("results"), folder, output);
-      assertThat(run.run(new PrintWriter(new StringWriter()), new HashMap<>())).isZero();
+      GatlingRun run =
+          new GatlingRun(
+              Feeders.class, folder.resolve("results"), folder, output, new Interruption());
+      assertThat(run.run(List.of(), new PrintWriter(new StringWriter()), new Recording())).isZero();
       assertThat(ledger.seen()).extracting(ScriptedServer.Request::body).doesNotHaveDuplicates();
     }
     assertThat(rows).containsExactly(1, 2, 1, 3, 4, 1, 2, 1, 3, 4);

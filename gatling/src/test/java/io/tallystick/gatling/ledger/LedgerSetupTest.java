@@ -16,7 +16,7 @@ final class LedgerSetupTest {
         new ScriptedServer(
             request ->
                 request.target().startsWith("/v1/ledgers")
-                    ? ScriptedServer.json(403, "{\"code\":\"role_missing\"}")
+                    ? ScriptedServer.json(403, "{\"status\":403,\"code\":\"role_missing\"}")
                     : ScriptedServer.json(200, "[{\"result\":\"ledger_not_found\"}]"))) {
       LedgerSetup setup = new LedgerSetup(server.url(), Optional.empty(), Optional.empty());
       assertThatThrownBy(() -> setup.open("EUR", List.of("a")))

@@ -43,7 +43,7 @@ final class BinaryTransfersTest {
   void everyFieldStandsWhereTheApiSays() throws IOException {
     Map<String, Integer> at = documentedOffsets();
     ByteBuffer record =
-        ByteBuffer.wrap(BinaryTransfers.encode(List.of(EVERY_FIELD)))
+        ByteBuffer.wrap(BodyFormat.BINARY.encode(List.of(EVERY_FIELD)))
             .order(ByteOrder.LITTLE_ENDIAN);
     assertThat(at).hasSize(14);
     assertThat(record.capacity()).isEqualTo(128);
@@ -66,7 +66,7 @@ final class BinaryTransfersTest {
 
   @Test
   void theBytesAreLittleEndianAndNothingElseIsSet() {
-    assertThat(HexFormat.of().formatHex(BinaryTransfers.encode(List.of(EVERY_FIELD))))
+    assertThat(HexFormat.of().formatHex(BodyFormat.BINARY.encode(List.of(EVERY_FIELD))))
         .isEqualTo(
             "18171615141312110807060504030201"
                 + "41000000000000000000000000000000"
@@ -81,7 +81,7 @@ final class BinaryTransfersTest {
   @Test
   void rowsLieBehindEachOther() {
     Transfer second = Transfer.of(new TransferId(1, 2), 3, 4, 5, 978);
-    byte[] both = BinaryTransfers.encode(List.of(EVERY_FIELD, second));
-    assertThat(both).hasSize(256).endsWith(BinaryTransfers.encode(List.of(second)));
+    byte[] both = BodyFormat.BINARY.encode(List.of(EVERY_FIELD, second));
+    assertThat(both).hasSize(256).endsWith(BodyFormat.BINARY.encode(List.of(second)));
   }
 }

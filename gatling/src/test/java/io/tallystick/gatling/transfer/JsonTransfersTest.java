@@ -11,7 +11,7 @@ final class JsonTransfersTest {
   private static final TransferId ID = new TransferId(0x6ba7b8109dad11d1L, 0x80b400c04fd430c8L);
 
   private static String json(Transfer transfer) {
-    return new String(JsonTransfers.encode(List.of(transfer)), StandardCharsets.US_ASCII);
+    return new String(BodyFormat.JSON.encode(List.of(transfer)), StandardCharsets.US_ASCII);
   }
 
   @Test
@@ -19,7 +19,7 @@ final class JsonTransfersTest {
     assertThat(json(Transfer.of(ID, 17, 18, 1250, 978)))
         .isEqualTo(
             "[{\"id\":\"6ba7b810-9dad-11d1-80b4-00c04fd430c8\",\"debit_account_id\":\"17\","
-                + "\"credit_account_id\":\"18\",\"ledger\":978,\"code\":1,\"amount\":\"1250\"}]");
+                + "\"credit_account_id\":\"18\",\"amount\":\"1250\",\"ledger\":978,\"code\":1}]");
   }
 
   @Test
@@ -33,8 +33,8 @@ final class JsonTransfersTest {
     assertThat(json(Transfer.post(new TransferId(0, 1), ID, 1000)))
         .isEqualTo(
             "[{\"id\":\"00000000-0000-0000-0000-000000000001\","
-                + "\"pending_id\":\"6ba7b810-9dad-11d1-80b4-00c04fd430c8\","
-                + "\"amount\":\"1000\",\"flags\":[\"post_pending_transfer\"]}]");
+                + "\"amount\":\"1000\",\"pending_id\":\"6ba7b810-9dad-11d1-80b4-00c04fd430c8\","
+                + "\"flags\":[\"post_pending_transfer\"]}]");
   }
 
   @Test
