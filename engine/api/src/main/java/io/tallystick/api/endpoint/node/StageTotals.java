@@ -5,29 +5,14 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.search.Search;
 import io.tallystick.api.encode.ActivityJson.Stages;
-import java.util.HashMap;
+import io.tallystick.api.http.Stage;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 
 /** This node's stage timers, batch sizes and messages since its start. */
-record StageTotals(Map<String, Total> stages, Total rows, double messages) {
-  /** The stages that a caller waits for, in the order of a request. */
-  private static final List<String> OF_REQUEST =
-      List.of(
-          "authentication",
-          "decode",
-          "to_actor",
-          "to_leader",
-          "ingress",
-          "log_fsync",
-          "log_majority",
-          "apply",
-          "response");
-
-  private static final String SEAL = "seal";
-  private static final String JOURNAL = "journal";
+record StageTotals(Map<Stage, Total> stages, Total rows, double messages) {
   private static final double MICROS_PER_SECOND = 1e6;
 
   /**
@@ -56,11 +41,9 @@ record StageTotals(Map<String, Total> stages, Total rows, double messages) {
   }
 
   static StageTotals of(MeterRegistry registry) {
-    Map<String, Total> stages = new HashMap<>();
-    for (List<String> names : List.of(OF_REQUEST, List.of(SEAL, JOURNAL))) {
-      for (String name : names) {
-        stages.put(name, Total.of(registry.find("tallystick.transfer.stage").tag("stage", name)));
-      }
+    Map<Stage, Total> stages = new EnumMap<>(Stage.class);
+    for (Stage stage : Stage.values()) {
+      stages.put(stage, Total.of(registry.find(Stage.METER).tag("stage", stage.label())));
     }
     return new StageTotals(
         stages,
@@ -75,18 +58,19 @@ record StageTotals(Map<String, Total> stages, Total rows, double messages) {
    */
   Stages since(StageTotals before, long transfers) {
     Map<String, Double> requestMicros = new LinkedHashMap<>();
-    if (OF_REQUEST.stream().anyMatch(stage -> micros(stage, before).isPresent())) {
-      OF_REQUEST.forEach(stage -> requestMicros.put(stage, micros(stage, before).orElse(0)));
+    if (Stage.OF_REQUEST.stream().anyMatch(stage -> micros(stage, before).isPresent())) {
+      Stage.OF_REQUEST.forEach(
+          stage -> requestMicros.put(stage.label(), micros(stage, before).orElse(0)));
     }
     return new Stages(
         requestMicros,
-        micros(SEAL, before),
-        micros(JOURNAL, before),
+        micros(Stage.SEAL, before),
+        micros(Stage.JOURNAL, before),
         rows.meanSince(before.rows, 1),
         ratio(messages - before.messages, (double) transfers));
   }
 
-  private OptionalDouble micros(String stage, StageTotals before) {
+  private OptionalDouble micros(Stage stage, StageTotals before) {
     return stages.get(stage).meanSince(before.stages.get(stage), MICROS_PER_SECOND);
   }
 
