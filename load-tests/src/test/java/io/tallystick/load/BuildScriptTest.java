@@ -178,6 +178,21 @@ final class BuildScriptTest {
   }
 
   @Test
+  void roundsRunInOneProcessThatKnowsBothCheckouts() throws Exception {
+    script("tallystick", "exit 0");
+    Files.createDirectories(project.resolve("release"));
+    script("release/tallystick", "exit 0");
+    script("bin/java", "printf '<%s>' \"$@\"");
+    String release = project.resolve("release").toString();
+    assertThat(start("by-turns", release, "--rounds", "2", "--workload", "--nodes 3").waitFor())
+        .isZero();
+    assertThat(output)
+        .content()
+        .contains("ByTurns><--root>", "<--old><" + release + ">", "<--workload><--nodes 3>")
+        .doesNotContain("LoadDriver");
+  }
+
+  @Test
   void theUpgradeTakesTheReleasesFromTheGuide() throws Exception {
     script("tallystick", "exit 0");
     Files.writeString(

@@ -4,14 +4,10 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.baseline.ComparisonOptions;
 import io.tallystick.baseline.Kind;
 import io.tallystick.config.tls.ClientTls;
-import io.tallystick.load.http.ServerAddress;
-import io.tallystick.settlement.Body;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -29,9 +25,6 @@ public final class DriverOptions {
   /** The command of saved runs, before the scenario's name. */
   static final String KIND = "load ";
 
-  private static final int PORT_MAX = 65_535;
-
-  private static final double RATE_MAX = 1e9;
   private static final int SECONDS = 60;
   private static final int SECONDS_OF_STEP = 10;
   private static final double P99_MS_OF_BULK = 100;
@@ -42,7 +35,7 @@ public final class DriverOptions {
   @Option(
       names = "--url",
       paramLabel = "URL",
-      split = "\\s*,\\s*",
+      split = "\\s*,\\s*(?=https?://)",
       splitSynopsisLabel = ",",
       description =
           "Server to test, or several nodes separated by commas, which share the load (default: a"
@@ -246,7 +239,7 @@ public final class DriverOptions {
     return combines() ? 1_024 : bulk() ? 4 : 64;
   }
 
-  private boolean combines() {
+  boolean combines() {
     return scenario.encoding() == Scenario.Encoding.COMBINING_CLIENT;
   }
 
@@ -292,7 +285,7 @@ public final class DriverOptions {
     return urls.isEmpty();
   }
 
-  private boolean isSecure() {
+  boolean isSecure() {
     return "https".equals(urls.get(0).getScheme());
   }
 
@@ -334,101 +327,8 @@ public final class DriverOptions {
     return new Kind(KIND + scenario.name(), parameters);
   }
 
-  private static boolean isPort(int port) {
-    return port >= 1 && port <= PORT_MAX;
-  }
-
-  private static boolean isInFolder(Path file) {
-    return file.getParent() != null && Files.isDirectory(file.getParent());
-  }
-
-  private String serverProblem() {
-    if (nodes() != 1 && nodes() != 3) {
-      return "--nodes must be 1 or 3";
-    }
-    if (byCertificate && (temporary.signed || key != null || (!startsNodes() && tls == null))) {
-      return "--by-certificate replaces --signed and --key; with --url it requires --tls";
-    }
-    if (startsNodes()) {
-      return key == null && serverPid == null
-          ? temporary.problem(nodes())
-          : "--key and --server-pid require --url; for a temporary node use --signed";
-    }
-    for (URI url : urls) {
-      boolean http = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
-      if (url.getHost() == null || !http || !isPort(ServerAddress.port(url))) {
-        return "--url must be http://HOST:PORT or https://HOST:PORT, the port 1 … "
-            + PORT_MAX
-            + ", not "
-            + url;
-      }
-      if (!url.getScheme().equals(urls.get(0).getScheme())) {
-        return "--url must not mix http:// and https://";
-      }
-      if (urls.indexOf(url) != urls.lastIndexOf(url)) {
-        return "--url names " + url + " twice";
-      }
-    }
-    if (tls != null && !isSecure()) {
-      return "--tls requires an address that starts with https://";
-    }
-    if (signed() && key == null) {
-      return "--key must name the private key that signs the requests to --url";
-    }
-    return temporary.withoutCassandra || temporary.serve || nodes() != 1
-        ? "--without-cassandra, --serve and several nodes are only for temporary nodes, not for --url"
-        : temporary.problemWithUrl();
-  }
-
   /** An error message for an option out of range, or null. */
   String problem() {
-    String problem = serverProblem();
-    if (problem != null) {
-      return problem;
-    }
-    if (p99MsMax != null && !(findCapacity && p99MsMax > 0)) {
-      return "--p99-ms must be above 0, and requires --find-capacity";
-    }
-    if (seconds() < 1 || warmUpSeconds < 0 || drainSeconds < 0) {
-      return "--seconds must be 1 or more, --warm-up and --drain 0 or more";
-    }
-    if (graceSeconds < 1) {
-      return "--grace must be 1 or more";
-    }
-    if (rows() < 1 || rows() > Body.ROWS_MAX) {
-      return "--rows must be 1 … " + Body.ROWS_MAX;
-    }
-    if (scenario.shape() == Scenario.Shape.LINKED && rows() < scenario.chainRows()) {
-      return "--rows must be "
-          + scenario.chainRows()
-          + " or more in "
-          + scenario.name()
-          + ", the length of its chains";
-    }
-    if (scenario.guarded() && rows() != 1) {
-      return "--rows must be 1 for guarded accounts, whose actors accept single transfers only";
-    }
-    if (scenario.usesClient() && (rows() != 1 || scenario.reads() || open() || findCapacity)) {
-      return "the Java client sends single transfers as fast as they settle: no reads, --rows, --rate or --find-capacity";
-    }
-    if (scenario.reads() && signed()) {
-      return "--key and --signed only sign transfers: they cannot be used for a scenario with"
-          + " reads";
-    }
-    if (accounts() < 2 || accounts() > Scenario.ACCOUNTS_MAX) {
-      return "--accounts must be 2 … 1000000000";
-    }
-    if (!participant.isEmpty() && accounts() > AccountIds.HASHED_MAX) {
-      return "--accounts must be up to " + AccountIds.HASHED_MAX + " with --participant";
-    }
-    if (connections() < 1 || connections() > (combines() ? 10_000 : 1_000)) {
-      return "--connections must be 1 … " + (combines() ? 10_000 : 1_000);
-    }
-    if (report != null && !isInFolder(report.toAbsolutePath())) {
-      return "--report requires a file in an existing folder, not " + report;
-    }
-    return rate != null && !(rate > 0 && rate <= RATE_MAX)
-        ? String.format(Locale.ROOT, "--rate must be above 0 and up to %,.0f", RATE_MAX)
-        : null;
+    return new OptionRules(this).problem();
   }
 }

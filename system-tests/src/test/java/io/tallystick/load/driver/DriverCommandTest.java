@@ -256,6 +256,7 @@ final class DriverCommandTest {
     for (String temporary : List.of("--spread", "--config=a.conf", "--node-java-options=-Xmx1g")) {
       assertThat(run("--url", url, temporary)).as(temporary).isEqualTo(2);
     }
+    assertThat(run("--url", ",")).as("not a temporary node").isEqualTo(2);
     assertThat(run("--url", url + "," + secure)).isEqualTo(2);
     assertThat(run("--url", url + ", " + url)).isEqualTo(2);
     assertThat(err.toString()).contains("--url names " + url + " twice");
