@@ -64,6 +64,8 @@ class NothingDeadTest {
   private static final Pattern SCRIPT_OPTION =
       Pattern.compile("add_argument\\('(--[a-z][\\w-]*+)'");
 
+  private static final Set<String> OF_STRACE = Set.of("--seccomp-bpf");
+
   /** Options of curl in examples. */
   private static final Set<String> OF_CURL =
       Set.of(
@@ -212,6 +214,7 @@ class NothingDeadTest {
     unknown.removeAll(options(true));
     unknown.removeAll(OF_SCRIPTS);
     unknown.removeAll(OF_CURL);
+    unknown.removeAll(OF_STRACE);
     unknown.removeAll(OF_KUBECTL);
     unknown.removeAll(OF_SYSTEMCTL);
     unknown.removeAll(OF_SHA256SUM);

@@ -189,6 +189,7 @@ final class BuildScriptTest {
     assertThat(output)
         .content()
         .contains("ByTurns><--root>", "<--old><" + release + ">", "<--workload><--nodes 3>")
+        .contains("<--new-java-options=>")
         .doesNotContain("LoadDriver");
   }
 
