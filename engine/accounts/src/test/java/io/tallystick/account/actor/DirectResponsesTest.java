@@ -1,7 +1,7 @@
 package io.tallystick.account.actor;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import io.tallystick.account.AccountActorStats;
 import io.tallystick.account.AccountCommand;
@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Test;
 
 /** An account's actor with a limit of 8, whose callers wait on another node. */
 class DirectResponsesTest {
@@ -45,7 +46,9 @@ class DirectResponsesTest {
   private Caller pay() {
     Caller caller = new Caller();
     long deadlineNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-    actor.run(new AccountCommand.Submit(TestLedger.transfer(TestLedger.DESK, 1, 1), deadlineNanos, caller));
+    actor.run(
+        new AccountCommand.Submit(
+            TestLedger.transfer(TestLedger.DESK, 1, 1), deadlineNanos, caller));
     return caller;
   }
 

@@ -9,8 +9,8 @@ import java.util.function.Consumer;
  * node therefore sends each item at once, and a busy one sends many together. Thread-safe.
  */
 public final class Outbox {
-  /** Longer than the interval between two batches under load. */
-  static final long NEXT_MESSAGE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+  /** Longer than two batches are apart under load; see {@link FollowerTurns}. */
+  static final long NEXT_MESSAGE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /** Runs the rounds. */
   interface Scheduler {

@@ -36,7 +36,11 @@ public final class RoundPace {
     meanNanos = mean + (Math.min(tookNanos, 2 * SHARE * INTERVAL_NANOS_MAX) - mean) / MEAN_OF;
   }
 
+  boolean isUnderLoad() {
+    return inFlight.get() >= UNDER_LOAD;
+  }
+
   long intervalNanos() {
-    return inFlight.get() < UNDER_LOAD ? 0 : Math.min(meanNanos / SHARE, INTERVAL_NANOS_MAX);
+    return isUnderLoad() ? Math.min(meanNanos / SHARE, INTERVAL_NANOS_MAX) : 0;
   }
 }

@@ -73,8 +73,7 @@ abstract class ForwardingCase {
 
   static PeerLinks links(ActorSystem<?> system) {
     return new PeerLinks(
-        Connectivity.UNBROKEN,
-        Outboxes.onReplica(system, peer -> current && isReplica(peer)));
+        Connectivity.UNBROKEN, Outboxes.onReplica(system, peer -> current && isReplica(peer)));
   }
 
   private static boolean isReplica(Address node) {

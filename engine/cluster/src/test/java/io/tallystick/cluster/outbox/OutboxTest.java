@@ -160,7 +160,7 @@ class OutboxTest {
     underLoad(8 * MS);
     SplittableRandom random = new SplittableRandom(seed);
     List<Long> latestNanos = new ArrayList<>();
-    long[] waitNanos = {0, 4 * MS, 5 * MS};
+    long[] waitNanos = {0, 4 * MS, 10 * MS};
     int arrived = 0;
     for (int step = 0; step < 20_000; step++) {
       if (step < 19_000 && random.nextInt(12) == 0) {

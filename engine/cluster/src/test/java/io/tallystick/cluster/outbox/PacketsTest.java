@@ -26,6 +26,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,12 +51,24 @@ class PacketsTest {
     return new RaftEnvelope(7, new RaftMessage.AppendAccepted(FOLLOWER, LEADER, 1, index));
   }
 
-  /** A lower-case letter has no entries. */
-  private static RaftEnvelope request(char letter) {
+  /** {@code 1:3-5/2} has the term 1, the entries after 3 up to 5, and the commit 2. */
+  private static RaftEnvelope request(String text) {
+    long[] n = Stream.of(text.split("[:/-]")).mapToLong(Long::parseLong).toArray();
     List<LogEntry> entries =
-        Character.isLowerCase(letter) ? List.of() : List.of(LogEntry.noOp(1, 1));
+        LongStream.rangeClosed(n[1] + 1, n[2])
+            .mapToObj(index -> LogEntry.noOp(index, n[0]))
+            .toList();
     return new RaftEnvelope(
-        7, new RaftMessage.AppendRequest(LEADER, FOLLOWER, 1, 0, 0, entries, letter));
+        7, new RaftMessage.AppendRequest(LEADER, FOLLOWER, n[0], n[1], 1, entries, n[3]));
+  }
+
+  private static String text(RaftEnvelope envelope) {
+    RaftMessage.AppendRequest request = (RaftMessage.AppendRequest) envelope.message();
+    long last = request.previousIndex();
+    for (LogEntry entry : request.entries()) {
+      assertThat(entry.index()).isEqualTo(++last);
+    }
+    return request.term() + ":" + request.previousIndex() + "-" + last + "/" + request.commit();
   }
 
   @Test
@@ -89,16 +102,20 @@ class PacketsTest {
     assertThat(SentMessages.of(HERE).sum() - before).isBetween(1L, 200L);
   }
 
-  @ParameterizedTest
-  @CsvSource({"a, a", "ab, b", "aB, B", "Ab, Ab", "AbCde, ACe", "AB, AB"})
-  void onlyARequestWithoutEntriesThatAnotherFollowsIsDropped(String waiting, String sent) {
-    assertThat(RaftOutboxes.withoutSuperseded(requests(waiting)))
-        .extracting(envelope -> (char) ((RaftMessage.AppendRequest) envelope.message()).commit())
-        .containsExactlyElementsOf(sent.chars().mapToObj(letter -> (char) letter).toList());
-  }
-
-  private static List<RaftEnvelope> requests(String letters) {
-    return letters.chars().mapToObj(letter -> request((char) letter)).toList();
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "a commit alone,                1:3-3/3,                         1:3-3/3",
+    "a commit and the next entry,   1:3-3/3 1:3-4/3,                 1:3-4/3",
+    "two batches and their commits, 1:3-4/3 1:4-4/4 1:4-5/4 1:5-5/5, 1:3-5/5",
+    "a probe that goes back,        1:3-4/3 1:1-4/3,                 1:3-4/3 1:1-4/3",
+    "another term,                  1:3-4/3 2:4-5/3,                 1:3-4/3 2:4-5/3",
+    "too many entries,              1:0-4096/0 1:4096-4097/0,        1:0-4096/0 1:4096-4097/0",
+  })
+  void requestsThatContinueEachOtherBecomeOne(String name, String waiting, String sent) {
+    List<RaftEnvelope> requests = Stream.of(waiting.split(" ")).map(PacketsTest::request).toList();
+    assertThat(RaftOutboxes.joined(requests))
+        .map(PacketsTest::text)
+        .containsExactly(sent.split(" "));
   }
 
   @Test

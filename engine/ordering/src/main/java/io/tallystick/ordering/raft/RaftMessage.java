@@ -1,5 +1,6 @@
 package io.tallystick.ordering.raft;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -60,6 +61,21 @@ public sealed interface RaftMessage {
     @Override
     public boolean bulk() {
       return true;
+    }
+
+    /** Whether it begins where another request ends, and one message can hold both. */
+    public boolean continues(AppendRequest first) {
+      return term == first.term
+          && to.equals(first.to)
+          && previousIndex == first.previousIndex + first.entries.size()
+          && first.entries.size() + entries.size() <= ENTRIES_MAX;
+    }
+
+    /** One request in place of this one and one that {@link #continues} it. */
+    public AppendRequest followedBy(AppendRequest next) {
+      List<LogEntry> both = new ArrayList<>(entries);
+      both.addAll(next.entries);
+      return new AppendRequest(from, to, term, previousIndex, previousTerm, both, next.commit);
     }
   }
 

@@ -52,6 +52,9 @@ public final class ArteryTransport implements RaftTransport {
     Sender DIRECT = ActorRef::tell;
 
     void send(ActorRef<RaftEnvelope> receiver, RaftEnvelope envelope);
+
+    /** Shows a message from another replica. Called by the thread of remoting. */
+    default void received(RaftMessage message) {}
   }
 
   /** An actor, and a stage that completes when it has ended. */
@@ -117,6 +120,7 @@ public final class ArteryTransport implements RaftTransport {
             RaftEnvelope.class,
             envelope -> {
               if (envelope.history() == history) {
+                sender.received(envelope.message());
                 receiver.accept(envelope.message());
               } else if (strangers.add(envelope.message().from())) {
                 LOG.warn(
