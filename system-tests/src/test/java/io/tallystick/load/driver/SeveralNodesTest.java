@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tallystick.load.FakeServer;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -16,11 +18,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Two connections, one for each of two servers. Runs last until the test cuts them short. */
 @Timeout(120)
 @Tag("packages")
 final class SeveralNodesTest {
+  private static final String SINGLES = "--scenario json-single --warm-up 0 ";
+
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
   private final DriverCommand command = new DriverCommand();
@@ -35,7 +40,7 @@ final class SeveralNodesTest {
 
   private Future<Integer> start(String more) {
     String arguments =
-        "--url %s,%s --scenario json-single --connections 2 --warm-up 0 --accounts 20 --json %s"
+        "--url %s,%s --connections 2 --accounts 20 --json %s"
             .formatted(first.url(), second.url(), more);
     Future<Integer> exit =
         CompletableFuture.supplyAsync(
@@ -59,7 +64,7 @@ final class SeveralNodesTest {
 
   @Test
   void aConnectionLeavesASilentNodeAndReturnsWhenItIsReady() throws Exception {
-    Future<Integer> exit = start("--seconds 600");
+    Future<Integer> exit = start(SINGLES + "--seconds 600");
     first.freeze();
     eventually(() -> second.connections() > 1);
     int before = first.transfers();
@@ -72,8 +77,17 @@ final class SeveralNodesTest {
   }
 
   @Test
+  void javaClientsShareTheNodesAndAWarmUpIsNoMeasurement(@TempDir Path folder) throws Exception {
+    Path scenario = Files.writeString(folder.resolve("calls.conf"), "encoding = client, rows = 1");
+    JsonNode figures = cutShort(start("--warm-up 600 --scenario " + scenario));
+    assertThat(figures.path("transfers_per_s").isNull()).isTrue();
+    assertThat(figures.path("p99_ms").isNull()).isTrue();
+    assertThat(err.toString()).contains("cut short: nothing measured");
+  }
+
+  @Test
   void aDeadNodeCostsNoRequest() throws Exception {
-    Future<Integer> exit = start("--seconds 4");
+    Future<Integer> exit = start(SINGLES + "--seconds 4");
     first.close();
     assertThat(exit.get()).as(err.toString()).isZero();
     JsonNode figures = new ObjectMapper().readTree(out.toString());
@@ -84,7 +98,7 @@ final class SeveralNodesTest {
 
   @Test
   void ifAllNodesAreSilentThePauseAndTheOpenRequestsAreReported() throws Exception {
-    Future<Integer> exit = start("--seconds 5 --grace 3");
+    Future<Integer> exit = start(SINGLES + "--seconds 5 --grace 3");
     first.freeze();
     second.freeze();
     assertThat(exit.get()).as(err.toString()).isEqualTo(1);

@@ -47,6 +47,7 @@ final class TemporaryNodesTest {
         .allMatch(node -> node.path("loaded").asBoolean());
     assertThat(figures.path("busiest_node_cpu_us_per_transfer").asDouble()).isPositive();
     assertThat(figures.at("/server/warm_up").asText()).isEqualTo("no");
+    assertThat(figures.at("/stages/mean_ms/log_fsync").asDouble()).isPositive();
     assertThat(ran.err()).contains("cut short: ");
     assertThat(folder.resolve("page.html")).content().contains("This run was cut short");
     assertThat(folder.resolve("base.json")).doesNotExist();
