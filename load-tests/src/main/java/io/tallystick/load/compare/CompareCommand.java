@@ -75,9 +75,9 @@ public final class CompareCommand extends Tool {
   private int measure(long seed, Path checkout, Path folder) throws IOException {
     Map<Peer, PeerBench.Measurement> peers = peers(seed, checkout, folder);
     List<Workload> workloads = options.workloads();
-    say(
-        "%d runs, seed %d, folder %s",
-        peers.size() * workloads.size() * options.repeat, seed, folder);
+    long pairs =
+        peers.values().stream().flatMap(peer -> workloads.stream().filter(peer::supports)).count();
+    say("%d runs, seed %d, folder %s", pairs * options.repeat, seed, folder);
     CompareTable table;
     try (RunFiles files = RunFiles.of(folder)) {
       table = new CompareTable(PeerBench.run(peers, workloads, options.repeat, this::tell));
@@ -122,7 +122,7 @@ public final class CompareCommand extends Tool {
 
   private void tell(PeerRun run) {
     say(
-        "%2d/%d  %-16s %-12s %,10.0f settled/s  p50 %.1f ms  p99 %.1f ms",
+        "%2d/%d  %-17s %-12s %,10.0f settled/s  p50 %.1f ms  p99 %.1f ms",
         run.repetition(),
         options.repeat,
         run.workload().word(),

@@ -10,6 +10,10 @@ import picocli.CommandLine.Option;
 /** Command-line options of the comparison. */
 final class CompareOptions {
   private static final int REPEAT_MAX = 100;
+  private static final int WARM_UP_S = 15;
+
+  /** Three JVMs that share two cores need about 55 s to compile their code. */
+  private static final int WARM_UP_REPLICATED_S = 60;
 
   @Option(
       names = "--seconds",
@@ -19,9 +23,13 @@ final class CompareOptions {
 
   @Option(
       names = "--warm-up",
-      defaultValue = "15",
-      description = "Seconds of load before measuring (default: ${DEFAULT-VALUE}).")
-  int warmUpSeconds;
+      description =
+          "Seconds of load before measuring, the same for every database (default: "
+              + WARM_UP_S
+              + "; for production-single "
+              + WARM_UP_REPLICATED_S
+              + ").")
+  Integer warmUp;
 
   @Option(names = "--seed", description = "Seed of ids, accounts and amounts (default: the clock).")
   Long seed;
@@ -40,7 +48,8 @@ final class CompareOptions {
       names = "--only",
       split = ",",
       defaultValue = "batched-uniform,batched-hot,single-uniform,single-hot",
-      description = "Workloads to run (default: ${DEFAULT-VALUE}).")
+      description =
+          "Workloads to run (default: ${DEFAULT-VALUE}). production-single compares three nodes with a primary and two standbys, over TLS with client certificates.")
   List<String> only = List.of();
 
   @Option(
@@ -68,9 +77,16 @@ final class CompareOptions {
     return Arrays.stream(Workload.values()).filter(one -> only.contains(one.word())).toList();
   }
 
+  int warmUpSeconds(Workload workload) {
+    if (warmUp != null) {
+      return warmUp;
+    }
+    return workload.replicated() ? WARM_UP_REPLICATED_S : WARM_UP_S;
+  }
+
   /** Describes an option that is out of range, or returns null. */
   String problem() {
-    if (seconds < 1 || warmUpSeconds < 1 || repeat < 1 || repeat > REPEAT_MAX) {
+    if (seconds < 1 || (warmUp != null && warmUp < 1) || repeat < 1 || repeat > REPEAT_MAX) {
       return "--seconds and --warm-up must be 1 or more, --repeat 1 … " + REPEAT_MAX;
     }
     for (String word : only) {
@@ -92,7 +108,12 @@ final class CompareOptions {
 
   /** The command line that repeats these runs. */
   String commandLine(long usedSeed) {
-    return "load-tests/compare --seconds %s --warm-up %s --repeat %s --only %s --seed %s"
-        .formatted(seconds, warmUpSeconds, repeat, String.join(",", only), usedSeed);
+    return "load-tests/compare --seconds %s%s --repeat %s --only %s --seed %s"
+        .formatted(
+            seconds,
+            warmUp == null ? "" : " --warm-up " + warmUp,
+            repeat,
+            String.join(",", only),
+            usedSeed);
   }
 }

@@ -19,6 +19,10 @@ final class PeerBench {
      *     differ from what it acknowledged
      */
     PeerRun measure(Workload workload, int repetition) throws IOException;
+
+    default boolean supports(Workload workload) {
+      return true;
+    }
   }
 
   private PeerBench() {}
@@ -38,9 +42,11 @@ final class PeerBench {
       List<Peer> order = Repetitions.order(List.copyOf(peers.keySet()), repetition);
       for (Workload workload : workloads) {
         for (Peer peer : order) {
-          PeerRun run = peers.get(peer).measure(workload, repetition);
-          runs.add(run);
-          told.accept(run);
+          if (peers.get(peer).supports(workload)) {
+            PeerRun run = peers.get(peer).measure(workload, repetition);
+            runs.add(run);
+            told.accept(run);
+          }
         }
       }
     }

@@ -1,6 +1,5 @@
 package io.tallystick.load.compare;
 
-import io.tallystick.load.process.Programs;
 import io.tallystick.persistence.file.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,39 +24,25 @@ record PostgresPeer(CompareOptions options, long seed, PostgresPrograms programs
   private static final int CONNECTIONS_SINGLE = 64;
   private static final String LOG = "latency";
 
+  private record Load(Workload workload, int repetition, String warmUp, String length) {}
+
+  private record Outputs(PgBenchOutput warm, PgBenchOutput measured) {}
+
   @Override
   public PeerRun measure(Workload workload, int repetition) throws IOException {
     return measure(
-        workload, repetition, "--time=" + options.warmUpSeconds, "--time=" + options.seconds);
+        workload,
+        repetition,
+        "--time=" + options.warmUpSeconds(workload),
+        "--time=" + options.seconds);
   }
 
   /** The lengths of the warm-up and of the run are options of pgbench. */
   PeerRun measure(Workload workload, int repetition, String warmUp, String length)
       throws IOException {
-    PgBenchOutput measured;
-    PgBenchLog latencies;
-    try (PostgresServer server = PostgresServer.start(programs, folder)) {
-      prepare(server, workload);
-      Path script = folder.resolve("script.sql");
-      Files.writeString(
-          script, PostgresServer.resource(workload.batched() ? "batched.sql" : "single.sql"));
-      PgBenchOutput warm =
-          load(server, workload, script, warmUp, List.of("--random-seed=" + seed(0)));
-      // Avoid a checkpoint during the run: after one, every changed page is first written to the
-      // log completely.
-      measured =
-          load(
-              server,
-              workload,
-              script,
-              length,
-              List.of(
-                  "--random-seed=" + seed(repetition),
-                  "--log",
-                  "--log-prefix=" + folder.resolve(LOG)));
-      latencies = PgBenchLog.read(folder, LOG);
-      check(server, workload, warm, measured);
-    }
+    Load load = new Load(workload, repetition, warmUp, length);
+    PgBenchOutput measured = workload.replicated() ? onThreeServers(load) : onOneServer(load);
+    PgBenchLog latencies = PgBenchLog.read(folder, LOG);
     FileTree.remove(folder);
     return new PeerRun(
         Peer.POSTGRESQL,
@@ -67,6 +52,53 @@ record PostgresPeer(CompareOptions options, long seed, PostgresPrograms programs
         latencies.percentileMs(50),
         latencies.percentileMs(99),
         connections(workload));
+  }
+
+  private PgBenchOutput onOneServer(Load load) throws IOException {
+    try (PostgresServer server = PostgresServer.start(programs, folder)) {
+      prepare(server, load.workload);
+      String script =
+          PostgresServer.resource(load.workload.batched() ? "batched.sql" : "single.sql");
+      Outputs outputs = drive(load, server.connection(), script);
+      check(server, load.workload, outputs.warm, outputs.measured);
+      return outputs.measured;
+    }
+  }
+
+  private PgBenchOutput onThreeServers(Load load) throws IOException {
+    try (ReplicatedPostgres group = ReplicatedPostgres.start(programs, folder)) {
+      prepare(group.primary(), load.workload);
+      String script =
+          PostgresServer.resource("record-connection.sql") + PostgresServer.resource("single.sql");
+      Outputs outputs = drive(load, group.callersConnection(), script);
+      group.check();
+      check(group.primary(), load.workload, outputs.warm, outputs.measured);
+      for (PostgresServer standby : group.standbys()) {
+        check(standby, load.workload, outputs.warm, outputs.measured);
+      }
+      return outputs.measured;
+    }
+  }
+
+  /**
+   * No checkpoint separates the warm-up from the run: after one, every changed page is first
+   * written to the log completely.
+   */
+  private Outputs drive(Load load, String connection, String script) throws IOException {
+    String file = "--file=" + Files.writeString(folder.resolve("script.sql"), script);
+    PgBenchOutput warm =
+        pgbench(load.workload, connection, List.of(file, load.warmUp, "--random-seed=" + seed(0)));
+    PgBenchOutput measured =
+        pgbench(
+            load.workload,
+            connection,
+            List.of(
+                file,
+                load.length,
+                "--random-seed=" + seed(load.repetition),
+                "--log",
+                "--log-prefix=" + folder.resolve(LOG)));
+    return new Outputs(warm, measured);
   }
 
   private static void prepare(PostgresServer server, Workload workload) throws IOException {
@@ -86,8 +118,7 @@ record PostgresPeer(CompareOptions options, long seed, PostgresPrograms programs
     return workload.batched() ? CONNECTIONS_BATCHED : CONNECTIONS_SINGLE;
   }
 
-  private PgBenchOutput load(
-      PostgresServer server, Workload workload, Path script, String length, List<String> more)
+  private PgBenchOutput pgbench(Workload workload, String connection, List<String> more)
       throws IOException {
     int connections = connections(workload);
     int threads = Math.min(connections, Runtime.getRuntime().availableProcessors());
@@ -95,17 +126,13 @@ record PostgresPeer(CompareOptions options, long seed, PostgresPrograms programs
     arguments.addAll(more);
     arguments.addAll(
         List.of(
-            "--file=" + script,
+            "--define=recorded=0",
             "--define=rows=" + workload.rows(),
             "--define=accounts=" + workload.accounts(),
             "--client=" + connections,
             "--jobs=" + threads,
-            length,
-            "--host=" + server.host(),
-            "--username=postgres",
-            "postgres"));
-    return PgBenchOutput.of(
-        Programs.run(programs.command("pgbench", arguments).toArray(new String[0])));
+            connection));
+    return PgBenchOutput.of(programs.run("pgbench", arguments));
   }
 
   /**

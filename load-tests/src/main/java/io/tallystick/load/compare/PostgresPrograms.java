@@ -1,5 +1,6 @@
 package io.tallystick.load.compare;
 
+import io.tallystick.load.process.Programs;
 import io.tallystick.load.process.Required;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,13 +71,28 @@ record PostgresPrograms(Path bin, String user) {
     return words;
   }
 
+  /** Runs one of the programs, and returns its output. */
+  String run(String program, List<String> arguments) throws IOException {
+    return Programs.run(command(program, arguments).toArray(new String[0]));
+  }
+
   /** Creates a folder owned by the programs' user. */
   void makeFolder(Path folder) throws IOException {
     Files.createDirectories(folder);
-    if (!user.isEmpty()) {
-      UserPrincipal owner =
-          folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(user);
-      Files.setOwner(folder, owner);
+    own(folder);
+  }
+
+  /** Gives a folder and its contents to the programs' user. */
+  void own(Path folder) throws IOException {
+    if (user.isEmpty()) {
+      return;
+    }
+    UserPrincipal owner =
+        folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(user);
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.toList()) {
+        Files.setOwner(file, owner);
+      }
     }
   }
 

@@ -9,16 +9,16 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A separate PostgreSQL in a new folder, with the settings of {@code compare/postgresql.conf}. It
- * only listens on a socket in that folder, so it uses no port and is not accessible to others.
+ * A separate PostgreSQL in a new folder, with the settings of {@code compare/postgresql.conf}.
+ * Unless further settings open a port, it only listens on a socket in a folder of its own.
  */
 final class PostgresServer implements AutoCloseable {
   private static final String SUPERUSER = "postgres";
+  private static final int DEFAULT_PORT = 5432;
   private static final long READY_MS_MAX = 60_000;
   private static final long STOP_SECONDS_MAX = 120;
 
@@ -27,23 +27,36 @@ final class PostgresServer implements AutoCloseable {
 
   private final PostgresPrograms programs;
   private final Path sockets;
+  private final int port;
   private final Path log;
   private final Process process;
   private final Thread onExit = new Thread(this::abandon, "kill-postgresql");
 
-  private PostgresServer(PostgresPrograms programs, Path sockets, Path log, Process process) {
+  private PostgresServer(
+      PostgresPrograms programs, Path sockets, int port, Path log, Process process) {
     this.programs = programs;
     this.sockets = sockets;
+    this.port = port;
     this.log = log;
     this.process = process;
   }
 
   /** Creates a database cluster in a new folder and starts it. */
   static PostgresServer start(PostgresPrograms programs, Path folder) throws IOException {
+    initialise(programs, folder);
+    return launch(programs, folder, DEFAULT_PORT, "");
+  }
+
+  /** The data directory of the server in this folder. */
+  static Path data(Path folder) {
+    return folder.resolve("data");
+  }
+
+  /** Creates a database cluster in a new folder, and returns its data directory. */
+  static Path initialise(PostgresPrograms programs, Path folder) throws IOException {
     programs.makeFolder(folder);
-    Path data = folder.resolve("data");
-    run(
-        programs,
+    Path data = data(folder);
+    programs.run(
         "initdb",
         List.of(
             "--pgdata=" + data,
@@ -51,6 +64,17 @@ final class PostgresServer implements AutoCloseable {
             "--encoding=UTF8",
             "--auth=trust",
             "--username=" + SUPERUSER));
+    return data;
+  }
+
+  /**
+   * Starts the database cluster in a folder.
+   *
+   * @param settings lines that override those of {@code postgresql.conf}
+   */
+  static PostgresServer launch(PostgresPrograms programs, Path folder, int port, String settings)
+      throws IOException {
+    Path data = data(folder);
     Path sockets = Files.createTempDirectory("pg");
     Required.that(
         sockets.toString().length() <= SOCKET_FOLDER_CHARS_MAX,
@@ -59,7 +83,9 @@ final class PostgresServer implements AutoCloseable {
     programs.makeFolder(sockets);
     Files.writeString(
         data.resolve("postgresql.conf"),
-        resource("postgresql.conf") + "unix_socket_directories = '" + sockets + "'\n");
+        resource("postgresql.conf")
+            + settings
+            + "port = %s\nunix_socket_directories = '%s'\n".formatted(port, sockets));
     Path log = folder.resolve("postgresql.log");
     Process process =
         new ProcessBuilder(programs.command("postgres", List.of("-D", data.toString())))
@@ -67,7 +93,7 @@ final class PostgresServer implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();
-    PostgresServer server = new PostgresServer(programs, sockets, log, process);
+    PostgresServer server = new PostgresServer(programs, sockets, port, log, process);
     Runtime.getRuntime().addShutdownHook(server.onExit);
     server.awaitReady();
     return server;
@@ -75,16 +101,18 @@ final class PostgresServer implements AutoCloseable {
 
   private void awaitReady() {
     boolean ready =
-        Waiting.until(() -> !process.isAlive() || answers(), READY_MS_MAX) && process.isAlive();
+        Waiting.until(() -> !process.isAlive() || returns("SELECT 1", "1"), READY_MS_MAX)
+            && process.isAlive();
     if (!ready) {
       kill();
       throw Required.failed("postgresql_not_ready", "PostgreSQL did not start; see " + log);
     }
   }
 
-  private boolean answers() {
+  /** False also while the server accepts no connections. */
+  boolean returns(String statement, String result) {
     try {
-      return query("SELECT 1").equals("1");
+      return query(statement).equals(result);
     } catch (IOException notYet) {
       return false;
     }
@@ -95,25 +123,16 @@ final class PostgresServer implements AutoCloseable {
    * PostgreSQL's error message.
    */
   String query(String statement) throws IOException {
-    return run(
-            programs,
+    return programs
+        .run(
             "psql",
-            List.of("-X", "-q", "-A", "-t", "-v", "ON_ERROR_STOP=1", "-h", host(), "-c", statement))
+            List.of("-X", "-q", "-A", "-t", "-v", "ON_ERROR_STOP=1", "-c", statement, connection()))
         .strip();
   }
 
-  /** The socket's folder, in the form that PostgreSQL's programs accept as host. */
-  String host() {
-    return sockets.toString();
-  }
-
-  private static String run(PostgresPrograms programs, String program, List<String> arguments)
-      throws IOException {
-    List<String> words = new ArrayList<>(programs.command(program, arguments));
-    if (!program.equals("initdb")) {
-      words.addAll(List.of("-U", SUPERUSER, "postgres"));
-    }
-    return Programs.run(words.toArray(new String[0]));
+  /** The connection string for its socket. */
+  String connection() {
+    return "host='%s' port=%s user=%s dbname=postgres".formatted(sockets, port, SUPERUSER);
   }
 
   /** Reads a file of {@code compare/} from the class path. */

@@ -28,6 +28,12 @@ record TigerBeetlePeer(CompareOptions options, long seed, Path program, Path fol
 
   private static final long FIRST_SINGLE = 5_000;
 
+  /** It has no TLS. */
+  @Override
+  public boolean supports(Workload workload) {
+    return !workload.replicated();
+  }
+
   @Override
   public PeerRun measure(Workload workload, int repetition) throws IOException {
     Files.createDirectories(folder);

@@ -9,7 +9,9 @@ enum Workload {
   BATCHED_UNIFORM("bulk-uniform", 8_190, 10_000),
   BATCHED_HOT("bulk-hot-pair", 8_190, 2),
   SINGLE_UNIFORM("json-single", 1, 10_000),
-  SINGLE_HOT("json-single", 1, 2);
+  SINGLE_HOT("json-single", 1, 2),
+  /** Three servers, of which two must have a transfer on disk; TLS with client certificates. */
+  PRODUCTION_SINGLE("production-single", 1, 10_000);
 
   private final String scenario;
   private final int rows;
@@ -29,9 +31,10 @@ enum Workload {
   String title() {
     return String.format(
         Locale.ROOT,
-        "%s, %s",
+        "%s, %s%s",
         batched() ? String.format(Locale.ROOT, "%,d a request", rows) : "one a request",
-        hot() ? "one hot pair" : String.format(Locale.ROOT, "%,d accounts", accounts));
+        hot() ? "one hot pair" : String.format(Locale.ROOT, "%,d accounts", accounts),
+        replicated() ? ", three servers, TLS" : "");
   }
 
   /** The load driver's scenario. */
@@ -51,6 +54,10 @@ enum Workload {
 
   boolean batched() {
     return rows > 1;
+  }
+
+  boolean replicated() {
+    return this == PRODUCTION_SINGLE;
   }
 
   boolean hot() {

@@ -5,14 +5,13 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Launcher;
 import io.tallystick.base.process.NodeProcess;
 import io.tallystick.config.tls.ClientTls;
-import io.tallystick.config.tls.DevCertificates;
+import io.tallystick.load.process.GroupCertificates;
 import io.tallystick.load.process.GroupPlan;
 import io.tallystick.load.process.Network;
 import io.tallystick.load.process.NodeGroup;
 import io.tallystick.load.process.RunFiles;
 import io.tallystick.load.process.RunFolder;
 import io.tallystick.protocol.key.KeyFile;
-import io.tallystick.protocol.key.PublicKeyInfo;
 import io.tallystick.protocol.key.SigningKey;
 import java.io.IOException;
 import java.net.URI;
@@ -91,7 +90,7 @@ final class OwnServer implements AutoCloseable {
     if (options.signed() || options.byCertificate) {
       plan = plan.signedBy(operator);
       if (options.startsWithTls()) {
-        createCertificates(operator);
+        tls = GroupCertificates.create(folder.resolve("tls"), operator);
         plan = plan.over(tls);
       }
     }
@@ -102,16 +101,6 @@ final class OwnServer implements AutoCloseable {
             Network.LOOPBACK,
             !options.temporary.withoutCassandra,
             Optional.ofNullable(options.temporary.config));
-  }
-
-  /** Creates the folder that {@link GroupPlan#over} requires. */
-  private void createCertificates(SigningKey operator) throws IOException {
-    tls = folder.resolve("tls");
-    DevCertificates certificates = new DevCertificates();
-    certificates.make(tls, 1, List.of());
-    KeyFile.write(tls.resolve("tls.key"), operator);
-    certificates.issue(
-        tls, PublicKeyInfo.of(operator.publicKey()), "operator", tls.resolve("tls.crt"));
   }
 
   /**

@@ -8,6 +8,7 @@ import io.tallystick.base.TallystickException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,32 @@ final class PostgresPeerTest {
     assertThat(run.settledPerSecond()).isPositive();
     assertThat(run.p50Ms()).isPositive().isLessThanOrEqualTo(run.p99Ms());
     assertThat(folder.resolve("pg")).as("removed").doesNotExist();
+  }
+
+  @Test
+  void theReplicatedRunIsRefusedWithoutCertificatesOrWithoutBothStandbys() throws Exception {
+    try (ReplicatedPostgres group = ReplicatedPostgres.start(programs, folder.resolve("pg"))) {
+      String record =
+          "INSERT INTO connections SELECT ssl, version, client_dn FROM pg_stat_ssl"
+              + " WHERE pid = pg_backend_pid()";
+      String caller = group.callersConnection();
+      assertThatThrownBy(
+              () -> programs.run("psql", List.of("-c", record, caller + " sslcert=none")))
+          .hasMessageContaining("requires a valid client certificate");
+      assertThatThrownBy(
+              () -> programs.run("psql", List.of("-c", record, caller + " sslmode=disable")))
+          .hasMessageContaining("no pg_hba.conf entry");
+      programs.run("psql", List.of("-c", record, caller));
+      group.check();
+
+      group.primary().query(record);
+      assertThatThrownBy(group::check).hasMessageContaining("the callers' connections");
+
+      group
+          .primary()
+          .query("SELECT pg_terminate_backend(min(pid), 60000) FROM pg_stat_replication");
+      assertThatThrownBy(group::check).hasMessageContaining("the standbys");
+    }
   }
 
   @Test
