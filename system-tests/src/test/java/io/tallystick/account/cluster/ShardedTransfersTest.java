@@ -20,6 +20,7 @@ import io.tallystick.account.actor.OrdinaryAccounts;
 import io.tallystick.account.cluster.TransferBundle.Item;
 import io.tallystick.account.cluster.TransferBundle.Transfer;
 import io.tallystick.account.guard.GuardSettings;
+import io.tallystick.cluster.outbox.Outboxes;
 import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.protocol.Id;
 import java.time.Duration;
@@ -43,7 +44,9 @@ class ShardedTransfersTest {
   private static final int FIRST = 100;
   private static final int ACCOUNTS = 60;
   private static final int IN_FLIGHT_MAX = 6;
-  private static final ShardingSettings SHARDED = new ShardingSettings(true, 3_000);
+
+  /** No node counts as lost, however busy the machine is. */
+  private static final ShardingSettings SHARDED = new ShardingSettings(true, 600_000);
 
   private final TestLedger ledger = new TestLedger();
   private final List<ActorNode> nodes = new ArrayList<>();
@@ -78,8 +81,12 @@ class ShardedTransfersTest {
   }
 
   private void start(int count) {
+    start(count, SHARDED);
+  }
+
+  private void start(int count, ShardingSettings sharding) {
     for (int i = 0; i < count; i++) {
-      add(SHARDED, 1_000);
+      add(sharding, 1_000);
     }
     awaitBalance();
   }
@@ -92,33 +99,33 @@ class ShardedTransfersTest {
     return node.pay(account, transfers.incrementAndGet());
   }
 
-  /** Returns whether all settled. One that is late for a handoff has an unknown outcome. */
-  private boolean payFromEveryAccount(ActorNode node) {
+  private List<String> resultsFromEveryAccount(ActorNode node) {
     var answers = accounts.stream().map(account -> pay(node, account)).toList();
-    List<String> results = answers.stream().map(CompletableFuture::join).toList();
-    assertThat(results).isSubsetOf("created", Accounts.SENT_TO_ACTOR);
-    return results.stream().allMatch("created"::equals);
+    return answers.stream().map(CompletableFuture::join).toList();
+  }
+
+  private void payFromEveryAccount(ActorNode node) {
+    assertThat(resultsFromEveryAccount(node)).containsOnly("created");
   }
 
   private long bypassed() {
     return nodes.stream().mapToLong(node -> node.stats.bypassed()).sum();
   }
 
-  /** Sends transfers until every node has its share of the shards. */
+  private boolean isBalanced() {
+    return nodes.stream()
+        .allMatch(node -> shards(node, "account").getShards().size() == 6 / nodes.size());
+  }
+
+  /** Waits until every node has its share of the shards, and all transfers pass their actors. */
   private void awaitBalance() {
-    Awaitility.await()
-        .atMost(ActorNode.PATIENCE)
-        .pollInterval(Duration.ofMillis(5))
-        .until(
-            () -> {
-              boolean balanced =
-                  nodes.stream()
-                      .allMatch(
-                          node -> shards(node, "account").getShards().size() == 6 / nodes.size());
-              long before = bypassed();
-              boolean settled = nodes.stream().allMatch(this::payFromEveryAccount);
-              return balanced && settled && bypassed() == before;
-            });
+    await(this::isBalanced);
+    await(
+        () -> {
+          long before = bypassed();
+          nodes.forEach(this::payFromEveryAccount);
+          return bypassed() == before;
+        });
   }
 
   private static ShardRegion.CurrentShardRegionState shards(ActorNode node, String type) {
@@ -153,7 +160,11 @@ class ShardedTransfersTest {
     Callable<Boolean> bypassesHost =
         () -> {
           long before = host.stats.passed();
-          return payFromEveryAccount(caller) && host.stats.passed() == before;
+          // Transfers that are in flight when their node becomes unreachable have no known outcome.
+          List<String> results = resultsFromEveryAccount(caller);
+          assertThat(results)
+              .isSubsetOf("created", caller.silent.isEmpty() ? "created" : Accounts.SENT_TO_ACTOR);
+          return host.stats.passed() == before;
         };
 
     host.forwards = false;
@@ -162,6 +173,7 @@ class ShardedTransfersTest {
     await(() -> !bypassesHost.call());
     caller.silent = Set.of(host.address());
     await(bypassesHost);
+    payFromEveryAccount(caller);
   }
 
   @Test
@@ -182,25 +194,42 @@ class ShardedTransfersTest {
     assertThat(nodes).map(node -> pay(node, account).join()).containsOnly("created");
   }
 
+  /**
+   * Akka drops what reaches a shard in the first milliseconds of its handoff, so every node sends
+   * without a break from the moment it starts, while five shards move.
+   */
   @Test
-  void transfersBypassAShardThatIsBeingHandedOffAndANodeThatIsStopping() {
+  void noTransferIsLostWhileShardsAreHandedOffAndANodeStops() throws InterruptedException {
     start(1);
-    long bypassed = nodes.get(0).stats.bypassed();
-    ActorNode second = add(SHARDED, 1_000);
-    awaitBalance();
-    assertThat(nodes.get(0).stats.bypassed()).isGreaterThan(bypassed);
+    ActorNode first = nodes.get(0);
+    long bypassed = first.stats.bypassed();
+    try (SteadyLoad load = new SteadyLoad()) {
+      load.add(() -> resultsFromEveryAccount(first));
+      for (int joined = 0; joined < 2; joined++) {
+        ActorNode node = add(SHARDED, 1_000);
+        load.add(() -> resultsFromEveryAccount(node));
+        await(() -> isBalanced() && node.stats.passed() > 0);
+      }
+      long bypassedInHandoffs = first.stats.bypassed() - bypassed;
 
-    second.actors.close();
-    await(
-        () -> {
-          long passed = second.stats.passed();
-          return payFromEveryAccount(nodes.get(0)) && second.stats.passed() == passed;
-        });
+      ActorNode stopping = nodes.get(2);
+      stopping.actors.close();
+      await(
+          () -> {
+            long passed = stopping.stats.passed();
+            payFromEveryAccount(first);
+            return stopping.stats.passed() == passed;
+          });
+
+      assertThat(load.finish()).containsOnlyKeys("created");
+      assertThat(bypassedInHandoffs).isPositive();
+    }
+    assertThat(accounts.stream().mapToLong(ledger::debited).sum()).isEqualTo(transfers.get());
   }
 
   @Test
   void aTransferSentToALostNodeIsNotSubmittedAgainAndLaterOnesBypassItsActor() {
-    start(2);
+    start(2, new ShardingSettings(true, 3_000));
     ActorNode survivor = nodes.get(0);
     ActorNode lost = nodes.get(1);
     Id account = accountOn(lost);
@@ -213,7 +242,7 @@ class ShardedTransfersTest {
 
     assertThat(sent.join()).isEqualTo(Accounts.SENT_TO_ACTOR);
     assertThat(ledger.debited(account)).isEqualTo(debited);
-    assertThat(payFromEveryAccount(survivor)).isTrue();
+    payFromEveryAccount(survivor);
   }
 
   @Test
@@ -246,6 +275,8 @@ class ShardedTransfersTest {
   private List<TransferBundle> addListener() {
     List<TransferBundle> received = new CopyOnWriteArrayList<>();
     ActorNode listener = add();
+    // Unpacks messages that arrive together.
+    Outboxes.onReplica(listener.system, peer -> true);
     listener.system.systemActorOf(
         Behaviors.<TransferBundle>receiveMessage(
             bundle -> {
@@ -264,7 +295,7 @@ class ShardedTransfersTest {
     List<TransferBundle> received = addListener();
 
     Awaitility.await().during(Duration.ofSeconds(1)).until(received::isEmpty);
-    assertThat(payFromEveryAccount(node)).isTrue();
+    payFromEveryAccount(node);
     assertThat(node.stats.bypassed()).isEqualTo(ACCOUNTS);
 
     node.format = GroupFormat.NEWEST;
