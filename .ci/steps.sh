@@ -51,7 +51,7 @@ run_tests() {
   shift 2
   # A test skips if its program is missing, unless the program is listed here.
   PATH=$PATH:$PWD/target/seaweedfs/bin:$PWD/target/promtool/usr/bin \
-    "${maven[@]}" "-Dtier=$tags" "-Dtest=$classes" "-Drequired.programs=chromium,faketime,promtool,weed" "$@" test
+    "${maven[@]}" "-Dtier=$tags" "-Dtest=$classes" "-Drequired.programs=cc,chromium,faketime,promtool,weed" "$@" test
 }
 
 # Arguments: the tier, options for Maven.
