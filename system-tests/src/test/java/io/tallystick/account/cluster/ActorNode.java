@@ -1,5 +1,7 @@
 package io.tallystick.account.cluster;
 
+import io.tallystick.settlement.ReturnPath;
+import java.util.function.BiFunction;
 import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
@@ -72,6 +74,12 @@ final class ActorNode implements AccountEngine, Connectivity {
   volatile int format = GroupFormat.NEWEST;
   volatile boolean forwards = true;
   volatile Set<Address> silent = Set.of();
+  final PeerLinks links = new PeerLinks(this, Outboxes.onReplica(system, peer -> true));
+
+  /** What becomes of the outcome of a transfer that has a return path. */
+  volatile BiFunction<ReturnPath, Outcome, CompletionStage<Outcome>> returns =
+      (path, outcome) -> CompletableFuture.completedStage(outcome);
+
   ShardedAccounts actors;
 
   ActorNode(TestLedger ledger) {
@@ -90,7 +98,7 @@ final class ActorNode implements AccountEngine, Connectivity {
             new MemoryJournal(),
             settings,
             sharding,
-            new PeerLinks(this, Outboxes.onReplica(system, peer -> true)),
+            links,
             stats);
   }
 
@@ -147,6 +155,12 @@ final class ActorNode implements AccountEngine, Connectivity {
   @Override
   public CompletionStage<Outcome> submit(Body body, long deadlineNanos) {
     return engine.submit(body, deadlineNanos);
+  }
+
+  @Override
+  public CompletionStage<Outcome> submit(Body body, long deadlineNanos, ReturnPath path) {
+    CompletionStage<Outcome> settled = submit(body, deadlineNanos);
+    return path == null ? settled : settled.thenCompose(outcome -> returns.apply(path, outcome));
   }
 
   @Override

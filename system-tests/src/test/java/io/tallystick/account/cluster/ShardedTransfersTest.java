@@ -2,6 +2,8 @@ package io.tallystick.account.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.settlement.Outcome;
+import java.util.concurrent.TimeoutException;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.Props;
@@ -192,6 +194,42 @@ class ShardedTransfersTest {
     nodes.forEach(node -> node.engine.resume());
     assertThat(inFlight).map(CompletableFuture::join).containsOnly("created");
     assertThat(nodes).map(node -> pay(node, account).join()).containsOnly("created");
+  }
+
+  @Test
+  void aCallerGetsItsResponseWhetherTheLeadersOrTheNoticeIsLost() {
+    start(3);
+    ActorNode caller = nodes.get(0);
+    ActorNode host = nodes.get(1);
+    ActorNode leader = nodes.get(2);
+    Id account = accountOn(host);
+    List<Boolean> sentDirectly = new CopyOnWriteArrayList<>();
+
+    host.returns =
+        (path, outcome) -> {
+          path.markTaken();
+          return CompletableFuture.completedStage(outcome);
+        };
+    assertThat(pay(caller, account).join()).as("without the leader's").isEqualTo("created");
+
+    CompletableFuture<Outcome> notice = new CompletableFuture<>();
+    host.returns =
+        (path, outcome) -> {
+          sentDirectly.add(leader.links.directAnswers().send(path, outcome));
+          return notice;
+        };
+    assertThat(pay(caller, account).join()).as("without the notice").isEqualTo("created");
+    await(() -> sentDirectly.size() == 1 && notice.getNumberOfDependents() > 0);
+    notice.completeExceptionally(new TimeoutException());
+
+    leader.silent = Set.of(caller.address());
+    host.returns =
+        (path, outcome) -> {
+          sentDirectly.add(leader.links.directAnswers().send(path, outcome));
+          return CompletableFuture.completedStage(outcome);
+        };
+    assertThat(pay(caller, account).join()).as("beside a broken link").isEqualTo("created");
+    assertThat(sentDirectly).containsExactly(true, false);
   }
 
   /**

@@ -19,7 +19,8 @@ public final class DirectAnswers {
     route = newRoute;
   }
 
-  boolean send(ReturnPath path, Outcome outcome) {
+  /** See {@link Route#send}. */
+  public boolean send(ReturnPath path, Outcome outcome) {
     return route.send(path, outcome);
   }
 }

@@ -1,5 +1,6 @@
 package io.tallystick.cluster.forward;
 
+import java.util.function.BiConsumer;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
@@ -224,29 +225,34 @@ public final class ForwardedIntake implements AutoCloseable {
     private Answerer create(Key key) {
       String system = key.address + "/system/";
       ActorRef<ForwardMessage> ordinary = resolver.resolveActorRef(system + settings.answersName());
-      return new Answerer(
+      ActorRef<ForwardMessage> large = resolver.resolveActorRef(system + settings.largeAnswersName());
+      if (!key.bundled) {
+        // Gateways come and go, and an outbox is kept for good.
+        return new Answerer((response, wait) -> ordinary.tell(response), large);
+      }
+      Bundler<ForwardMessage> bundler =
           new Bundler<>(
               outboxes.to(ordinary, Lane.ORDINARY),
               ordinary,
               ForwardCodec::bytesMax,
-              all -> key.bundled ? List.of(new Bundle(all)) : all),
-          resolver.resolveActorRef(system + settings.largeAnswersName()));
+              all -> List.of(new Bundle(all)));
+      return new Answerer(bundler::add, large);
     }
   }
 
   /** Sends responses to one node. */
-  private record Answerer(Bundler<ForwardMessage> ordinary, ActorRef<ForwardMessage> large) {
+  private record Answerer(BiConsumer<ForwardMessage, Wait> ordinary, ActorRef<ForwardMessage> large) {
     void answer(Answer answer) {
       if (OutcomeCodec.bytesMax(answer.outcome()) <= ForwardSettings.ORDINARY_BYTES_MAX) {
         // No caller waits for an answer that was passed on: it only ends the sender's wait.
-        ordinary.add(answer, answer.passedOn() ? Wait.NEXT_MESSAGE : Wait.NONE);
+        ordinary.accept(answer, answer.passedOn() ? Wait.NEXT_MESSAGE : Wait.NONE);
       } else {
         large.tell(answer);
       }
     }
 
     void refuse(ForwardMessage forward, TallystickException reason) {
-      ordinary.add(
+      ordinary.accept(
           new ForwardMessage.Refusal(forward.sender(), forward.sequence(), reason), Wait.NONE);
     }
   }

@@ -40,7 +40,7 @@ public final class RaftOutboxes implements ArteryTransport.Sender {
   @Override
   public void send(ActorRef<RaftEnvelope> receiver, RaftEnvelope envelope) {
     RaftMessage message = envelope.message();
-    if (message instanceof AppendRequest request && request.entries().isEmpty()) {
+    if (lacksEntries(envelope)) {
       bundler(receiver, Lane.LARGE).add(envelope, Wait.NEXT_MESSAGE);
       outboxes.beginRound();
     } else if (message instanceof AppendRequest request) {
@@ -72,7 +72,16 @@ public final class RaftOutboxes implements ArteryTransport.Sender {
         receiver,
         first ->
             new Bundler<>(
-                outboxes.to(receiver, lane), receiver, RaftEnvelope::bytes, RaftOutboxes::joined));
+                outboxes.to(receiver, lane), receiver, RaftOutboxes::addedBytes, RaftOutboxes::joined));
+  }
+
+  private static boolean lacksEntries(RaftEnvelope envelope) {
+    return envelope.message() instanceof AppendRequest request && request.entries().isEmpty();
+  }
+
+  /** A request without entries adds nothing to the one that it is joined to. */
+  private static int addedBytes(RaftEnvelope envelope) {
+    return lacksEntries(envelope) ? 0 : envelope.bytes();
   }
 
   /**

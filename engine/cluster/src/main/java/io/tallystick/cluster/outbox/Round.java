@@ -24,6 +24,11 @@ final class Round {
       this.bundler = bundler;
     }
 
+    /** Items without a size travel even with a large one. */
+    boolean hasRoomFor(int more) {
+      return bytes == 0 || bytes + more <= Bundler.BYTES_MAX;
+    }
+
     List<Parcel> pack() {
       return bundler.pack(items);
     }
@@ -42,7 +47,7 @@ final class Round {
   @SuppressWarnings("unchecked") // A bundle has the type of its bundler.
   private <T> Bundle<T> withRoom(Bundler<T> bundler, int bytes) {
     Bundle<?> last = isEmpty() ? null : bundles.get(bundles.size() - 1);
-    if (last != null && last.bundler == bundler && last.bytes + bytes <= Bundler.BYTES_MAX) {
+    if (last != null && last.bundler == bundler && last.hasRoomFor(bytes)) {
       return (Bundle<T>) last;
     }
     Bundle<T> next = new Bundle<>(bundler);

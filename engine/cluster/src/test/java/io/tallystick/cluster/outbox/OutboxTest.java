@@ -96,6 +96,7 @@ class OutboxTest {
           30 30 30     | [[30, 30], [30]]
           1 900 2 3    | [[1], [900], [2 3]]
           900 901      | [[900], [901]]
+          0 900 0      | [[0 900], [0]]
           """)
   void waitingItemsTravelTogetherInOrderAndAreSplitAtTheFrame(String items, String packets) {
     Stream.of(items.split(" ")).forEach(item -> transfers.add(item, Wait.NONE));
