@@ -19,7 +19,7 @@ const CHARTS = [
   ['transfers', 'Transfers a second', 5, [['settled', 'transfers_per_second', rate]]],
   ['latency', 'Submission latency', 2000, [['median', 'latency_p50_us', millis], ['p99', 'latency_p99_us', millis]]],
   ['journal', 'Batches behind the settled ones', 5, [
-    ['not sealed', (one) => one.settled_height - one.sealed_height, count],
+    ['not sealed', (one) => Math.max(0, one.settled_height - one.sealed_height), count],
     ['not journalled', (one) => (one.journalled_height ? one.settled_height - one.journalled_height : null), count]]],
   ['holds', 'Open holds', 5, [['open', 'open_pending_transfers', count]]],
   ['heap', 'Heap in use', 1 << 20, [['heap', 'heap_used_bytes', bytes]]],
@@ -54,6 +54,7 @@ function chart([name, caption, least, lines], samples) {
 
 function newest(status, sample, isGateway) {
   const lag = status.settled_height - status.journalled_height;
+  const writesJournal = !['off', 'written by the leader'].includes(status.journal);
   const passing = [
     figure('transfers a second', sample ? rate(sample.transfers_per_second) : 'measuring'),
     figure('latency, p99', sample ? millis(sample.latency_p99_us) : 'measuring'),
@@ -61,7 +62,7 @@ function newest(status, sample, isGateway) {
   return isGateway ? passing : [
     ...passing,
     figure('batches settled', count(status.settled_height)),
-    status.journal === 'off' ? figure('journal', 'off') : figure('not journalled', count(lag), lag > 1000 ? 'warn' : null),
+    writesJournal ? figure('not journalled', count(lag), lag > 1000 ? 'warn' : null) : figure('journal', status.journal),
     figure('open holds', count(status.open_pending_transfers)),
     figure('accounts', count(status.accounts)),
   ];

@@ -1,7 +1,5 @@
 package io.tallystick.account.cluster;
 
-import io.tallystick.settlement.ReturnPath;
-import java.util.function.BiFunction;
 import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
@@ -28,6 +26,7 @@ import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferResult;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.Outcome;
+import io.tallystick.settlement.ReturnPath;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
@@ -35,6 +34,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import org.awaitility.Awaitility;
 
 /** An actor system with real remoting and sharding, whose engine is a {@link TestLedger}. */
@@ -92,14 +92,7 @@ final class ActorNode implements AccountEngine, Connectivity {
 
   void startActors(AccountSettings settings, ShardingSettings sharding) {
     actors =
-        new ShardedAccounts(
-            system,
-            this,
-            new MemoryJournal(),
-            settings,
-            sharding,
-            links,
-            stats);
+        new ShardedAccounts(system, this, new MemoryJournal(), settings, sharding, links, stats);
   }
 
   void join(ActorNode oldest) {

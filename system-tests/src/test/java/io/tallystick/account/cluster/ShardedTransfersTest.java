@@ -2,8 +2,6 @@ package io.tallystick.account.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.settlement.Outcome;
-import java.util.concurrent.TimeoutException;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.Props;
@@ -25,6 +23,7 @@ import io.tallystick.account.guard.GuardSettings;
 import io.tallystick.cluster.outbox.Outboxes;
 import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.protocol.Id;
+import io.tallystick.settlement.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +32,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
@@ -198,7 +198,10 @@ class ShardedTransfersTest {
 
   @Test
   void aCallerGetsItsResponseWhetherTheLeadersOrTheNoticeIsLost() {
-    start(3);
+    for (int i = 0; i < 3; i++) {
+      add().startActors(AccountSettings.defaults(), SHARDED);
+    }
+    awaitBalance();
     ActorNode caller = nodes.get(0);
     ActorNode host = nodes.get(1);
     ActorNode leader = nodes.get(2);

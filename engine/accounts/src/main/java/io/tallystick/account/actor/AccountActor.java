@@ -28,11 +28,11 @@ public final class AccountActor extends ExtensibleBehavior<AccountCommand> {
   private static final long RETRY_AFTER_MS = 200;
 
   /**
-   * A caller to whom the leader responds directly can send its next transfer before this actor has
-   * the outcome. Beyond this fraction of the limit, responses therefore pass the actor, so that
-   * transfers that have settled do not count against new ones.
+   * A caller to whom the leader responds directly can send its next transfer up to 10 ms before
+   * this actor has the outcome. With less room than this, responses therefore pass the actor, so
+   * that a transfer that has settled never causes a refusal. No account gets as many in that time.
    */
-  private static final int DIRECT_SHARE = 4;
+  static final int DIRECT_ROOM_MIN = 1_024;
 
   /** Interval at which a stopping actor checks for transfers in flight. */
   private static final Duration DRAIN_CHECK = Duration.ofMillis(10);
@@ -104,7 +104,7 @@ public final class AccountActor extends ExtensibleBehavior<AccountCommand> {
       submit.reply().failed(busy());
     } else {
       stats.pass();
-      boolean isFarFromLimit = inFlight.incrementAndGet() <= inFlightMax / DIRECT_SHARE;
+      boolean isFarFromLimit = inFlightMax - inFlight.incrementAndGet() >= DIRECT_ROOM_MIN;
       if (submit.deadlineNanos() - busyUntilNanos > 0) {
         busyUntilNanos = submit.deadlineNanos();
       }

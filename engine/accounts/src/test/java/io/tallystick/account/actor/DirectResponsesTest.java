@@ -20,8 +20,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
-/** An account's actor with a limit of 8, whose callers wait on another node. */
+/** An account's actor whose callers wait on another node. */
 class DirectResponsesTest {
+  private static final int LIMIT = AccountActor.DIRECT_ROOM_MIN + 2;
+
   private static final class Caller extends FutureReply {
     @Override
     public ReturnPath returnPath() {
@@ -41,27 +43,39 @@ class DirectResponsesTest {
         }
       };
   private final BehaviorTestKit<AccountCommand> actor =
-      BehaviorTestKit.create(AccountActor.create(engine, 8, new AccountActorStats()));
+      BehaviorTestKit.create(AccountActor.create(engine, LIMIT, new AccountActorStats()));
 
   private Caller pay() {
     Caller caller = new Caller();
-    long deadlineNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-    actor.run(
-        new AccountCommand.Submit(
-            TestLedger.transfer(TestLedger.DESK, 1, 1), deadlineNanos, caller));
+    actor.run(transfer(caller));
     return caller;
+  }
+
+  private static AccountCommand.Submit transfer(Caller caller) {
+    long deadlineNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+    return new AccountCommand.Submit(
+        TestLedger.transfer(TestLedger.DESK, 1, 1), deadlineNanos, caller);
   }
 
   @Test
   void theLimitCountsDirectResponsesAndNearItResponsesPassTheActor() {
-    for (int i = 0; i < 8; i++) {
+    for (int i = 0; i < LIMIT; i++) {
       assertThat(pay().answer()).isNotDone();
     }
-    assertThat(direct).containsExactly(true, true, false, false, false, false, false, false);
+    assertThat(direct.subList(0, 2)).containsOnly(true);
+    assertThat(direct.subList(2, LIMIT)).containsOnly(false);
     assertThat(pay().answer())
         .failsWithin(Duration.ZERO)
         .withThrowableThat()
         .withMessageContaining("too many transfers");
+  }
+
+  /** As many callers as the limit allows must never be refused. */
+  @Test
+  void withALowLimitEveryResponsePassesTheActor() {
+    BehaviorTestKit.create(AccountActor.create(engine, 8, new AccountActorStats()))
+        .run(transfer(new Caller()));
+    assertThat(direct).containsExactly(false);
   }
 
   @Test

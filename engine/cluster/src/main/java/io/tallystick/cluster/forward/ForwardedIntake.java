@@ -1,6 +1,5 @@
 package io.tallystick.cluster.forward;
 
-import java.util.function.BiConsumer;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
@@ -28,6 +27,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -225,7 +225,8 @@ public final class ForwardedIntake implements AutoCloseable {
     private Answerer create(Key key) {
       String system = key.address + "/system/";
       ActorRef<ForwardMessage> ordinary = resolver.resolveActorRef(system + settings.answersName());
-      ActorRef<ForwardMessage> large = resolver.resolveActorRef(system + settings.largeAnswersName());
+      ActorRef<ForwardMessage> large =
+          resolver.resolveActorRef(system + settings.largeAnswersName());
       if (!key.bundled) {
         // Gateways come and go, and an outbox is kept for good.
         return new Answerer((response, wait) -> ordinary.tell(response), large);
@@ -241,7 +242,8 @@ public final class ForwardedIntake implements AutoCloseable {
   }
 
   /** Sends responses to one node. */
-  private record Answerer(BiConsumer<ForwardMessage, Wait> ordinary, ActorRef<ForwardMessage> large) {
+  private record Answerer(
+      BiConsumer<ForwardMessage, Wait> ordinary, ActorRef<ForwardMessage> large) {
     void answer(Answer answer) {
       if (OutcomeCodec.bytesMax(answer.outcome()) <= ForwardSettings.ORDINARY_BYTES_MAX) {
         // No caller waits for an answer that was passed on: it only ends the sender's wait.

@@ -72,7 +72,10 @@ public final class RaftOutboxes implements ArteryTransport.Sender {
         receiver,
         first ->
             new Bundler<>(
-                outboxes.to(receiver, lane), receiver, RaftOutboxes::addedBytes, RaftOutboxes::joined));
+                outboxes.to(receiver, lane),
+                receiver,
+                RaftOutboxes::addedBytes,
+                RaftOutboxes::joined));
   }
 
   private static boolean lacksEntries(RaftEnvelope envelope) {
