@@ -1,5 +1,6 @@
 package io.tallystick.load.driver;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.load.common.ServerMetrics;
 import io.tallystick.load.common.Stages;
@@ -13,6 +14,9 @@ import java.util.function.Supplier;
  */
 final class StageWatch implements Runnable {
   private static final long EVERY_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  /** The first intervals are shorter, for a run that is cut short early. */
+  private static final long FIRST_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Supplier<ServerMetrics> metrics;
   private final Window window;
@@ -45,8 +49,8 @@ final class StageWatch implements Runnable {
       first = metrics.get();
       last = first;
     }
-    while (!window.over(due)) {
-      due += Math.min(EVERY_NANOS, window.endNanos() - due);
+    for (long step = FIRST_NANOS; !window.over(due); step = Math.min(2 * step, EVERY_NANOS)) {
+      due += Math.min(step, window.endNanos() - due);
       boolean goesOn = interruption.sleepUntil(due);
       ServerMetrics now = metrics.get();
       if (!interruption.isRequested() || readNodes(now) >= readNodes(last)) {
@@ -64,6 +68,11 @@ final class StageWatch implements Runnable {
 
   /** To be read after {@link #run} has ended. */
   ObjectNode stages() {
+    if (first.equals(last) && state.interruption().isRequested()) {
+      return JsonNodeFactory.instance
+          .objectNode()
+          .put("unavailable", "The run ended before the metrics were read again.");
+    }
     return Stages.between(first, last).json();
   }
 }

@@ -16,6 +16,9 @@ import java.util.function.ToDoubleFunction;
  * requests of other callers. A node that restarted or could not be read is left out and named.
  */
 public final class Stages {
+  /** Begins the note about a node whose times are not in the means. */
+  static final String LEFT_OUT = "Left out ";
+
   private static final double MS_PER_SECOND = 1_000;
 
   /** Four decimals keep a tenth of a microsecond. */
@@ -57,7 +60,7 @@ public final class Stages {
   public ObjectNode json() {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     List<String> notes = new ArrayList<>();
-    String leftOut = nodes.isEmpty() ? "" : "Left out ";
+    String leftOut = nodes.isEmpty() ? "" : LEFT_OUT;
     urlsByProblem.forEach(
         (problem, urls) -> notes.add(leftOut + String.join(", ", urls) + ": " + problem + "."));
     if (meanMs(Stage.RESPONSE.label()).isEmpty()) {

@@ -46,7 +46,10 @@ public final class StagesSection {
     return html.toString();
   }
 
-  /** The total and the largest stages as plain text, or the reason why they are unknown. */
+  /**
+   * The total and the largest stages and the nodes left out as plain text, or the reason why they
+   * are unknown.
+   */
   public static String line(JsonNode stages) {
     if (!stages.has("mean_ms")) {
       return "not available. " + reason(stages);
@@ -58,10 +61,17 @@ public final class StagesSection {
             .map(stage -> String.format(Locale.ROOT, "%s " + MS, stage.label(), ms(stages, stage)))
             .collect(Collectors.joining(", "));
     int nodes = stages.path("nodes").asInt();
+    StringBuilder leftOut = new StringBuilder();
+    for (JsonNode note : stages.path("notes")) {
+      if (note.asText().startsWith(Stages.LEFT_OUT)) {
+        leftOut.append(leftOut.isEmpty() ? ". " : " ").append(note.asText());
+      }
+    }
     return format(MS, stages.path("total_ms"))
         + (nodes == 1 ? " on 1 node" : " on " + nodes + " nodes")
         + "; largest: "
-        + largest;
+        + largest
+        + leftOut;
   }
 
   private static double ms(JsonNode stages, Stage stage) {

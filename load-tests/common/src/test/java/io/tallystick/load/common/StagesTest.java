@@ -71,6 +71,7 @@ final class StagesTest {
       assertThat(StagesSection.html(stages))
           .contains("Left out b: ", "1 node")
           .doesNotContain("<refused>");
+      assertThat(StagesSection.line(stages)).contains(" on 1 node", ". Left out b: ");
     }
   }
 
