@@ -111,6 +111,8 @@ class ShardedAccountsTest {
                 akka.loglevel = WARNING
                 akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                 akka.cluster.roles = [ledger]
+                # Shards are then shared from the start. A command that meets a handoff has no known outcome.
+                akka.cluster.min-nr-of-members = 2
                 akka.cluster.seed-node-timeout = 500ms
                 akka.coordinated-shutdown.run-by-jvm-shutdown-hook = off
                 akka.coordinated-shutdown.exit-jvm = off

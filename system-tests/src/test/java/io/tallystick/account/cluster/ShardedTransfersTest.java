@@ -20,7 +20,6 @@ import io.tallystick.account.actor.OrdinaryAccounts;
 import io.tallystick.account.cluster.TransferBundle.Item;
 import io.tallystick.account.cluster.TransferBundle.Transfer;
 import io.tallystick.account.guard.GuardSettings;
-import io.tallystick.cluster.outbox.Outboxes;
 import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.protocol.Id;
 import io.tallystick.settlement.Outcome;
@@ -316,8 +315,6 @@ class ShardedTransfersTest {
   private List<TransferBundle> addListener() {
     List<TransferBundle> received = new CopyOnWriteArrayList<>();
     ActorNode listener = add();
-    // Unpacks messages that arrive together.
-    Outboxes.onReplica(listener.system, peer -> true);
     listener.system.systemActorOf(
         Behaviors.<TransferBundle>receiveMessage(
             bundle -> {
