@@ -112,7 +112,7 @@ class ShardedAccountsTest {
                 akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                 akka.cluster.roles = [ledger]
                 # Shards are then shared from the start. A command that meets a handoff has no known outcome.
-                akka.cluster.min-nr-of-members = 2
+                akka.cluster.role.ledger.min-nr-of-members = 2
                 akka.cluster.seed-node-timeout = 500ms
                 akka.coordinated-shutdown.run-by-jvm-shutdown-hook = off
                 akka.coordinated-shutdown.exit-jvm = off
