@@ -7,7 +7,6 @@ final class CommitTime {
   /** At 11,000 requests a second, half of it took 1.5 times the CPU time and twice the p99. */
   static final long SPACING_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
 
-  /** Where commits are slower, as between distant sites, two are in flight at once. */
   static final long SPACING_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(4);
 
   /** The callers of a batch need about as long again to send their next requests. */

@@ -100,11 +100,16 @@ public final class ProposalsInFlight {
     return recent.expected();
   }
 
-  /** Under load, the spacing ends early once the expected callers wait and nothing is in flight. */
+  /**
+   * Under load, a small proposal waits for the one in flight, and then for the expected callers. A
+   * second one joins the flight only if commits are slow, as between distant sites.
+   */
   private synchronized long spacingLeftNanos(long waitingCallers) {
-    return recent.isUnderLoad() && (waitingCallers < recent.expected() || !waiting.isEmpty())
-        ? departedNanos + commits.spacingNanos() - nanoTime.getAsLong()
-        : 0;
+    if (!recent.isUnderLoad() || (waiting.isEmpty() && waitingCallers >= recent.expected())) {
+      return 0;
+    }
+    long spacings = waiting.isEmpty() ? 1 : 2;
+    return departedNanos + spacings * commits.spacingNanos() - nanoTime.getAsLong();
   }
 
   private synchronized void awaitArrival() throws InterruptedException {

@@ -128,7 +128,9 @@ class ProposalsInFlightTest {
   void underLoadASecondSmallProposalKeepsItsDistanceHoweverManyCallersWait() {
     board(10);
     assertThat(flight.isTurn(1, 50)).isFalse();
-    nanoTime.addAndGet(CommitTime.SPACING_NANOS_MAX);
+    nanoTime.addAndGet(2 * CommitTime.SPACING_NANOS_MIN - 1);
+    assertThat(flight.isTurn(1, 50)).isFalse();
+    nanoTime.addAndGet(1);
     assertThat(flight.isTurn(1, 1)).isTrue();
   }
 
