@@ -40,6 +40,11 @@ public final class RequestTimes {
     engine = times;
   }
 
+  /** Whether the request has settled transfers whose times are known. */
+  boolean isSettled() {
+    return engine != null;
+  }
+
   /**
    * The time in each stage, in the order of {@link Stage#OF_REQUEST}; they add up to the request's
    * time. The way to the actor is what remains of the time until the leader applied the transfers.
@@ -47,7 +52,7 @@ public final class RequestTimes {
    * @return empty if the request settled no transfers, or if its stages are unknown
    */
   Optional<long[]> stages(long endNanos, ClockReading.Converter clocks) {
-    OptionalLong applied = engine == null ? OptionalLong.empty() : clocks.toLocal(engine.applied());
+    OptionalLong applied = isSettled() ? clocks.toLocal(engine.applied()) : OptionalLong.empty();
     if (applied.isEmpty()) {
       return Optional.empty();
     }

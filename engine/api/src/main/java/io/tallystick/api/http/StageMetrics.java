@@ -15,6 +15,7 @@ public final class StageMetrics {
 
   private final List<Timer> timers;
   private final ClockReading.Converter clocks;
+  private final StageSampler sampler = new StageSampler(System.nanoTime());
 
   private StageMetrics(List<Timer> timers, ClockReading.Converter clocks) {
     this.timers = timers;
@@ -30,7 +31,9 @@ public final class StageMetrics {
   }
 
   void record(RequestTimes times, long endNanos) {
-    times.stages(endNanos, clocks).ifPresent(this::record);
+    if (!timers.isEmpty() && times.isSettled() && sampler.takes(endNanos)) {
+      times.stages(endNanos, clocks).ifPresent(this::record);
+    }
   }
 
   private void record(long[] nanos) {
