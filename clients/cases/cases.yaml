@@ -238,11 +238,19 @@
     - {call: submit, with: *declined, fails: {kind: NothingEntered, code: request_declined}}
 
 - name: the change feed resumes at its cursor
-  except: java
   steps:
     - {call: submit, with: {rows: [{id: t-1, amount: 1}, {id: t-2, amount: 2}, {id: t-3, amount: 3}]}, returns: {refused: null}}
     - {call: changes, with: {take: 2}, returns: {first: [{name: t-1}, {name: t-2}], resumed: [{name: t-3, amount: 3}]}}
     - {call: changes, with: {take: 3}, returns: {first: {count: 3}, resumed: []}}
+
+- name: the change feed has no refused or abandoned transfer
+  paid: 100
+  steps:
+    - {call: submit, with: {rows: [{id: t-1, credit: nobody, amount: 99999}]}, returns: {refused: {result: credit_account_not_found}}}
+    - {call: abandon, with: {rows: [{id: t-2, amount: 555}]}, returns: [{state: abandoned}]}
+    - {call: submit, with: {rows: [{id: t-3, amount: 100}]}, returns: {refused: null}}
+    - {call: changes, with: {take: 1}, returns: {first: [{name: t-3, amount: 100}], resumed: []}}
+    - {call: changes, with: {take: 1}, proxy: [{status: 200, body: '{"changes":[]}'}], fails: {code: not_tallystick}}
 
 - name: refusals of the node are not retried
   paid: 0
@@ -481,7 +489,6 @@
     - {call: states, with: *guarded, returns: *abandoned}
 
 - name: the change feed starts now, and repeats a change whose handler failed
-  except: java
   steps:
     - {call: submit, with: *pay, returns: {refused: null}}
     - {call: changes_from_now, with: {rows: [{id: t-2, amount: 2}, {id: t-3, amount: 3}]}, returns: [{name: t-2}, {name: t-3}]}

@@ -9,6 +9,8 @@ import io.tallystick.client.Account;
 import io.tallystick.client.AccountFlag;
 import io.tallystick.client.AccountQuery;
 import io.tallystick.client.ChainResult;
+import io.tallystick.client.Change;
+import io.tallystick.client.ChangeFeed;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.EscrowAgent;
 import io.tallystick.client.HistoryQuery;
@@ -33,6 +35,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import javax.net.ssl.SSLContext;
 
 /** Makes the calls of the cases with the Java client. */
@@ -110,8 +114,32 @@ final class JavaDriver implements Driver {
           client.transfersOf(id, HistoryQuery.ALL).map(JavaDriver::record).toList();
       case "holds" -> client.holdsOf(id).map(JavaDriver::record).toList();
       case "escrows" -> client.escrows(id).map(JavaDriver::record).toList();
+      case "changes" -> changes(client, given.get("take").asInt());
+      case "changes_from_now" -> changesFromNow(client, transfers(given));
       default -> throw new IllegalArgumentException("unknown call in " + step);
     };
+  }
+
+  private static Object changes(LedgerClient client, int take) {
+    List<Change> first = stream(client.changes().following()).limit(take).toList();
+    ChangeFeed resumed = client.changes(first.get(take - 1).cursor());
+    return Map.of("first", records(first), "resumed", records(resumed));
+  }
+
+  private static Object changesFromNow(LedgerClient client, List<Transfer> transfers) {
+    ChangeFeed feed = client.changes(ChangeFeed.NOW);
+    feed.forEach(change -> {});
+    client.submit(transfers);
+    feed.iterator().next();
+    return records(feed);
+  }
+
+  private static Stream<Change> stream(Iterable<Change> changes) {
+    return StreamSupport.stream(changes.spliterator(), false);
+  }
+
+  private static List<JsonNode> records(Iterable<Change> changes) {
+    return stream(changes).map(change -> record(change.settled())).toList();
   }
 
   private static Map<String, String> sign(Path key, JsonNode given) throws IOException {

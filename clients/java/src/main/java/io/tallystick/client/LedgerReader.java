@@ -90,6 +90,21 @@ public abstract sealed class LedgerReader permits LedgerClient {
     return new BulkReads(api, retries, scope);
   }
 
+  /** Reads the change feed from its beginning. */
+  public ChangeFeed changes() {
+    return changes(ChangeFeed.START);
+  }
+
+  /**
+   * Reads the change feed: the settled transfers and expired holds that the caller may see. Store
+   * each change's cursor in the same transaction as its effect, and resume with it after a restart.
+   *
+   * @param after a {@link Change#cursor}, {@link ChangeFeed#START} or {@link ChangeFeed#NOW}
+   */
+  public ChangeFeed changes(String after) {
+    return new ChangeFeed(api, scope, Arguments.text("after", after));
+  }
+
   // --- accounts ---
 
   /** Finds an account; empty if it does not exist or the caller may not see it. */
@@ -147,12 +162,18 @@ public abstract sealed class LedgerReader permits LedgerClient {
     return new BatchEvents(api, retries, eventId);
   }
 
-  /** Reads a batch's transfers that the caller may see, in order. */
+  /**
+   * Reads a batch's transfers that the caller may see, in order. <b>The list includes refused and
+   * abandoned transfers</b>, with the amounts that they asked for: check {@link
+   * SettledTransfer#isCreated}. To follow what settled, use {@link #changes}.
+   */
   public List<SettledTransfer> transfersIn(BatchHeader batch) {
     return transfersIn(batch.height());
   }
 
-  /** Reads the transfers of the batch at a height. */
+  /**
+   * As {@link #transfersIn(BatchHeader)}, by height. <b>The list includes refused transfers.</b>
+   */
   public List<SettledTransfer> transfersIn(long height) {
     JsonNode records = api.get("/v1/batches/" + height + "/records").path("records");
     Stream.Builder<SettledTransfer> transfers = Stream.builder();
