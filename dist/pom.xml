@@ -134,7 +134,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Licence notices and bills of materials: after target/package is laid out, and before the archives are made. -->
+        <!-- Links, licence notices and bills of materials: after target/package is laid out, and before the archives are made. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <configuration>
@@ -142,6 +142,16 @@
           <mainClass>io.tallystick.notices.NoticesMain</mainClass>
         </configuration>
         <executions>
+          <execution>
+            <id>link-repeated-jars</id>
+            <phase>prepare-package</phase>
+            <goals><goal>java</goal></goals>
+            <configuration>
+              <skip>false</skip>
+              <mainClass>io.tallystick.notices.RepeatedJars</mainClass>
+              <arguments><argument>${project.build.directory}/package/lib</argument></arguments>
+            </configuration>
+          </execution>
           <execution>
             <id>notices</id>
             <phase>prepare-package</phase>
@@ -205,8 +215,9 @@
                   <mapper><type>perm</type><prefix>/usr/sbin</prefix><filemode>755</filemode></mapper>
                 </data>
                 <data>
-                  <src>${project.basedir}/src/main/systemd/tallystick.service</src>
-                  <type>file</type>
+                  <src>${project.basedir}/src/main/systemd</src>
+                  <type>directory</type>
+                  <includes>*.service</includes>
                   <mapper><type>perm</type><prefix>/lib/systemd/system</prefix><filemode>644</filemode></mapper>
                 </data>
                 <data>

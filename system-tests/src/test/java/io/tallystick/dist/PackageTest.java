@@ -129,6 +129,20 @@ final class PackageTest {
   }
 
   @Test
+  void eachLibraryIsStoredOnceAndItsLinksStayInsideThePackage() throws IOException {
+    Path lib = home.resolve("lib");
+    List<Path> jars =
+        files().stream()
+            .filter(file -> file.startsWith(lib) && file.toString().endsWith(".jar"))
+            .toList();
+    assertThat(jars.stream().filter(jar -> !Files.isSymbolicLink(jar)).map(Path::getFileName))
+        .doesNotHaveDuplicates();
+    assertThat(jars.stream().filter(Files::isSymbolicLink))
+        .isNotEmpty()
+        .allSatisfy(link -> assertThat(link.toRealPath()).startsWith(lib));
+  }
+
+  @Test
   void everyKindOfCommandFindsItsClasses() throws Exception {
     assertThat(run("version").output()).matches("tallystick [0-9].*\\s*");
     assertThat(run("--help").output()).contains("demo", "cards", "fx", "queue", "gatling");

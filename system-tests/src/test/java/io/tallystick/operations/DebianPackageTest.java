@@ -106,6 +106,28 @@ class DebianPackageTest {
     assertThat(root.resolve("etc/passwd")).content().startsWith("tallystick:");
   }
 
+  @Test
+  void theProgramsRunFromLinkedJars() throws IOException {
+    Path home = root.resolve("opt/tallystick");
+    try (Stream<Path> jars = Files.list(home.resolve("lib/fx"))) {
+      assertThat(jars.toList()).anyMatch(Files::isSymbolicLink).allMatch(Files::isRegularFile);
+    }
+    Launcher installed = Launcher.in(root).of(home.resolve("bin/tallystick"));
+    assertThat(installed.line("fx calendar 2026-11-10 EUR/USD").ok().out()).contains("2026-11-12");
+  }
+
+  @Test
+  void systemdAcceptsEveryUnit() throws IOException {
+    Assumptions.assumeTrue(
+        Files.exists(Path.of("/usr/bin/systemd-analyze")), "requires systemd-analyze");
+    Path units = root.resolve("lib/systemd/system");
+    Files.writeString(units.resolve("sysinit.target"), "[Unit]\n");
+    for (String program : List.of("", "-acceptor", "-cards", "-fx")) {
+      Path unit = units.resolve("tallystick" + program + ".service");
+      assertThat(run("systemd-analyze", "verify", "--root", root, unit).ok().err()).isEmpty();
+    }
+  }
+
   /** The package's user exists only in the scratch root, so {@code nobody} takes its place. */
   private Launcher service(String variables) throws IOException {
     Files.writeString(
