@@ -8,6 +8,11 @@ on:
 permissions:
   contents: read
 
+env:
+  # Ubuntu's AppArmor rules allow a sandbox for the runner's Chrome, but not for its Chromium. The chromedriver on the
+  # PATH matches this Chrome.
+  TALLYSTICK_CHROMIUM: /usr/bin/google-chrome
+
 jobs:
   list:
     runs-on: ubuntu-24.04
@@ -15,7 +20,7 @@ jobs:
     outputs:
       parts: ${{ steps.list.outputs.parts }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - id: list
@@ -34,17 +39,17 @@ jobs:
       matrix:
         part: ${{ fromJSON(needs.list.outputs.parts) }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           # The upgrade builds earlier releases from their commits.
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 17
           cache: maven
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 22
       - uses: mamba-org/setup-micromamba@v3
@@ -53,7 +58,7 @@ jobs:
       - run: .ci/release "$PART"
         env:
           PART: ${{ matrix.part }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: ${{ !success() }}
         with:
           name: logs-${{ matrix.part }}
