@@ -1,6 +1,7 @@
 package io.tallystick.nostro;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.load.BankFileLoading;
@@ -25,6 +26,8 @@ class BankFolderTest {
   @TempDir Path folder;
   private final List<String> reasons = new ArrayList<>();
 
+  private Runnable afterLoad = () -> {};
+
   private void deliver(List<String> texts) throws IOException {
     TestBank bank = new TestBank(folder);
     InstantSource clock = () -> Instant.ofEpochSecond(0, bank.ledger.newestNs());
@@ -35,7 +38,9 @@ class BankFolderTest {
             new QuietFiles(clock),
             new BankFolder.Results() {
               @Override
-              public void loaded(String file, LoadedFile result) {}
+              public void loaded(String file, LoadedFile result) {
+                afterLoad.run();
+              }
 
               @Override
               public void refused(String file, TallystickException reason) {
@@ -60,6 +65,18 @@ class BankFolderTest {
     assertThat(folder.resolve("done/day.sta")).hasContent(texts.get(0));
     assertThat(folder.resolve("done/1000-day.sta")).hasContent(texts.get(1));
     assertThat(folder.resolve("done/1001-day.sta")).hasContent(texts.get(2));
+  }
+
+  @Test
+  void aFileThatArrivesWhileItsPredecessorIsLoadedStaysToBeLoaded() throws IOException {
+    Path file = folder.resolve("in/day.sta");
+    String next = TestBank.statement("1", 100, 100);
+    afterLoad =
+        () -> assertThatCode(() -> Files.writeString(file, next)).doesNotThrowAnyException();
+
+    deliver(List.of(TestBank.statement("0", 100, 100)));
+
+    assertThat(file).hasContent(next);
   }
 
   @Test

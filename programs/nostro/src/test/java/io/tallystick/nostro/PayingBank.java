@@ -122,7 +122,7 @@ final class PayingBank implements BankProgram, BankDesk.Results, PayOutLog {
   }
 
   @Override
-  public Calendars calendars(Ledger ledger) {
+  public Calendars calendars(Ledger ledger, long bookedNs) {
     return calendars;
   }
 

@@ -1,6 +1,7 @@
 package io.tallystick.nostro;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.nostro.money.BankTables;
@@ -9,6 +10,7 @@ import io.tallystick.nostro.orderbook.OrderDecisions;
 import io.tallystick.nostro.orderbook.OrderRequests;
 import io.tallystick.nostro.payout.UnwrittenFiles;
 import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -124,6 +126,19 @@ class UnwrittenFilesTest {
     assertThat(List.of(sent(), listed())).containsExactly(files, left);
     assertThat(program.payOuts().pay(PAY_OUT, "anna").file()).isPresent();
     assertThat(listed()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"order", "advice"})
+  void aBookerThatWakesAfterItsFileWasWrittenDoesNotWriteIt(String kind) throws IOException {
+    prepare(kind);
+    program.afterMove =
+        () -> assertThatCode(() -> assertThat(sent()).isEqualTo(1)).doesNotThrowAnyException();
+
+    assertThat(program.payOuts().pay(PAY_OUT, "anna").outcome()).isEqualTo(PaymentOutcome.DONE);
+
+    assertThat(sent()).isZero();
+    assertThat(bank.has("NORTH")).isEqualTo(60_00);
   }
 
   @Test

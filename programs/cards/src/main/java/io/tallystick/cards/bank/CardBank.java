@@ -71,8 +71,8 @@ public final class CardBank implements BankProgram {
   }
 
   @Override
-  public Calendars calendars(Ledger ledger) {
-    return new Catalogue(ledger, parsed).latest(Set.of(TableName.HOLIDAYS)).calendars();
+  public Calendars calendars(Ledger ledger, long bookedNs) {
+    return new Catalogue(ledger, parsed).asOf(Set.of(TableName.HOLIDAYS), bookedNs).calendars();
   }
 
   @Override

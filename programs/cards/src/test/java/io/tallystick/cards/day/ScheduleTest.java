@@ -14,6 +14,7 @@ import io.tallystick.program.calendar.TimeText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,14 +105,14 @@ class ScheduleTest {
 
     assertThat(scheme.notice("B", 1)).contains("2027-01-06", "2027-01-06T13:00:00Z");
     assertThat(scheme.file("B", 1, ".camt053.xml")).content().contains("2027-01-06");
-    assertThat(
-            new CardBank()
-                .calendars(scheme.ledger)
-                .businessDayFrom("EUR", LocalDate.of(2027, 1, 5)))
-        .isEqualTo("2027-01-06");
+    long bookedNs = scheme.ledger.newestNs();
 
     // A closed window keeps the deadline that its debtors were sent.
     Clearer.load(scheme.ledger, Map.of(TableName.HOLIDAYS, ""));
+    assertThat(List.of(bookedNs, scheme.ledger.newestNs()))
+        .map(atNs -> new CardBank().calendars(scheme.ledger, atNs))
+        .map(calendars -> calendars.businessDayFrom("EUR", LocalDate.of(2027, 1, 5)).toString())
+        .containsExactly("2027-01-06", "2027-01-05");
     scheme.restart();
     scheme.serveAt("2027-01-06T12:59:00Z");
     assertThat(scheme.state(1)).isEqualTo(WindowState.FUNDING);

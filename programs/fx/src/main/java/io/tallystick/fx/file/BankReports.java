@@ -17,6 +17,7 @@ import io.tallystick.fx.trade.TradeRow;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.program.file.TableFile;
+import io.tallystick.program.inbox.MemberFile;
 import io.tallystick.program.inbox.MemberFolders;
 import io.tallystick.tables.TableWriter;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -61,6 +63,11 @@ public final class BankReports {
   /** What the files follow from, as of the last write. */
   private List<Object> written = List.of();
 
+  /**
+   * A former active server that wakes in the middle of its reports replaces these by older ones.
+   */
+  private final Map<Path, MemberFile.Version> versions = new HashMap<>();
+
   private int writesInARow;
 
   /**
@@ -92,7 +99,7 @@ public final class BankReports {
     List<Object> defaults =
         List.of(book.defaulters().stream().filter(book::isSuspended).toList(), book.sharesDue());
     List<Object> content = List.of(revision, defaults, dues, schedule.totals(), states);
-    if (content.equals(written)) {
+    if (content.equals(written) && !isAnyReplaced()) {
       writesInARow = 0;
       return;
     }
@@ -120,9 +127,9 @@ public final class BankReports {
       List<TradeView> own = trades.getOrDefault(bank, List.of());
       try {
         Path folder = MemberFolders.of(out, bank);
-        TableFile.write(folder.resolve("trades.csv"), table -> trades(own, table));
-        TableFile.write(folder.resolve("alleged.csv"), table -> alleged(bank, table));
-        TableFile.write(folder.resolve("dues.csv"), table -> dues(bank, schedule, table));
+        write(folder.resolve("trades.csv"), table -> trades(own, table));
+        write(folder.resolve("alleged.csv"), table -> alleged(bank, table));
+        write(folder.resolve("dues.csv"), table -> dues(bank, schedule, table));
       } catch (IOException e) {
         // A folder that cannot be written does not affect other banks.
         failure = failure == null ? e : failure;
@@ -130,6 +137,25 @@ public final class BankReports {
     }
     if (failure != null) {
       throw failure;
+    }
+  }
+
+  private void write(Path file, TableFile.Rows rows) throws IOException {
+    TableFile.write(file, rows);
+    version(file).ifPresent(version -> versions.put(file, version));
+  }
+
+  /** A file that its bank has fetched and deleted does not count. */
+  private boolean isAnyReplaced() {
+    return versions.entrySet().stream()
+        .anyMatch(own -> !version(own.getKey()).orElse(own.getValue()).equals(own.getValue()));
+  }
+
+  private static Optional<MemberFile.Version> version(Path file) {
+    try {
+      return Optional.of(MemberFile.Version.of(MemberFile.attributes(file)));
+    } catch (IOException removed) {
+      return Optional.empty();
     }
   }
 

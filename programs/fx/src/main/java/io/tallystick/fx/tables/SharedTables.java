@@ -7,7 +7,11 @@ import io.tallystick.fx.event.TablesChanged;
 import io.tallystick.fx.ledger.Ids;
 import io.tallystick.fx.ledger.Refusals;
 import io.tallystick.fx.ledger.TableVersions;
+import io.tallystick.fx.load.TableFiles;
 import io.tallystick.program.approval.TableChange;
+import io.tallystick.program.calendar.Calendars;
+import io.tallystick.program.calendar.HolidayTable;
+import io.tallystick.program.calendar.ShippedCalendars;
 import io.tallystick.program.ledger.Body;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.NumberedTransfers;
@@ -44,6 +48,18 @@ public final class SharedTables {
   public TableVersions inForce() {
     Settled last = changes.last().transfer();
     return last == null ? TableVersions.NONE : TablesChanged.of(last).versions();
+  }
+
+  /** The calendars that were in force at a time; empty if the ledger had no tables. */
+  public Optional<Calendars> calendarsAt(long timestampNs) {
+    Settled change = changes.lastAt(timestampNs).transfer();
+    if (change == null) {
+      return Optional.empty();
+    }
+    Id holidays = TablesChanged.of(change).versions().byTable().get(TableFiles.HOLIDAYS);
+    return Optional.of(
+        ShippedCalendars.read()
+            .with(holidays == null ? List.of() : HolidayTable.of(text(holidays))));
   }
 
   /** All distinct texts of a table that were ever in force. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.ledger.Code;
+import io.tallystick.fx.tables.SharedTables;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
@@ -17,6 +18,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -201,6 +203,19 @@ class LoadTablesTest {
     run("load", tables.toString(), "--json");
     assertThat(text.toString().replaceAll("\\s", ""))
         .contains("\"trades_on_holidays\":[{\"trade\":\"A/1\",\"value_date\":\"2027-01-12\"}]");
+  }
+
+  @Test
+  void anOrderKeepsTheHolidaysOfItsBooking() throws IOException {
+    long beforeNs = ledger.newestNs();
+    Path tables = Files.createDirectories(folder.resolve("holidays"));
+    Files.writeString(tables.resolve("holidays.csv"), "currency,date,open\nUSD,2027-01-12,no\n");
+    assertThat(run("load", tables.toString())).isZero();
+
+    assertThat(List.of(beforeNs, ledger.newestNs()))
+        .map(atNs -> new SharedTables(ledger).calendarsAt(atNs).orElseThrow())
+        .map(calendars -> calendars.businessDayFrom("USD", LocalDate.of(2027, 1, 12)).toString())
+        .containsExactly("2027-01-12", "2027-01-13");
   }
 
   /** X and Y stand for fingerprints. */

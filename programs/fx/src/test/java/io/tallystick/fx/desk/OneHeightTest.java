@@ -8,6 +8,7 @@ import io.tallystick.fx.report.DayFigures;
 import io.tallystick.fx.report.DayReading;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,22 @@ class OneHeightTest extends DeskCase {
     behind.catchUp();
     assertThat(desk.closeDay(Samples.VALUE_DATE).isClosed()).isTrue();
     assertThat(dues("A")).as("after the debt").containsExactly("USD 1800000.00");
+  }
+
+  @Test
+  void theActiveServerReplacesTheReportsOfAServerThatHasWoken() throws IOException {
+    Path file = folder.resolve("out/A/trades.csv");
+    BankReports active = new BankReports(folder, desk, RULES, () -> now);
+    active.writeIfChanged();
+    new BankReports(folder, behind, RULES, () -> now).writeIfChanged();
+    assertThat(file).content().doesNotContain("SETTLED");
+
+    active.writeIfChanged();
+    assertThat(file).content().contains("SETTLED");
+
+    Files.delete(file);
+    active.writeIfChanged();
+    assertThat(file).as("fetched by its bank").doesNotExist();
   }
 
   private List<String> dues(String bank) throws IOException {

@@ -30,8 +30,11 @@ public interface BankProgram {
   /** Its current tables. */
   BankTables tables(Ledger ledger);
 
-  /** The business days by which its orders are dated, according to its current tables. */
-  Calendars calendars(Ledger ledger);
+  /**
+   * The business days by which an order is dated. They are those of its booking, so that a file
+   * which is written again has the same date.
+   */
+  Calendars calendars(Ledger ledger, long bookedNs);
 
   /** Decimal places of a currency. */
   int scale(Ledger ledger, String currency);

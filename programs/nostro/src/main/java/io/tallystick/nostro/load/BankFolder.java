@@ -5,6 +5,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.base.WholeFile;
 import io.tallystick.program.file.FileNames;
 import io.tallystick.program.file.IsoText;
+import io.tallystick.program.inbox.MemberFile;
 import io.tallystick.program.inbox.MemberFolders;
 import io.tallystick.program.inbox.QuietFiles;
 import java.io.IOException;
@@ -100,6 +101,7 @@ public record BankFolder(
 
   private void take(Path file) throws IOException {
     String name = file.getFileName().toString();
+    MemberFile.Version read = MemberFile.Version.of(MemberFile.attributes(file));
     Path target;
     try {
       results.loaded(name, load(file));
@@ -113,7 +115,10 @@ public record BankFolder(
       byte[] text = (e.getMessage() + '\n').getBytes(StandardCharsets.UTF_8);
       WholeFile.write(reasonOf(target), out -> out.write(text));
     }
-    Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
+    // The bank may have sent another file under this name while the server was paused.
+    if (read.isAt(file)) {
+      Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
+    }
   }
 
   private static Path reasonOf(Path file) {

@@ -65,7 +65,10 @@ final class PayOutFiles {
     LocalDate day =
         OrderStateEntered.of(first)
             .settlementDate()
-            .orElseGet(() -> SettlementDate.of(order.nostro(), ordered, program.calendars(ledger)));
+            .orElseGet(
+                () ->
+                    SettlementDate.of(
+                        order.nostro(), ordered, program.calendars(ledger, placed.orderedNs())));
     Instruction payee = order.payee();
     Path file =
         folders
@@ -77,6 +80,10 @@ final class PayOutFiles {
                     + '-'
                     + placed.name().instruction()
                     + ".xml");
+    if (!isRepeated && !unwritten.contains(PayOut.of(order))) {
+      // The booker has stalled, and another process has written the order in its place.
+      return file;
+    }
     try {
       WholeFile.write(
           file, out -> OrderFile.write(out, order, placed.name(), ordered, day, isRepeated));

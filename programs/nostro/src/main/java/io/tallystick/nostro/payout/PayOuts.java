@@ -167,7 +167,13 @@ public final class PayOuts {
     } catch (TallystickException e) {
       requireOvertaken(payOut, entry, e);
     }
-    return isOwn(entry) ? advise(payOut, PaymentOutcome.DONE) : repeat(payOut).orElseThrow();
+    if (!isOwn(entry)) {
+      return repeat(payOut).orElseThrow();
+    }
+    // If this process has stalled, a server has written the advice in its place.
+    return new UnwrittenFiles(money).contains(payOut)
+        ? advise(payOut, PaymentOutcome.DONE)
+        : Paid.withoutOrder(PaymentOutcome.DONE);
   }
 
   /**

@@ -9,6 +9,7 @@ import io.tallystick.fx.bilateral.book.Leg;
 import io.tallystick.fx.bilateral.rules.PaymentRules;
 import io.tallystick.fx.event.bilateral.FixingEvent;
 import io.tallystick.fx.event.bilateral.FixingName;
+import io.tallystick.fx.tables.SharedTables;
 import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.desk.Booker;
 import io.tallystick.nostro.desk.MemberPayment;
@@ -52,8 +53,8 @@ public record PayableOrders(BilateralDesk desk, BankBooks books)
   }
 
   @Override
-  public Calendars calendars(Ledger ledger) {
-    return desk.timetable().calendars();
+  public Calendars calendars(Ledger ledger, long bookedNs) {
+    return new SharedTables(ledger).calendarsAt(bookedNs).orElseGet(desk.timetable()::calendars);
   }
 
   @Override

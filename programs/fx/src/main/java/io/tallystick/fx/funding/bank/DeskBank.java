@@ -11,6 +11,7 @@ import io.tallystick.fx.funding.DeskMoney;
 import io.tallystick.fx.funding.Payment;
 import io.tallystick.fx.funding.RecordedFunds;
 import io.tallystick.fx.load.DeskTables;
+import io.tallystick.fx.tables.SharedTables;
 import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.desk.Booker;
 import io.tallystick.nostro.desk.MemberPayment;
@@ -95,8 +96,10 @@ public final class DeskBank implements BankProgram {
   }
 
   @Override
-  public Calendars calendars(Ledger ledger) {
-    return rules(ledger).calendars();
+  public Calendars calendars(Ledger ledger, long bookedNs) {
+    return new SharedTables(ledger)
+        .calendarsAt(bookedNs)
+        .orElseGet(() -> rules(ledger).calendars());
   }
 
   @Override
