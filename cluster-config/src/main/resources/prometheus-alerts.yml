@@ -265,6 +265,14 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: No instance of the program is ready.
+      - alert: TallystickProgramNotActive
+        expr: |
+          count by (job, program) (last_over_time(tallystick_program_active[1d]))
+          unless count by (job, program) (tallystick_program_active == 1)
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: No server of the program holds the lease, so nothing is cleared, settled or paid out.
       - alert: TallystickProgramNotReady
         expr: |
           tallystick_program_ready == 0

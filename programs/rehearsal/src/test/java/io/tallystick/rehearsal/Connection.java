@@ -1,6 +1,7 @@
 package io.tallystick.rehearsal;
 
 import io.tallystick.client.RowResult;
+import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
@@ -44,6 +45,10 @@ public final class Connection extends ForwardingLedger {
 
   @Override
   public CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
+    // Nearly every round begins with a renewal, which would draw the kills away from the bookings.
+    if (!isDead && rows.size() == 1 && Codes.isOfLease(rows.get(0).code())) {
+      return super.submit(rows);
+    }
     return write(() -> super.submit(rows));
   }
 

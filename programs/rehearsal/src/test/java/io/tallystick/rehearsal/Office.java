@@ -74,7 +74,10 @@ final class Office {
       tasks.add(task);
     }
 
-    /** The first round takes the folder's lock, which the command closes as it returns. */
+    /** The machine only kills its servers. */
+    @Override
+    public void onStop(Runnable work) {}
+
     @Override
     public int await() {
       tasks.forEach(Runnable::run);
@@ -157,9 +160,12 @@ final class Office {
     return servers.containsKey(program);
   }
 
-  /** The tasks have threads of their own in production, so any order can occur. */
+  /**
+   * The tasks have threads of their own in production, so any order can occur. Only the first, the
+   * lease's, keeps its place: it stands for all renewals since the last round.
+   */
   private boolean round(Server server) {
-    Collections.shuffle(server.tasks, world.random);
+    Collections.shuffle(server.tasks.subList(1, server.tasks.size()), world.random);
     try {
       server.tasks.forEach(Runnable::run);
       return true;

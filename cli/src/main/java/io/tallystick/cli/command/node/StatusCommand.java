@@ -1,6 +1,7 @@
 package io.tallystick.cli.command.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.cli.view.VoterShortage;
@@ -9,6 +10,7 @@ import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.RestoreState;
 import io.tallystick.options.ExitCode;
+import io.tallystick.options.Invocation;
 import io.tallystick.tables.TextTable;
 import io.tallystick.toolkit.format.Quantities;
 import io.tallystick.toolkit.format.Times;
@@ -31,7 +33,8 @@ public final class StatusCommand extends ClientCommand {
   @Override
   protected int run(LedgerClient client) {
     ApiClient api = client.api();
-    JsonNode status = api.get("/v1/status");
+    ObjectNode status = (ObjectNode) api.get("/v1/status");
+    ActiveServers.addTo(status, api, Invocation.of(spec).clock().instant());
     output.print(status, () -> table(api, status).print(out()));
     return ExitCode.DONE;
   }
@@ -58,6 +61,7 @@ public final class StatusCommand extends ClientCommand {
     table.fact("archive copy", archive(status.path("archive_copy")));
     table.fact("lost policies", lostPolicies(status));
     table.fact("pay-outs", payOuts(api, status));
+    ActiveServers.addFacts(table, status);
     table.fact("public log", Json.text(status, "public_log"));
     for (JsonNode witness : status.path("witnesses")) {
       table.fact("witness", witness(witness));

@@ -22,6 +22,7 @@ import io.tallystick.cards.window.WindowReads;
 import io.tallystick.cards.window.WindowRound;
 import io.tallystick.nostro.cli.BankLog;
 import io.tallystick.nostro.desk.BankDesk;
+import io.tallystick.options.lease.LeasedProgram;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.ForeignView;
 import io.tallystick.program.cli.LedgerCommand;
@@ -31,7 +32,7 @@ import io.tallystick.program.cli.ServerLog;
 import io.tallystick.program.console.ConsoleOption;
 import io.tallystick.program.health.HealthOption;
 import io.tallystick.program.health.ProgramHealth;
-import io.tallystick.program.inbox.FolderLock;
+import io.tallystick.program.lease.ServerRole;
 import io.tallystick.program.ledger.AccountKind.Program;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
@@ -51,8 +52,8 @@ import picocli.CommandLine.Option;
     description = {
       "Clear files from in/MEMBER, close windows by the table closes, write statements and funding"
           + " notices, settle windows after their funding deadline, and pay creditors out.",
-      "Runs until it is stopped. It can be killed at any time, and several can run at once. With"
-          + " --json each event is one line."
+      "Runs until it is stopped. It can be killed at any time, and several can run at once: one is"
+          + " active, and the others are standbys. With --json each event is one line."
     },
     footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} --console 8090"})
 final class ServeCommand extends LedgerCommand {
@@ -84,17 +85,22 @@ final class ServeCommand extends LedgerCommand {
 
   private ServerLog log;
   private ProgramHealth health;
+  private ServerRole role;
+  private WindowReports reports;
 
   private Instant latestClose = Instant.EPOCH;
   private Instant nextRound = Instant.EPOCH;
 
   @Override
-  protected int run(Ledger ledger) throws IOException, InterruptedException {
+  protected int run(Ledger connected) throws IOException, InterruptedException {
     if (closeEverySeconds != null && closeEverySeconds < 1) {
       throw usage("--close-every must be at least 1 second");
     }
     log = new ServerLog(context, "cards", isJson());
     health = new ProgramHealth("cards", log.counts(), context.clock());
+    role =
+        new ServerRole(LeasedProgram.CARDS, connected, folder.resolve("in"), context.clock(), log);
+    Ledger ledger = role.ledger();
     CardsPages pages = new CardsPages(ledger, bank, folder, context.clock());
     Path in = Files.createDirectories(folder.resolve("in"));
     Path out = Files.createDirectories(folder.resolve("out"));
@@ -108,14 +114,17 @@ final class ServeCommand extends LedgerCommand {
     try (Closeable probes = healthOption.open(health, ledger, log);
         Closeable browsers =
             console.start(pages.console(CardsCommandLine.inside(context)), connection, log);
-        FolderLock lock = new FolderLock(in);
-        Scheduler tasks = context.schedulers().create(6, log::failure)) {
+        Scheduler tasks = context.schedulers().create(7, log::failure)) {
+      role.start(tasks, health, Optional.empty());
       MemberTurns members = new MemberTurns(exchange, context.clock(), this::log, log::failure);
-      tasks.every(PAUSE, whileHeld(lock, members));
+      tasks.every(PAUSE, inFolder(() -> {}, members));
       tasks.every(PAUSE, windows(ledger, exchange));
-      WindowReports reports = new WindowReports(ledger, out, context.clock(), new DayLog(log));
-      tasks.every(BETWEEN_REPORTS, whileHeld(lock, reports::run));
-      tasks.every(BETWEEN_ROUNDS, whileHeld(lock, new LostMessages(ledger, out)::run));
+      tasks.every(
+          BETWEEN_REPORTS,
+          inFolder(
+              () -> reports = new WindowReports(ledger, out, context.clock(), new DayLog(log)),
+              () -> reports.run()));
+      tasks.every(BETWEEN_ROUNDS, inFolder(() -> {}, new LostMessages(ledger, out)::run));
       tasks.every(BETWEEN_ROUNDS, banks(ledger));
       PolicyWatch.start(tasks, ledger, log);
       health.started();
@@ -131,14 +140,13 @@ final class ServeCommand extends LedgerCommand {
     }
   }
 
-  /** Work in members' folders, which a standby leaves to the first server. */
-  private Runnable whileHeld(FolderLock lock, Attempts.Work work) {
+  /** The active server's work on files; see {@link ServerRole#whileActive}. */
+  private Runnable inFolder(Attempts.Work beginTerm, Attempts.Work round) {
+    Attempts.Work active = role.whileActive(beginTerm, round);
     return Attempts.of(
         () -> {
           requireFolder();
-          if (lock.tryHold()) {
-            work.run();
-          }
+          active.run();
         },
         log);
   }
@@ -150,19 +158,18 @@ final class ServeCommand extends LedgerCommand {
     health.gauge(
         "pay_outs_undecided",
         "pay-outs that wait for a person after a recovery",
-        banks::undecidedPayOuts);
+        () -> role.isActive() ? banks.undecidedPayOuts() : 0);
     AutomaticPayOuts payOuts =
         new AutomaticPayOuts(ledger, bank, folder, context.clock(), new DayLog(log), who());
     Attempts files = Attempts.part(banks::run, log);
     Attempts approved = Attempts.part(payOuts::finish, log);
-    return Attempts.of(
+    return inFolder(
+        () -> {},
         () -> {
-          requireFolder();
           files.run();
           approved.run();
           payOuts.run();
-        },
-        log);
+        });
   }
 
   private Runnable windows(Ledger ledger, Exchange exchange) {
@@ -173,20 +180,28 @@ final class ServeCommand extends LedgerCommand {
     // Counted from the latest close, since a program that restarts nightly would otherwise never
     // close a daily window.
     WindowReads reads = new WindowReads(ledger);
-    latestClose =
-        reads.mark(reads.latestClosed()).map(Settled::time).orElse(context.clock().instant());
+    Attempts.Work readLatestClose =
+        () ->
+            latestClose =
+                reads
+                    .mark(reads.latestClosed())
+                    .map(Settled::time)
+                    .orElse(context.clock().instant());
     ScheduledCloses schedule = new ScheduledCloses(ledger, closing);
-    Attempts closes = Attempts.of(() -> closeWindow(ledger, closing, schedule), log);
+    Attempts closes =
+        Attempts.of(
+            role.whileActive(readLatestClose, () -> closeWindow(ledger, closing, schedule)), log);
     Attempts rounds =
         Attempts.of(
-            () -> {
-              windows.advance(context.clock().instant(), this::log);
-              windows.newlyHeld().forEach(this::alarm);
-              Tables tables = catalogue.asOf(Long.MAX_VALUE);
-              alarms.risen(tables).forEach(this::log);
-              requireFolder();
-              exchange.open(tables.members().keySet());
-            },
+            role.whileActive(
+                () -> {
+                  windows.advance(context.clock().instant(), this::log);
+                  windows.newlyHeld().forEach(this::alarm);
+                  Tables tables = catalogue.asOf(Long.MAX_VALUE);
+                  alarms.risen(tables).forEach(this::log);
+                  requireFolder();
+                  exchange.open(tables.members().keySet());
+                }),
             log);
     return () -> {
       closes.run();

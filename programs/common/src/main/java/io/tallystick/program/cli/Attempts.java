@@ -48,6 +48,10 @@ public final class Attempts implements Runnable {
     return this;
   }
 
+  void clearFailure() {
+    failure = "";
+  }
+
   boolean isFailing() {
     return !failure.isEmpty();
   }

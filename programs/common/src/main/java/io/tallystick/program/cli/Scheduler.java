@@ -21,6 +21,9 @@ public interface Scheduler extends AutoCloseable {
   /** Runs a task now and again after each pause. */
   void every(Duration pause, Runnable task);
 
+  /** Sets work that runs once before the tasks end, also after SIGTERM or Ctrl-C. */
+  void onStop(Runnable work);
+
   /** Waits until a defect stops a task; returns the program's exit code. */
   int await() throws InterruptedException;
 

@@ -32,6 +32,11 @@ public final class ServerCounts {
     tasks.add(task);
   }
 
+  /** For a server that has stopped its tasks: no later round would end their failures. */
+  public void clearFailingTasks() {
+    tasks.forEach(Attempts::clearFailure);
+  }
+
   /** By code. */
   public SortedMap<String, Raised> alarms() {
     return new TreeMap<>(alarms);

@@ -1,6 +1,8 @@
 package io.tallystick.program.cli;
 
+import io.tallystick.base.DaemonThreads;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -17,6 +19,11 @@ public final class ServerTasks implements Scheduler {
   /** Exit code after a defect or an exhausted heap. */
   public static final int DEFECT = 12;
 
+  /** For the work at a stop, which would otherwise wait minutes for a ledger that is down. */
+  private static final Duration STOP_MAX = Duration.ofSeconds(5);
+
+  private final Thread signalled = new Thread(this::stop, "server-signal");
+  private Optional<Runnable> lastWork = Optional.empty();
   private final ScheduledExecutorService threads;
   private final Consumer<String> report;
   private final CountDownLatch stopped = new CountDownLatch(1);
@@ -47,6 +54,26 @@ public final class ServerTasks implements Scheduler {
   }
 
   @Override
+  public synchronized void onStop(Runnable work) {
+    lastWork = Optional.of(work);
+    Runtime.getRuntime().addShutdownHook(signalled);
+  }
+
+  private synchronized void stop() {
+    if (lastWork.isEmpty()) {
+      return;
+    }
+    Thread worker = new DaemonThreads("server-stop").newThread(lastWork.get());
+    lastWork = Optional.empty();
+    worker.start();
+    try {
+      worker.join(STOP_MAX.toMillis());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
   public int await() throws InterruptedException {
     stopped.await();
     report.accept("stopped by a defect: " + describe(defect.get()));
@@ -60,6 +87,12 @@ public final class ServerTasks implements Scheduler {
 
   @Override
   public void close() {
+    stop();
     threads.shutdownNow();
+    try {
+      Runtime.getRuntime().removeShutdownHook(signalled);
+    } catch (IllegalStateException shuttingDown) {
+      // The hook has nothing left to do.
+    }
   }
 }

@@ -18,6 +18,7 @@ public final class ProgramEvents {
       case Codes.IMPORT_APPROVAL ->
           none.or(() -> ImportResumed.read(row)).or(() -> Optional.of(ImportApprovalSet.of(row)));
       case Codes.IMPORT_REQUEST -> Optional.of(ImportRequested.of(row));
+      case Codes.CARD_LEASE, Codes.FX_LEASE -> none.or(() -> LeaseRecorded.read(row));
       case Codes.EVIDENCE -> Optional.of(EvidenceStated.of(row));
       case Codes.QUARANTINE -> Optional.of(MoneyQuarantined.of(row));
       case Codes.QUARANTINE_DEBT -> Optional.of(new ForeignMoneySpent());

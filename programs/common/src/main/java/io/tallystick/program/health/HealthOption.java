@@ -23,7 +23,7 @@ public final class HealthOption {
       names = "--health-port",
       paramLabel = "PORT",
       description =
-          "Serve /health/live, /health/ready and /metrics on this port, without credentials.")
+          "Serve /health/live, /health/ready, /health/active and /metrics on this port, without credentials.")
   private Integer port;
 
   @Option(

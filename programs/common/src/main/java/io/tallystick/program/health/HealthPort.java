@@ -66,18 +66,24 @@ public final class HealthPort implements AutoCloseable {
       }
       switch (exchange.getRequestURI().getPath()) {
         case "/health/live" -> send(exchange, 200, JSON, "{\"status\":\"live\"}");
-        case "/health/ready" -> ready(exchange, health.notReadyBecause());
+        case "/health/ready" -> state(exchange, "ready", health.notReadyBecause());
+        case "/health/active" -> state(exchange, "active", health.notActiveBecause());
         case "/metrics" -> send(exchange, 200, PROMETHEUS, health.metrics());
         default -> send(exchange, 404, JSON, "{\"status\":\"not_found\"}");
       }
     }
   }
 
-  private static void ready(HttpExchange exchange, Optional<String> obstacle) throws IOException {
+  private static void state(HttpExchange exchange, String name, Optional<String> obstacle)
+      throws IOException {
     if (obstacle.isEmpty()) {
-      send(exchange, 200, JSON, "{\"status\":\"ready\"}");
+      send(exchange, 200, JSON, "{\"status\":\"" + name + "\"}");
     } else {
-      send(exchange, 503, JSON, "{\"status\":\"not_ready\",\"detail\":\"" + obstacle.get() + "\"}");
+      send(
+          exchange,
+          503,
+          JSON,
+          "{\"status\":\"not_" + name + "\",\"detail\":\"" + obstacle.get() + "\"}");
     }
   }
 

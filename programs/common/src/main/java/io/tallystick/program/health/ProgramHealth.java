@@ -35,6 +35,7 @@ public final class ProgramHealth {
   private final Map<String, Counter> counters = new ConcurrentSkipListMap<>();
   private final Map<String, BooleanSupplier> conditions = new ConcurrentSkipListMap<>();
   private volatile boolean isStarted;
+  private volatile BooleanSupplier holdsLease = () -> true;
   private volatile Optional<Probe> lastProbe = Optional.empty();
 
   private record Gauge(String help, LongSupplier value) {}
@@ -81,6 +82,19 @@ public final class ProgramHealth {
     conditions.put(code, condition);
   }
 
+  /**
+   * For a program with one active server. Other programs are active whenever they are ready.
+   *
+   * @param condition is called on any thread, and must not block
+   */
+  public void activeWhile(BooleanSupplier condition) {
+    holdsLease = condition;
+    gauge(
+        "active",
+        "1 on the active server, 0 on a standby",
+        () -> notActiveBecause().isEmpty() ? 1 : 0);
+  }
+
   /** Call it once the program does its work. */
   public void started() {
     isStarted = true;
@@ -109,6 +123,12 @@ public final class ProgramHealth {
     return isSilent
         ? Optional.of("ledger_unavailable")
         : probe.get().refusal().or(this::unmetCondition);
+  }
+
+  /** A code; empty if this server does the program's work. */
+  Optional<String> notActiveBecause() {
+    return notReadyBecause()
+        .or(() -> holdsLease.getAsBoolean() ? Optional.empty() : Optional.of("standby"));
   }
 
   private Optional<String> unmetCondition() {

@@ -1,5 +1,7 @@
 package io.tallystick.program.ledger;
 
+import io.tallystick.options.lease.LeasedProgram;
+
 /**
  * Codes of transfers of all programs. A ledger holds the transfers of several programs, so each new
  * kind takes an unused number from its program's range here. A code never changes: a retry with
@@ -99,6 +101,9 @@ public final class Codes {
   public static final int CARD_FILE_REFERRED = 766;
   public static final int CARD_SALES_ADMITTED = 767;
 
+  /** The lease of {@code cards serve}; moves no money. */
+  public static final int CARD_LEASE = LeasedProgram.CARDS_CODE;
+
   // --- currency desk ---
 
   public static final int FX_LEG = 800;
@@ -120,6 +125,9 @@ public final class Codes {
 
   /** An execution report that the desk has refused, and the end of its task; moves no money. */
   public static final int FX_REPORT_REFUSED = 846;
+
+  /** The lease of {@code fx serve}; moves no money. */
+  public static final int FX_LEASE = LeasedProgram.FX_CODE;
 
   public static final int FX_TRADE = 850;
   public static final int FX_MATCH = 851;
@@ -272,7 +280,14 @@ public final class Codes {
 
   /** Whether every program finds such a transfer by its id or code. None has it in its feed. */
   public static boolean isShared(int code) {
-    return code == SNAPSHOT_ANCHOR || code == IMPORT_APPROVAL || code == IMPORT_REQUEST;
+    return code == SNAPSHOT_ANCHOR
+        || code == IMPORT_APPROVAL
+        || code == IMPORT_REQUEST
+        || isOfLease(code);
+  }
+
+  public static boolean isOfLease(int code) {
+    return code == CARD_LEASE || code == FX_LEASE;
   }
 
   /** Whether a code is used on {@link CardholderAccounts}. */

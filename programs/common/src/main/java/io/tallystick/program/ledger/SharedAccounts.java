@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * since the ledger refuses an existing account with different flags.
  */
 public final class SharedAccounts {
-  /** Debited by the transfers that vouch for snapshots. */
+  /** Debited by the transfers that vouch for snapshots, and by those of leases. */
   public static final String ANCHOR = "anchor";
 
   public static final String ANCHORED = "anchored";

@@ -21,6 +21,7 @@ import io.tallystick.fx.report.WaitingView;
 import io.tallystick.fx.settle.SettlementRun;
 import io.tallystick.nostro.cli.BankLog;
 import io.tallystick.nostro.desk.BankDesk;
+import io.tallystick.options.lease.LeasedProgram;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.PolicyWatch;
@@ -32,6 +33,7 @@ import io.tallystick.program.console.ConsoleOption;
 import io.tallystick.program.console.ProgramConsole;
 import io.tallystick.program.health.HealthOption;
 import io.tallystick.program.health.ProgramHealth;
+import io.tallystick.program.lease.ServerRole;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.queue.settle.chain.QueueCode;
 import java.io.Closeable;
@@ -51,13 +53,14 @@ import picocli.CommandLine.Mixin;
       "With the table day it also opens and closes each value date, and pays out long balances.",
       "At a bank's own desk it confirms, fixes and pays, as fx fixing run does.",
       "Results, trades and dues of each bank are written to out/BANK. Runs until stopped; it is"
-          + " safe to kill, and safe to run more than once. With --json each event is one line."
+          + " safe to kill, and several can run at once: one is active, and the others are standbys."
+          + " With --json each event is one line."
     },
     footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} --console 8091"})
 final class ServeCommand extends LedgerCommand {
   private static final Duration PAUSE = Duration.ofMillis(500);
 
-  private static final int TASKS = 5;
+  private static final int TASKS = 6;
   private static final Duration BETWEEN_BANK_FILES = Duration.ofSeconds(5);
 
   @Mixin final DeskFolder place = new DeskFolder();
@@ -85,6 +88,7 @@ final class ServeCommand extends LedgerCommand {
 
   private ServerLog log;
   private ProgramHealth health;
+  private ServerRole role;
   private String lastLogged = "";
   private Instant nextPayOuts = Instant.MIN;
 
@@ -101,7 +105,10 @@ final class ServeCommand extends LedgerCommand {
   private Service open(Ledger ledger) throws IOException {
     DeskRules rules = place.rules(ledger, context.err());
     tail = fix.isOn ? new SharedTail() : SharedTail.none();
-    Desk desk = desk(ledger, rules);
+    return service(ledger, desk(ledger, rules), rules);
+  }
+
+  private Service service(Ledger ledger, Desk desk, DeskRules rules) throws IOException {
     Amounts amounts = new Amounts(rules.scales());
     OpenDesk open = new OpenDesk(desk, rules);
     DayContext day =
@@ -131,19 +138,24 @@ final class ServeCommand extends LedgerCommand {
   }
 
   @Override
-  protected int run(Ledger ledger) throws IOException, InterruptedException {
+  protected int run(Ledger connected) throws IOException, InterruptedException {
     Optional<FixSettings> fixSettings = fix.settings(place);
     log = new ServerLog(context, "fx", isJson());
     health = new ProgramHealth("fx", log.counts(), context.clock());
+    role =
+        new ServerRole(
+            LeasedProgram.FX, connected, place.folder.resolve("in"), context.clock(), log);
+    Ledger ledger = role.ledger();
     bank = new DeskBank(new DeskOfFolder(place, context.clock()));
     service = open(ledger);
     banks = new BankDesk(ledger, bank, place.bank(), context.clock(), new BankLog(log));
     health.gauge(
         "pay_outs_undecided",
         "pay-outs that wait for a person after a recovery",
-        banks::undecidedPayOuts);
+        () -> role.isActive() ? banks.undecidedPayOuts() : 0);
     if (fixSettings.isPresent()) {
-      gateway = Optional.of(gateway(fixSettings.get(), ledger));
+      // A report that a session has read is booked whatever becomes of the lease.
+      gateway = Optional.of(gateway(fixSettings.get(), connected));
     }
     log.log(
         "watching " + place.folder.resolve("in") + "; results go to " + place.folder + "/out",
@@ -161,22 +173,52 @@ final class ServeCommand extends LedgerCommand {
           WarmUp.run(context, log, copy::round);
         }
       }
-      tasks.every(PAUSE, Attempts.of(round(ledger), log));
-      tasks.every(BETWEEN_BANK_FILES, Attempts.of(this::serveBanks, log));
-      gateway.ifPresent(one -> tasks.every(Duration.ofMillis(1), Attempts.of(one::serve, log)));
-      if (gateway.isPresent()) {
-        Attempts listen = Attempts.of(gateway.get()::listen, log);
-        // The ports open before the server reports that it is ready.
-        listen.run();
-        tasks.every(PAUSE, listen);
-      }
+      role.start(tasks, health, gateway.map(one -> one::standBy));
+      tasks.every(PAUSE, Attempts.of(deskTask(ledger), log));
+      tasks.every(BETWEEN_BANK_FILES, Attempts.of(role.whileActive(this::serveBanks), log));
+      gateway.ifPresent(one -> startSessions(one, tasks));
       PolicyWatch.start(tasks, ledger, log);
       health.started();
       return tasks.await();
     }
   }
 
-  /** One task, because a desk is confined to one thread. A failing part does not stop the rest. */
+  private void startSessions(FixGateway sessions, Scheduler tasks) {
+    tasks.every(Duration.ofMillis(1), Attempts.of(sessions::serve, log));
+    Attempts listen =
+        Attempts.of(
+            () -> {
+              if (role.isActive()) {
+                sessions.listen(role::confirm);
+              } else {
+                sessions.standBy();
+              }
+            },
+            log);
+    // The ports open before the server reports that it is ready.
+    listen.run();
+    tasks.every(PAUSE, listen);
+  }
+
+  /** One task, because a desk is confined to one thread. A standby keeps its book current. */
+  private Attempts.Work deskTask(Ledger ledger) {
+    Attempts.Work active = role.whileActive(() -> beginTerm(ledger), round(ledger));
+    return () -> {
+      if (role.isActive()) {
+        active.run();
+      } else {
+        service.desk.refresh();
+        followTables(ledger);
+      }
+    };
+  }
+
+  private void beginTerm(Ledger ledger) throws IOException {
+    service.folders.close();
+    service = service(ledger, service.desk, service.rules);
+  }
+
+  /** A failing part does not stop the rest. */
   private Attempts.Work round(Ledger ledger) {
     Attempts payOuts = Attempts.part(() -> service.day.finishPayOuts(), log);
     Attempts files = Attempts.part(this::takeFiles, log);
@@ -188,10 +230,11 @@ final class ServeCommand extends LedgerCommand {
             Attempts.part(() -> service.reports.writeIfChanged(), log));
     return () -> {
       do {
-        catchUp(ledger);
+        service.desk.catchUp();
+        followTables(ledger);
         files.run();
         service.bilateral.map(List::of).orElse(ofClub).forEach(Runnable::run);
-      } while (service.folders.hasMore());
+      } while (service.folders.hasMore() && role.isActive());
     };
   }
 
@@ -204,7 +247,7 @@ final class ServeCommand extends LedgerCommand {
     }
   }
 
-  private FixGateway gateway(FixSettings settings, Ledger ledger) throws IOException {
+  private FixGateway gateway(FixSettings settings, Ledger ledger) {
     if (service.rules.fixSessions().isEmpty()) {
       warn("the table fix-sessions has no rows: no port is open until it is loaded");
     }
@@ -223,8 +266,7 @@ final class ServeCommand extends LedgerCommand {
     }
   }
 
-  private void catchUp(Ledger ledger) throws IOException {
-    service.desk.catchUp();
+  private void followTables(Ledger ledger) throws IOException {
     if (!service.desk.isUpToDate()) {
       service.folders.close();
       service = open(ledger);

@@ -19,6 +19,7 @@ import quickfix.FixVersions;
 import quickfix.Initiator;
 import quickfix.LogFactory;
 import quickfix.MessageFactory;
+import quickfix.MessageStore;
 import quickfix.MessageStoreFactory;
 import quickfix.RuntimeError;
 import quickfix.Session;
@@ -48,32 +49,47 @@ final class BankPort implements AutoCloseable {
 
   private final SessionConnector connector;
   private final Connections connections;
+  private final SessionStore store;
+  private final SendQueue outgoing;
   private final SessionWatch watch = new SessionWatch();
 
-  private BankPort(SessionConnector connector, Connections connections) {
+  private BankPort(
+      SessionConnector connector, Connections connections, SessionStore store, SendQueue outgoing) {
     this.connector = connector;
     this.connections = connections;
+    this.store = store;
+    this.outgoing = outgoing;
   }
 
   /** Shared by the ports of a gateway. */
-  record Shared(
-      FixSettings own,
-      DeskQueue desk,
-      InstantSource clock,
-      FixEvents events,
-      MessageStoreFactory stores) {}
+  record Shared(FixSettings own, DeskQueue desk, InstantSource clock, FixEvents events) {}
 
   /** Starts listening, or connecting to the session's host; fails if the port is in use. */
-  static BankPort open(FixSession config, Shared shared, Path dictionary) throws IOException {
+  static BankPort open(
+      FixSession config,
+      Shared shared,
+      Path dictionary,
+      MessageStore files,
+      SendQueue.Commit commit)
+      throws IOException {
+    SessionStore store = new SessionStore(files);
+    SendQueue outgoing = new SendQueue(commit);
     try {
       SSLContext tls =
           new PinnedCertificate(config.certificate(), shared.clock).context(shared.own.keys());
-      Connections connections = new Connections(config, id(config, shared.own), tls, shared.events);
-      BankPort port = new BankPort(connector(config, shared, connections, dictionary), connections);
+      Connections connections =
+          new Connections(config, id(config, shared.own), tls, shared.events, outgoing);
+      BankPort port =
+          new BankPort(
+              connector(config, shared, connections, dictionary, store),
+              connections,
+              store,
+              outgoing);
       port.connector.setIoFilterChainBuilder(connections::install);
       port.start();
       return port;
     } catch (ConfigError | GeneralSecurityException | RuntimeError e) {
+      store.close();
       Throwable cause = e;
       while (cause.getCause() != null) {
         cause = cause.getCause();
@@ -83,12 +99,16 @@ final class BankPort implements AutoCloseable {
   }
 
   private static SessionConnector connector(
-      FixSession config, Shared shared, Connections connections, Path dictionary)
+      FixSession config,
+      Shared shared,
+      Connections connections,
+      Path dictionary,
+      SessionStore store)
       throws ConfigError {
     BankApplication application =
         new BankApplication(config, shared.desk, connections, shared.clock, shared.events);
     SessionSettings settings = settings(config, shared.own, dictionary);
-    MessageStoreFactory stores = id -> new SessionStore(shared.stores.create(id));
+    MessageStoreFactory stores = id -> store;
     LogFactory logs = id -> new SessionLog(config, shared.events);
     MessageFactory messages =
         config.link().isFix5() ? new DefaultMessageFactory() : new quickfix.fix44.MessageFactory();
@@ -194,6 +214,8 @@ final class BankPort implements AutoCloseable {
 
   @Override
   public void close() {
+    store.abandon();
     connector.stop(/* forceDisconnect= */ true);
+    outgoing.close();
   }
 }

@@ -1,6 +1,7 @@
 package io.tallystick.fx.fix;
 
 import io.tallystick.fx.load.FixSession;
+import io.tallystick.program.cli.Failures;
 import java.time.Duration;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
@@ -16,6 +17,7 @@ import quickfix.MessageUtils;
 import quickfix.Session;
 import quickfix.SessionID;
 import quickfix.field.MsgSeqNum;
+import quickfix.field.MsgType;
 import quickfix.field.SenderCompID;
 import quickfix.field.TargetCompID;
 import quickfix.field.TestMessageIndicator;
@@ -45,6 +47,7 @@ final class Connections extends IoFilterAdapter {
   private final SSLContext tls;
 
   private final FixEvents events;
+  private final SendQueue outgoing;
   private volatile WriteFuture lastWrite;
 
   /** The number that the session expected when the last message came; 0 if that one was old. */
@@ -56,12 +59,14 @@ final class Connections extends IoFilterAdapter {
     final Unprocessed messages = new Unprocessed();
   }
 
-  Connections(FixSession config, SessionID id, SSLContext tls, FixEvents events) {
+  Connections(
+      FixSession config, SessionID id, SSLContext tls, FixEvents events, SendQueue outgoing) {
     this.config = config;
     this.id = id;
     this.tls = tls;
 
     this.events = events;
+    this.outgoing = outgoing;
   }
 
   /** Adds the filters of a new connection around the FIX codec. */
@@ -175,7 +180,20 @@ final class Connections extends IoFilterAdapter {
   @Override
   public void filterWrite(NextFilter next, IoSession connection, WriteRequest request) {
     lastWrite = request.getFuture();
-    next.filterWrite(connection, request);
+    SendQueue.Outgoing message =
+        new SendQueue.Outgoing(
+            () -> next.filterWrite(connection, request),
+            failure -> {
+              request.getFuture().setException(failure);
+              close(connection, "a message cannot be stored: " + Failures.line(failure));
+            });
+    // The session closes the connection right after a Logout, which must be written by then.
+    if (MsgType.LOGOUT.equals(
+        MessageUtils.getStringField(request.getMessage().toString(), MsgType.FIELD))) {
+      outgoing.sendNow(message);
+    } else {
+      outgoing.sendLater(message);
+    }
   }
 
   /** Waits until the bank has read what was sent. Returns false if it has not done so in time. */

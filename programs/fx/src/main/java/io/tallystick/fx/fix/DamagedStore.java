@@ -1,7 +1,9 @@
 package io.tallystick.fx.fix;
 
+import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,9 +15,9 @@ import quickfix.SessionID;
 import quickfix.field.converter.UtcTimestampConverter;
 
 /**
- * Sets aside the files with which QuickFIX/J's store would not open. It does not sync them, so a
- * power failure or a full disk can tear them. It creates missing ones, and no trade depends on
- * them.
+ * Sets aside the files of a release up to 0.6 that QuickFIX/J's store could not read. It does not
+ * sync them, so a power failure or a full disk can tear them. It creates missing ones, and no trade
+ * depends on them.
  */
 final class DamagedStore {
   /** An entry of the index of sent messages: sequence number, offset and length. */
@@ -42,7 +44,7 @@ final class DamagedStore {
 
   private static boolean isWhole(Path file, String ending) throws IOException {
     if (ending.equals(INDEX)) {
-      return Files.size(file) % INDEX_ENTRY_BYTES == 0;
+      return Files.size(file) % INDEX_ENTRY_BYTES == 0 && hasAllMessages(file);
     }
     byte[] bytes = Files.readAllBytes(file);
     try {
@@ -55,7 +57,22 @@ final class DamagedStore {
     }
   }
 
-  private static Path freeName(Path file) {
+  /** The index is written before the message, so a crash can leave an entry without one. */
+  private static boolean hasAllMessages(Path index) throws IOException {
+    long bodyBytes = new File(index.toString().replaceFirst(INDEX + '$', "body")).length();
+    try (DataInputStream in =
+        new DataInputStream(new BufferedInputStream(Files.newInputStream(index)))) {
+      for (long left = Files.size(index); left > 0; left -= INDEX_ENTRY_BYTES) {
+        in.skipNBytes(Integer.BYTES);
+        if (in.readLong() + in.readInt() > bodyBytes) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  static Path freeName(Path file) {
     for (int number = 1; ; number++) {
       Path name = file.resolveSibling(file.getFileName() + ".damaged-" + number);
       if (!Files.exists(name)) {

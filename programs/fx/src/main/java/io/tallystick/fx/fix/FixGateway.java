@@ -1,14 +1,13 @@
 package io.tallystick.fx.fix;
 
+import io.tallystick.base.DaemonThreads;
 import io.tallystick.client.Retries.Pause;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.load.FixSession;
-import io.tallystick.program.inbox.FolderLock;
 import io.tallystick.program.inbox.Retries;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -16,12 +15,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /**
  * Serves the sessions of the table {@code fix-sessions}. The owner repeats {@link #listen} and
- * {@link #serve}, each on a thread of its own. Of several servers with one folder, one has the
- * sessions; another takes over when it ends.
+ * {@link #serve}, each on a thread of its own. A standby calls {@link #standBy} in place of {@link
+ * #listen}.
  */
 public final class FixGateway implements Closeable {
   /** An idle desk reads other desks' transfers this often. */
@@ -34,21 +35,25 @@ public final class FixGateway implements Closeable {
 
   private final FixSettings settings;
   private final DeskQueue desk;
-  private final StoreFolder stores;
+
   private final BankPort.Shared shared;
   private final Pause pause;
   private final FixEvents events;
-  private final FolderLock lock;
-  private final Retries<FixSession> retries;
-  private final Map<FixSession, BankPort> ports = new HashMap<>();
 
-  /** Null until this server has the sessions. */
-  private Path dictionary;
+  private final Retries<FixSession> retries;
+  private final Map<FixSession, OpenPort> ports = new HashMap<>();
+
+  /** Empty while this server does not have the sessions. */
+  private Optional<Term> term = Optional.empty();
 
   private boolean isClosed;
 
   /** Used by the thread that serves. */
   private Optional<Opened> opened = Optional.empty();
+
+  private record Term(StoreFolder stores, Path dictionary) {}
+
+  private record OpenPort(BankPort port, StoreFile store) {}
 
   private record Opened(Desk desk, DeskRules rules) {}
 
@@ -61,15 +66,13 @@ public final class FixGateway implements Closeable {
       Function<DeskRules, Desk> open,
       InstantSource clock,
       Pause pause,
-      FixEvents events)
-      throws IOException {
+      FixEvents events) {
     this.settings = settings;
     this.desk = new DeskQueue(rules, inForce -> deskOf(inForce, open));
-    this.stores = new StoreFolder(settings.folder());
-    this.shared = new BankPort.Shared(settings, desk, clock, events, stores);
+    this.shared = new BankPort.Shared(settings, desk, clock, events);
     this.pause = pause;
     this.events = events;
-    this.lock = new FolderLock(Files.createDirectories(settings.folder()));
+
     this.retries = new Retries<>(clock);
   }
 
@@ -90,19 +93,32 @@ public final class FixGateway implements Closeable {
   /**
    * Opens and closes ports as the table says. A port that cannot be opened is tried again later.
    * Raises the alarms of sessions.
+   *
+   * @param confirmLease see {@link StoreFolder#claim}
    */
-  public synchronized void listen() throws IOException {
-    if (isClosed || !lock.tryHold()) {
+  public synchronized void listen(Runnable confirmLease) throws IOException {
+    if (isClosed) {
       return;
     }
-    if (dictionary == null) {
-      dictionary = FixDictionary.write(settings.folder());
+    if (term.isPresent() && !term.get().stores.isNewest()) {
+      standBy();
+    }
+    if (term.isEmpty()) {
+      // First, so that a full disk fails before each attempt leaves a folder.
+      Path dictionary = FixDictionary.write(settings.folder());
+      term =
+          Optional.of(
+              new Term(
+                  StoreFolder.claim(settings.folder(), confirmLease, shared.clock()), dictionary));
     }
     List<FixSession> wanted = desk.rules().fixSessions();
     for (FixSession session : List.copyOf(ports.keySet())) {
       if (!wanted.contains(session)) {
-        ports.remove(session).close();
+        ports.remove(session).port.close();
         events.session(session, "removed");
+      } else if (!ports.get(session).store.isOpen()) {
+        ports.remove(session).port.close();
+        retryLater(session, "its store cannot be written to " + settings.folder());
       }
     }
     retries.forgetIf(session -> !wanted.contains(session));
@@ -110,28 +126,54 @@ public final class FixGateway implements Closeable {
         .filter(session -> !ports.containsKey(session) && retries.isDue(session))
         .forEach(this::open);
     ports.forEach(
-        (session, port) ->
-            port.alarm(shared.clock().instant())
+        (session, open) ->
+            open.port
+                .alarm(shared.clock().instant())
                 .ifPresent(alarm -> events.alarm(session, alarm.code(), alarm.text())));
   }
 
   private void open(FixSession session) {
     try {
-      for (Path damaged : stores.setAsideDamaged(BankPort.id(session, settings))) {
-        events.problem(
-            session,
-            "damaged file set aside as "
-                + damaged
-                + ": the bank should log on with 141=Y and send its unacknowledged reports again");
-      }
-      ports.put(session, BankPort.open(session, shared, dictionary));
+      StoreFolder stores = term.orElseThrow().stores;
+      StoreFile store =
+          stores.open(
+              BankPort.id(session, settings),
+              damaged ->
+                  events.problem(
+                      session,
+                      "damaged file set aside as "
+                          + damaged
+                          + ": the bank should log on with 141=Y and send its unacknowledged reports again"));
+      BankPort port =
+          BankPort.open(
+              session, shared, term.orElseThrow().dictionary, store, () -> stores.commit(store));
+      ports.put(session, new OpenPort(port, store));
       retries.succeeded(session);
       events.session(session, session.link().host().isPresent() ? "connecting" : "listening");
     } catch (IOException e) {
-      if (retries.failed(session, String.valueOf(e.getMessage()))) {
-        events.problem(session, "not listening, will be retried: " + e.getMessage());
-      }
+      retryLater(session, String.valueOf(e.getMessage()));
     }
+  }
+
+  private void retryLater(FixSession session, String reason) {
+    if (retries.failed(session, reason)) {
+      events.problem(session, "not listening, will be retried: " + reason);
+    }
+  }
+
+  /** Closes all sessions and ports, so that the banks' engines try their next address. */
+  public synchronized void standBy() {
+    // Side by side, since QuickFIX/J takes up to a quarter of a second for each.
+    Executor threads = work -> new DaemonThreads("fix-close").newThread(work).start();
+    List<CompletableFuture<Void>> closing =
+        ports.values().stream()
+            .map(open -> CompletableFuture.runAsync(open.port::close, threads))
+            .toList();
+    ports.keySet().forEach(session -> events.session(session, "closed"));
+    ports.clear();
+    term = Optional.empty();
+    retries.forgetIf(session -> true);
+    closing.forEach(CompletableFuture::join);
   }
 
   /**
@@ -152,11 +194,9 @@ public final class FixGateway implements Closeable {
   }
 
   @Override
-  public synchronized void close() throws IOException {
+  public synchronized void close() {
     isClosed = true;
     desk.close();
-    ports.values().forEach(BankPort::close);
-    ports.clear();
-    lock.close();
+    standBy();
   }
 }

@@ -53,7 +53,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.X509KeyManager;
-import quickfix.NoopStoreFactory;
+import quickfix.NoopStore;
 
 /**
  * A copy of the gateway with two banks that trade with each other. Its ports are on loopback and
@@ -143,10 +143,11 @@ public final class FixWarmUp implements Closeable, FixEvents {
     String certificate = FixSessionTable.fingerprint(keys.getCertificateChain(alias)[0]);
     SSLContext tls = new PinnedCertificate(certificate, clock).context(own.keys());
     queue = new DeskQueue(rules(), any -> desk);
-    BankPort.Shared shared = new BankPort.Shared(own, queue, clock, this, new NoopStoreFactory());
+    BankPort.Shared shared = new BankPort.Shared(own, queue, clock, this);
     for (String bank : BANKS) {
       FixSession session = new FixSession(bank, bank, 0, certificate, FixSession.SideOf.BASE);
-      BankPort port = BankPort.open(session, shared, Path.of(FixDictionary.NAME));
+      BankPort port =
+          BankPort.open(session, shared, Path.of(FixDictionary.NAME), new NoopStore(), () -> {});
       opened.push(port::close);
       Socket socket = tls.getSocketFactory().createSocket();
       opened.push(socket);

@@ -169,10 +169,15 @@ final class SessionStore implements MessageStore, Closeable {
   @Override
   public void refresh() {}
 
-  @Override
-  public synchronized void close() throws IOException {
+  /** Leaves the unanswered reports to the next logon, and frees a thread that waits for them. */
+  synchronized void abandon() {
     hasFailed = true;
     notifyAll();
+  }
+
+  @Override
+  public synchronized void close() throws IOException {
+    abandon();
     if (files instanceof Closeable open) {
       open.close();
     }

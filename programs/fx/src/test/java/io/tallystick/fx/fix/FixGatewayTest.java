@@ -132,7 +132,7 @@ class FixGatewayTest implements FixEvents {
             InstantSource.system(),
             pauseMs -> {},
             this);
-    gateway.listen();
+    gateway.listen(() -> {});
     tasks = new ServerTasks(1, problems::add);
     tasks.every(Duration.ofMillis(1), new Attempts(gateway::serve, problems::add));
     a = new FixBank("BANK-A", sessions.get(0).port(), certificates.get(1));

@@ -80,7 +80,7 @@ class VenueSessionTest extends ApplicationAdapter implements FixEvents {
       tasks.every(Duration.ofMillis(1), new Attempts(gateway::serve, problems::add));
       // Sent before the logon, so the desk has to request it.
       send(id, FixBank.dropCopy("150=F 17=E1", 1, 1000, "B"));
-      gateway.listen();
+      gateway.listen(() -> {});
       await().atMost(Duration.ofMinutes(1)).until(() -> Session.lookupSession(id).isLoggedOn());
       send(id, FixBank.dropCopy("150=G 17=E2 19=E1", 1, 700, "B"));
       send(id, FixBank.dropCopy("150=F 17=E3 167=FXNDF", 1, 50, "B"));
@@ -114,7 +114,7 @@ class VenueSessionTest extends ApplicationAdapter implements FixEvents {
     Connector venue = venue(row);
     venue.start();
     try (FixGateway gateway = gateway(row)) {
-      gateway.listen();
+      gateway.listen(() -> {});
       await()
           .atMost(Duration.ofSeconds(20))
           .untilAsserted(
@@ -123,7 +123,7 @@ class VenueSessionTest extends ApplicationAdapter implements FixEvents {
                       .anyMatch(problem -> problem.contains("is not that of this port")));
       assertThat(venue.isLoggedOn()).isFalse();
       ahead = Duration.ofMinutes(2);
-      gateway.listen();
+      gateway.listen(() -> {});
       assertThat(problems).contains("the venue is not logged on");
     } finally {
       venue.stop(true);

@@ -1,0 +1,2 @@
+/** The stored form of the servers' leases, which the programs write and {@code status} reads. */
+package io.tallystick.options.lease;
