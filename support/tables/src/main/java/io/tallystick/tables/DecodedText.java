@@ -19,7 +19,7 @@ final class DecodedText implements Closeable {
   /** Replaces invalid bytes. */
   static final char DAMAGE = '\uFFFD';
 
-  private static final int BUFFER_BYTES = 1 << 15;
+  private static final int BUFFER_BYTES = 1 << 13;
 
   private final InputStream in;
   private final CharsetDecoder decoder;

@@ -11,7 +11,7 @@ import java.util.Arrays;
  */
 final class TextRows implements RowSource {
   /** Grows up to the longest row; enough for most files. */
-  private static final int FIRST_BUFFER_CHARS = 1 << 14;
+  private static final int FIRST_BUFFER_CHARS = 1 << 11;
 
   private static final int KEPT_OF_LONG_LINE_CHARS = 1_024;
   private static final int END_OF_INPUT = -1;
@@ -254,7 +254,8 @@ final class TextRows implements RowSource {
       limit -= rowStart;
       rowStart = 0;
     }
-    if (limit == buffer.length) {
+    // A surrogate pair is decoded only as a whole.
+    if (buffer.length - limit < 2) {
       buffer = Arrays.copyOf(buffer, 2 * buffer.length);
     }
     int read = in.read(buffer, limit, buffer.length - limit);

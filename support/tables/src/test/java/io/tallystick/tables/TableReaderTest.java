@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -393,5 +394,18 @@ final class TableReaderTest {
     assertThat(file).exists();
     assertThatThrownBy(() -> TableReader.open(folder, Payments.COLUMNS, ReadOptions.AUTOMATIC))
         .isInstanceOf(IOException.class);
+  }
+
+  /** Under one of the two prefixes, a surrogate pair meets the last free char of the buffer. */
+  @Test
+  @Timeout(value = 10, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aLongRowOfSupplementaryCharactersIsRead() throws IOException {
+    for (String prefix : List.of("x", "xx")) {
+      String text = prefix + Character.toString(0x20BB7).repeat(10_000);
+      assertThat(Payments.rows("id,from,to,amount,ccy,code,flags\np,a,b,1.00,EUR,1," + text + '\n'))
+          .singleElement()
+          .asString()
+          .endsWith(text);
+    }
   }
 }
