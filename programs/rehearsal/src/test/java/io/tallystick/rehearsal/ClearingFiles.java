@@ -104,10 +104,10 @@ final class ClearingFiles {
   }
 
   void readResult() {
-    Path file = world.path(Program.CARDS, "out/%1$s/%1$s-%2$d.result".formatted(member, sequence));
     if (sent.isEmpty()) {
       return;
     }
+    Path file = world.path(Program.CARDS, "out/%1$s/%1$s-%2$d.result".formatted(member, sequence));
     if (!Files.exists(file)) {
       readRefusal(file.resolveSibling(member + '-' + sequence + ".refused"));
       return;

@@ -61,6 +61,7 @@ public final class WindowReports {
   private final WindowReads reads;
   private final WindowClosing closing;
   private final Catalogue catalogue;
+  private final Statements statements;
   private final OpenWindows open;
   private final Retries<Integer> retries;
   private final SortedSet<Integer> pending = new TreeSet<>();
@@ -90,6 +91,7 @@ public final class WindowReports {
     this.reads = new WindowReads(ledger);
     this.closing = new WindowClosing(ledger);
     this.catalogue = new Catalogue(ledger);
+    this.statements = new Statements(ledger, out);
     this.open = new OpenWindows(ledger, catalogue);
     this.retries = new Retries<>(clock);
   }
@@ -213,8 +215,7 @@ public final class WindowReports {
 
   private List<Written> statements(int window) throws IOException {
     try {
-      return new Statements(ledger, out)
-          .write(window, head -> window > checkedTo || isMissing(head));
+      return statements.write(window, head -> window > checkedTo || isMissing(head));
     } catch (IOException reportedInTheMembersTurn) {
       return new Statements(ledger, outboxes.kept()).write(window, this::isMissing);
     }
