@@ -13,9 +13,24 @@ import io.tallystick.base.Checks;
  * @param result the ledger's result, such as {@code exceeds_credits}; empty if there is none
  * @param timestampNs when it settled or its id was used up, in nanoseconds since 1970; otherwise 0
  * @param expiresAt when a waiting request expires, in RFC 3339; otherwise empty
+ * @param hold of a hold that was placed: {@code open}, {@code posted}, {@code voided} or {@code
+ *     expired}. Its state stays {@code settled}. Empty for other transfers, and from a server of
+ *     0.6
  */
 public record TransferState(
-    String id, String state, boolean isFinal, String result, long timestampNs, String expiresAt) {
+    String id,
+    String state,
+    boolean isFinal,
+    String result,
+    long timestampNs,
+    String expiresAt,
+    String hold) {
+  /** Creates the state of a transfer that is no hold. */
+  public TransferState(
+      String id, String state, boolean isFinal, String result, long timestampNs, String expiresAt) {
+    this(id, state, isFinal, result, timestampNs, expiresAt, "");
+  }
+
   /** Parses a row of a response. */
   public static TransferState of(JsonNode json) {
     Checks.that(json.hasNonNull("state"), "a row of the response has no state");
@@ -25,9 +40,11 @@ public record TransferState(
         json.path("final").asBoolean(),
         Json.text(json, "result"),
         Json.number(json, "timestamp"),
-        Json.text(json, "expires_at"));
+        Json.text(json, "expires_at"),
+        Json.text(json, "hold"));
   }
 
+  /** Whether it was booked. That includes a hold that has since ended: see {@link #hold}. */
   public boolean isSettled() {
     return state.equals("settled");
   }

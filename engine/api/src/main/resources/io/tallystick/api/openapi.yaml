@@ -3162,6 +3162,10 @@ components:
         timestamp: {$ref: '#/components/schemas/Digits'}
         amount: {$ref: '#/components/schemas/Digits'}
         expires_at: {type: string, description: When a waiting request expires.}
+        hold:
+          type: string
+          x-extensible-enum: [open, posted, voided, expired]
+          description: Only for a `settled` hold, which stays `settled` after it has ended.
         transfer:
           $ref: '#/components/schemas/Record'
           description: What settled under the id, for a key with the role `read`.

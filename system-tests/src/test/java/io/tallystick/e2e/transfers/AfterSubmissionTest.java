@@ -91,6 +91,34 @@ class AfterSubmissionTest {
     assertThat(result(by, "/v1/accounts", account)).isEqualTo("created");
   }
 
+  @Test
+  void aHoldStaysSettledAndShowsHowItEnded() throws Exception {
+    open(bank, "holder", "");
+    open(bank, "payee", "");
+    String pending = ",'flags':['pending']";
+    String rows =
+        "["
+            + String.join(
+                ",",
+                row("h-open", "holder", "payee", 5, pending),
+                row("h-posted", "holder", "payee", 5, pending),
+                row("h-voided", "holder", "payee", 5, pending),
+                row("h-none", "holder", "payee", 5, ""),
+                row("h-expired", "holder", "payee", 5, pending + ",'timeout':1"))
+            + "]";
+    post(bank, SUBMIT, rows);
+    post(bank, SUBMIT, "{'id':'h-post','pending_id':'h-posted','flags':['post_pending_transfer']}");
+    post(bank, SUBMIT, "{'id':'h-void','pending_id':'h-voided','flags':['void_pending_transfer']}");
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(post(bank, STATE, rows))
+                    .map(one -> one.path("hold").asText("-"))
+                    .containsExactly("open", "posted", "voided", "-", "expired"));
+    assertThat(states(post(bank, ABANDON, rows))).hasSize(5).containsOnly("settled exists final");
+  }
+
   private static void guard(String account, int seconds) throws Exception {
     open(bank, account, ",'flags':['guarded']");
     String policy =

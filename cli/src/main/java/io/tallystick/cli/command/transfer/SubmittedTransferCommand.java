@@ -62,7 +62,7 @@ abstract class SubmittedTransferCommand extends ClientCommand {
 
   private static String consequence(TransferState state) {
     if (state.isSettled()) {
-      return "";
+      return state.hold().isEmpty() ? "" : "; the hold is " + state.hold();
     }
     if (state.isConflict()) {
       return "; a transfer with other values has this id, and may be the same payment: read it first";

@@ -10,9 +10,11 @@ import io.tallystick.ledger.RecordType;
 import io.tallystick.ledger.StoredRecord;
 import io.tallystick.protocol.TransferResult;
 import io.tallystick.protocol.member.Roles;
+import io.tallystick.settlement.PendingState;
 import io.tallystick.settlement.Views.TransferRow;
 import java.io.IOException;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * What became of a submitted row.
@@ -20,8 +22,13 @@ import java.util.Locale;
  * @param result empty if the state has none
  * @param stored the ledger's record with the row's id; null while the id is free
  * @param expiresAt of a waiting request, ns since 1970; otherwise 0
+ * @param hold null unless the row is a hold that was placed
  */
-record RowState(State state, String result, TransferRow stored, long expiresAt) {
+record RowState(State state, String result, TransferRow stored, long expiresAt, PendingState hold) {
+  RowState(State state, String result, TransferRow stored, long expiresAt) {
+    this(state, result, stored, expiresAt, null);
+  }
+
   static final RowState NOT_FOUND = of(RequestState.NONE);
 
   enum State {
@@ -69,6 +76,19 @@ record RowState(State state, String result, TransferRow stored, long expiresAt) 
     return new RowState(State.REFUSED, result.wireName(), null, 0);
   }
 
+  boolean isPlacedHold() {
+    return state == State.SETTLED && StoredRecord.isHold(stored.record(), 0);
+  }
+
+  /**
+   * @param resolution the post, void or expiry of the hold; empty while it is open
+   */
+  RowState withResolution(Optional<TransferRow> resolution) {
+    PendingState now =
+        resolution.map(end -> PendingState.resolvedBy(end.record())).orElse(PendingState.OPEN);
+    return new RowState(state, result, stored, expiresAt, now);
+  }
+
   boolean isInLedger() {
     return stored != null;
   }
@@ -93,6 +113,9 @@ record RowState(State state, String result, TransferRow stored, long expiresAt) 
     }
     if (state == State.SETTLED) {
       json.writeStringField("amount", Long.toString(StoredRecord.actualAmount(stored.record(), 0)));
+    }
+    if (hold != null) {
+      json.writeStringField("hold", hold.wireName());
     }
     boolean hasMoved = state == State.SETTLED || (state == State.CONFLICT && isInLedger());
     if (hasMoved

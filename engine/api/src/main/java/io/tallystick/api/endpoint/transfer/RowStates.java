@@ -122,7 +122,12 @@ final class RowStates {
                 ? CompletableFuture.completedStage(Optional.of(stored.record()))
                 : queries.transfer(id.high(), id.low()).thenApply(f -> f.map(TransferRow::record));
     return TransferRetry.of(body.records(), row * Body.RECORD_BYTES, records)
-        .thenApply(again -> RowState.of(stored, again.orElseThrow().result()));
+        .thenApply(again -> RowState.of(stored, again.orElseThrow().result()))
+        .thenCompose(
+            state ->
+                state.isPlacedHold()
+                    ? queries.resolution(own.high(), own.low()).thenApply(state::withResolution)
+                    : CompletableFuture.completedStage(state));
   }
 
   /**
