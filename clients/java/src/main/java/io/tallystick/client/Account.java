@@ -2,6 +2,7 @@ package io.tallystick.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.EnumSet;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -20,7 +21,8 @@ public record Account(
     Balances balances,
     long timestampNs,
     long height,
-    String name) {
+    String name)
+    implements JsonRecord {
   /** Creates an account without a separate name. */
   public Account(
       NewAccount opened, String internalId, Balances balances, long timestampNs, long height) {
@@ -55,5 +57,16 @@ public record Account(
   /** Its name, or its number. */
   public String id() {
     return opened.id();
+  }
+
+  @Override
+  public Map<String, Object> toJson() {
+    return new JsonFields()
+        .all(opened.toJson())
+        .text("internal_id", internalId)
+        .text("name", name)
+        .all(balances.toJson())
+        .digitsUnless(0, "timestamp", timestampNs)
+        .value("height", height);
   }
 }

@@ -342,8 +342,8 @@ public final class ApiClient {
     }
   }
 
-  void closeIdleConnections() {
-    pool.clear();
+  void closeConnections() {
+    pool.close();
   }
 
   /**

@@ -11,7 +11,8 @@ import java.util.Map;
  * @param byAccount balances by the requested names, without accounts that did not exist then or
  *     that the caller may not see
  */
-public record BalanceSheet(long timestampNs, boolean isFinal, Map<String, Balances> byAccount) {
+public record BalanceSheet(long timestampNs, boolean isFinal, Map<String, Balances> byAccount)
+    implements JsonRecord {
   public BalanceSheet {
     byAccount = Map.copyOf(byAccount);
   }
@@ -19,5 +20,18 @@ public record BalanceSheet(long timestampNs, boolean isFinal, Map<String, Balanc
   /** An account's balances; {@link Balances#ZERO} if the sheet does not contain it. */
   public Balances of(String account) {
     return byAccount.getOrDefault(account, Balances.ZERO);
+  }
+
+  @Override
+  public Map<String, Object> toJson() {
+    return new JsonFields()
+        .digitsUnless(0, "timestamp", timestampNs)
+        .value("final", isFinal)
+        .value(
+            "balances",
+            byAccount.keySet().stream()
+                .sorted()
+                .map(id -> new JsonFields().value("id", id).all(of(id).toJson()))
+                .toList());
   }
 }

@@ -1,6 +1,7 @@
 package io.tallystick.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Map;
 
 /**
  * Balances of an account, in minor units.
@@ -11,7 +12,8 @@ import com.fasterxml.jackson.databind.JsonNode;
  * @param creditsPosted settled credits
  */
 public record Balances(
-    long debitsPending, long debitsPosted, long creditsPending, long creditsPosted) {
+    long debitsPending, long debitsPosted, long creditsPending, long creditsPosted)
+    implements JsonRecord {
   /** Balances of an account without transfers. */
   public static final Balances ZERO = new Balances(0, 0, 0, 0);
 
@@ -31,5 +33,14 @@ public record Balances(
   /** Available balance of an account that must not be overdrawn: {@link #net()} less holds. */
   public long available() {
     return net() - debitsPending;
+  }
+
+  @Override
+  public Map<String, Object> toJson() {
+    return new JsonFields()
+        .digits("debits_pending", debitsPending)
+        .digits("debits_posted", debitsPosted)
+        .digits("credits_pending", creditsPending)
+        .digits("credits_posted", creditsPosted);
   }
 }

@@ -1,6 +1,7 @@
 package io.tallystick.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Map;
 
 /**
  * A sealed batch of the ledger.
@@ -10,7 +11,8 @@ import com.fasterxml.jackson.databind.JsonNode;
  * @param records number of records
  * @param timestampNs its time, in nanoseconds since 1970
  */
-public record BatchHeader(long height, String hash, int records, long timestampNs) {
+public record BatchHeader(long height, String hash, int records, long timestampNs)
+    implements JsonRecord {
   private static final int HASH_DIGITS = 8;
 
   static BatchHeader of(JsonNode json) {
@@ -24,5 +26,14 @@ public record BatchHeader(long height, String hash, int records, long timestampN
   /** Position after this batch, from which {@link LedgerClient#batchesAfter} resumes. */
   public String eventId() {
     return height + "-" + hash.substring(0, HASH_DIGITS);
+  }
+
+  @Override
+  public Map<String, Object> toJson() {
+    return new JsonFields()
+        .value("height", height)
+        .text("hash", hash)
+        .value("count", records)
+        .digitsUnless(0, "timestamp", timestampNs);
   }
 }

@@ -1,5 +1,7 @@
 package io.tallystick.client;
 
+import java.util.Map;
+
 /**
  * Result of one transfer that was not created.
  *
@@ -7,4 +9,12 @@ package io.tallystick.client;
  * @param transfer as submitted
  * @param result never {@code created}
  */
-public record BulkRow(long number, Transfer transfer, RowResult result) {}
+public record BulkRow(long number, Transfer transfer, RowResult result) implements JsonRecord {
+  @Override
+  public Map<String, Object> toJson() {
+    return new JsonFields()
+        .value("number", number)
+        .value("transfer", transfer.toJson())
+        .all(result.toJson());
+  }
+}

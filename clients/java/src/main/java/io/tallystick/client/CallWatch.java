@@ -14,9 +14,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -34,6 +33,7 @@ final class CallWatch {
   private final NodeList nodes;
   private final LongSupplier clockMs;
   private final ThreadFactory probeThreads = new DaemonThreads("ledger-probe");
+  private final Executor ticks = Timers.delaying(TICK_MS, "ledger-watch");
 
   // Guarded by this.
   private final List<Watched> calls = new ArrayList<>();
@@ -47,7 +47,7 @@ final class CallWatch {
   /** Watches a call until it has ended. */
   synchronized void add(HttpCall call, CallLimits limits) {
     if (calls.isEmpty()) {
-      scheduleTick();
+      ticks.execute(this::tick);
     }
     calls.add(new Watched(call, limits, clockMs.getAsLong()));
   }
@@ -57,15 +57,10 @@ final class CallWatch {
     nodes.avoided().forEach(node -> probed(node, pool, clockMs.getAsLong()));
   }
 
-  private void scheduleTick() {
-    CompletableFuture.delayedExecutor(TICK_MS, TimeUnit.MILLISECONDS, Runnable::run)
-        .execute(this::tick);
-  }
-
   private synchronized void tick() {
     calls.removeIf(watched -> watched.call.hasEnded());
     if (!calls.isEmpty()) {
-      scheduleTick();
+      ticks.execute(this::tick);
     }
     long nowMs = clockMs.getAsLong();
     for (Watched watched : calls) {

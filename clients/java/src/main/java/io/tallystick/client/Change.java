@@ -1,6 +1,7 @@
 package io.tallystick.client;
 
 import io.tallystick.protocol.TransferFlags;
+import java.util.Map;
 
 /**
  * An item of the {@link ChangeFeed}.
@@ -8,7 +9,7 @@ import io.tallystick.protocol.TransferFlags;
  * @param settled a transfer that settled, or the expiry of a hold; never a refusal
  * @param cursor continues the feed after this change
  */
-public record Change(SettledTransfer settled, String cursor) {
+public record Change(SettledTransfer settled, String cursor) implements JsonRecord {
   /**
    * What the change added to the posted balances, in minor units: the amount of a plain transfer or
    * a post, and 0 for a hold, a void or an expiry.
@@ -18,5 +19,10 @@ public record Change(SettledTransfer settled, String cursor) {
     boolean posts =
         (transfer.flagBits() & (TransferFlags.PENDING | TransferFlags.VOID_PENDING_TRANSFER)) == 0;
     return settled.isCreated() && posts ? transfer.amount() : 0;
+  }
+
+  @Override
+  public Map<String, Object> toJson() {
+    return new JsonFields().text("cursor", cursor).all(settled.toJson());
   }
 }

@@ -1,6 +1,5 @@
 package io.tallystick.client;
 
-import io.tallystick.base.DaemonThreads;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import java.util.ArrayDeque;
@@ -11,10 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Combines calls with one transfer into requests, so that they share a signature and a round trip.
@@ -39,10 +35,8 @@ final class Combiner {
 
   private final CombinedRequest.Sender sender;
   private final Semaphore room = new Semaphore(CALLS_MAX);
-  private final ExecutorService threads =
-      Executors.newCachedThreadPool(new DaemonThreads("ledger-client-combining"));
-  private final Executor relief =
-      CompletableFuture.delayedExecutor(CALLBACKS_MS, TimeUnit.MILLISECONDS, threads);
+  private final ClientThreads threads;
+  private final Executor relief = Timers.delaying(CALLBACKS_MS, "ledger-client-relief");
   private final ThreadLocal<Boolean> inCallback = ThreadLocal.withInitial(() -> false);
 
   // Guarded by this.
@@ -85,8 +79,9 @@ final class Combiner {
    *     are sent again alone have a lane of that width, so a busy guarded account does not hold
    *     back other calls
    */
-  Combiner(CombinedRequest.Sender sender, int listsInFlight) {
+  Combiner(CombinedRequest.Sender sender, int listsInFlight, ClientThreads threads) {
     this.sender = sender;
+    this.threads = threads;
     this.combined = new Lane(Math.min(REQUESTS_IN_FLIGHT, listsInFlight), LedgerClient.ROWS_MAX);
     this.alone = new Lane(listsInFlight, 1);
   }
@@ -152,12 +147,12 @@ final class Combiner {
     while (lane.free > 0 && !lane.waiting.isEmpty()) {
       lane.free--;
       List<CombinedCall> calls = lane.take();
-      threads.execute(() -> send(lane, calls));
+      threads.start(() -> send(lane, calls));
     }
   }
 
   private void send(Lane lane, List<CombinedCall> calls) {
-    CombinedRequest request = CombinedRequest.send(sender, calls);
+    CombinedRequest request = threads.whileSending(() -> CombinedRequest.send(sender, calls));
     synchronized (this) {
       lane.free++;
       alone.waiting.addAll(request.alone());
@@ -176,30 +171,36 @@ final class Combiner {
     int completed = 0;
     for (Runnable next = completions.poll(); next != null; next = completions.poll()) {
       if (completed++ == 0 && !completions.isEmpty()) {
-        relief.execute(() -> complete(completions));
+        relief.execute(() -> relieve(completions));
       }
       next.run();
     }
+    inCallback.remove();
     finished(completed);
+  }
+
+  private void relieve(Queue<Runnable> completions) {
+    if (!completions.isEmpty()) {
+      threads.start(() -> complete(completions));
+    }
   }
 
   private synchronized void finished(int calls) {
     unfinished -= calls;
     if (closed && unfinished == 0) {
-      threads.shutdown();
+
       notifyAll();
     }
   }
 
   /**
-   * Waits until every call has its outcome, unless it is interrupted or called by a callback, which
-   * would wait for itself. Later calls are sent by their callers' threads.
+   * Waits until every call has its outcome, unless it is interrupted or called by a callback or
+   * listener, which would wait for itself. Later calls are sent by their callers' threads.
    */
   synchronized void close() {
     closed = true;
-    finished(0);
     try {
-      while (unfinished > 0 && !inCallback.get()) {
+      while (unfinished > 0 && !inCallback.get() && !threads.isSending()) {
         wait();
       }
     } catch (InterruptedException interrupted) {

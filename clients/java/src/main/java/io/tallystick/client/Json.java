@@ -3,6 +3,7 @@ package io.tallystick.client;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tallystick.base.ErrorKind;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Reading and writing JSON trees. */
 public final class Json {
@@ -128,5 +130,14 @@ public final class Json {
     } catch (IOException e) {
       return null;
     }
+  }
+
+  static String textOf(Map<String, Object> fields) {
+    return MAPPER.valueToTree(fields).toString();
+  }
+
+  /** The fields of the only object in a list that this client has written. */
+  static Map<String, Object> onlyRow(byte[] list) {
+    return MAPPER.convertValue(parseOrNull(list).get(0), new TypeReference<>() {});
   }
 }

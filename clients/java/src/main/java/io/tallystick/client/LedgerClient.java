@@ -3,17 +3,12 @@ package io.tallystick.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.base.DaemonThreads;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -63,7 +58,7 @@ public final class LedgerClient extends LedgerReader implements AutoCloseable {
   private final Submitter submitter;
   private final RecordSubmitter records;
   private final int bodiesInFlight;
-  private final ExecutorService senders;
+  private final ClientThreads threads;
   private final Combiner combiner;
 
   private LedgerClient(ClientOptions options, NodeList nodes) {
@@ -73,18 +68,8 @@ public final class LedgerClient extends LedgerReader implements AutoCloseable {
     this.submitter = new Submitter(api, retries);
     this.records = new RecordSubmitter(api, retries, submitter, scope);
     this.bodiesInFlight = options.bodiesInFlight();
-    this.combiner = new Combiner(submitter::deliver, bodiesInFlight);
-    int bodies = bodiesInFlight;
-    // When the queue is full or the client is closed, the caller's thread sends the list.
-    this.senders =
-        new ThreadPoolExecutor(
-            bodies,
-            bodies,
-            0,
-            TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(bodies),
-            new DaemonThreads("ledger-client"),
-            (list, pool) -> list.run());
+    this.threads = new ClientThreads(bodiesInFlight);
+    this.combiner = new Combiner(submitter::deliver, bodiesInFlight, threads);
   }
 
   /** Creates a client. It connects with the first request. */
@@ -193,15 +178,18 @@ public final class LedgerClient extends LedgerReader implements AutoCloseable {
    * any order. If too many are in flight, this call blocks and sends the list itself. A {@linkplain
    * ClientOptions#combining combining} client blocks once 32,760 single transfers await their
    * results.
+   *
+   * <p>A callback of the future may block, and may call this client and wait for the result. It
+   * runs on no thread that the client needs.
    */
   public CompletableFuture<Submission> submitAsync(List<Transfer> transfers) {
     return combines(transfers)
         ? combiner.submitAsync(transfers.get(0))
-        : CompletableFuture.supplyAsync(() -> submit(transfers), senders);
+        : threads.send(() -> submitter.transfers(transfers));
   }
 
   private boolean combines(List<Transfer> transfers) {
-    return options.combines() && Combiner.accepts(transfers);
+    return options.combines() && Combiner.accepts(transfers) && !threads.isSending();
   }
 
   /**
@@ -210,7 +198,7 @@ public final class LedgerClient extends LedgerReader implements AutoCloseable {
    * RowResult#firstResult}; all are {@code waiting} if approvals are required.
    */
   public CompletableFuture<List<RowResult>> submitBulk(List<Transfer> transfers) {
-    return CompletableFuture.supplyAsync(() -> records.submitDetailed(transfers), senders);
+    return threads.send(() -> records.submitDetailed(transfers));
   }
 
   /**
@@ -229,9 +217,7 @@ public final class LedgerClient extends LedgerReader implements AutoCloseable {
    */
   public long submitAll(Iterator<Transfer> transfers, Consumer<BulkRow> others) {
     return new BulkSubmitter(
-            rows -> CompletableFuture.supplyAsync(() -> records.submit(rows), senders),
-            bodiesInFlight,
-            others)
+            rows -> threads.send(() -> records.submit(rows)), bodiesInFlight, others)
         .run(transfers);
   }
 
@@ -319,11 +305,15 @@ public final class LedgerClient extends LedgerReader implements AutoCloseable {
     return api;
   }
 
-  /** Waits for the results of combined calls. Other lists in flight finish in the background. */
+  /**
+   * Waits for the results of combined calls, and frees the client's threads and connections. Other
+   * lists in flight finish in the background. Close {@link BatchEvents} and a following {@link
+   * ChangeFeed} separately.
+   */
   @Override
   public void close() {
-    senders.shutdown();
     combiner.close();
-    api.closeIdleConnections();
+    threads.close();
+    api.closeConnections();
   }
 }

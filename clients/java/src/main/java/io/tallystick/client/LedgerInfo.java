@@ -7,6 +7,7 @@ import io.tallystick.protocol.Amounts;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A declared ledger.
@@ -17,8 +18,8 @@ import java.util.List;
  * @param issueAccount the only account that can be overdrawn; empty unless the ledger is issued
  * @param registrar the participant that opens its accounts; empty unless the ledger is private
  */
-public record LedgerInfo(
-    int number, String code, int scale, String issueAccount, String registrar) {
+public record LedgerInfo(int number, String code, int scale, String issueAccount, String registrar)
+    implements JsonRecord {
   /** A ledger that is neither issued nor private. */
   public LedgerInfo(int number, String code, int scale) {
     this(number, code, scale, "", "");
@@ -64,5 +65,15 @@ public record LedgerInfo(
   /** The same followed by the ledger's code, such as {@code 5.00 EUR}. */
   public String amountWithCode(String minorDigits) {
     return amount(minorDigits) + " " + code;
+  }
+
+  @Override
+  public Map<String, Object> toJson() {
+    return new JsonFields()
+        .text("code", code)
+        .digits("id", unsignedNumber())
+        .value("scale", scale)
+        .text("issue_account", issueAccount)
+        .text("registrar", registrar);
   }
 }

@@ -1,6 +1,8 @@
 package io.tallystick.client;
 
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -14,7 +16,8 @@ import java.util.Set;
  * @param owner in a private ledger, the participant for whom it is opened; empty for the caller
  */
 public record NewAccount(
-    String id, String ledger, int code, Set<AccountFlag> flags, UserData userData, String owner) {
+    String id, String ledger, int code, Set<AccountFlag> flags, UserData userData, String owner)
+    implements JsonRecord {
   public NewAccount {
     flags = Set.copyOf(flags);
   }
@@ -49,5 +52,10 @@ public record NewAccount(
   /** Returns a copy that the registrar of a private ledger opens for a participant. */
   public NewAccount ownedBy(String participant) {
     return new NewAccount(id, ledger, code, flags, userData, participant);
+  }
+
+  @Override
+  public Map<String, Object> toJson() {
+    return new JsonFields().all(Json.onlyRow(TransferJson.accounts(List.of(this))));
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 
 /**
@@ -23,7 +24,8 @@ public record Position(
     BigInteger netDebit,
     OptionalLong cap,
     boolean isOwnCap,
-    boolean isAlarming) {
+    boolean isAlarming)
+    implements JsonRecord {
   /** Parses the positions of a participant; none from an earlier release. */
   public static List<Position> allOf(JsonNode participant) {
     List<Position> positions = new ArrayList<>();
@@ -40,5 +42,16 @@ public record Position(
               row.path("alarm").asBoolean()));
     }
     return positions;
+  }
+
+  @Override
+  public Map<String, Object> toJson() {
+    return new JsonFields()
+        .text("ledger", ledger)
+        .value("scale", scale)
+        .text("net_debit", netDebit.toString())
+        .digitsUnless(-1, "cap", cap.orElse(-1))
+        .value("own_cap", isOwnCap)
+        .value("alarm", isAlarming);
   }
 }

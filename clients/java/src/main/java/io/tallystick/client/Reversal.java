@@ -1,6 +1,7 @@
 package io.tallystick.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -11,11 +12,17 @@ import java.util.Optional;
  *     calls
  * @param waiting the pending approvals; empty if none are required
  */
-public record Reversal(String id, RowResult result, Optional<WaitingApproval> waiting) {
+public record Reversal(String id, RowResult result, Optional<WaitingApproval> waiting)
+    implements JsonRecord {
   static Reversal of(JsonNode json) {
     String id = Json.text(json, "id");
     return json.has("result")
         ? new Reversal(id, RowResult.of(json), Optional.empty())
         : new Reversal(id, RowResult.of(RowResult.WAITING), Optional.of(WaitingApproval.of(json)));
+  }
+
+  @Override
+  public Map<String, Object> toJson() {
+    return new JsonFields().text("id", id).all(result.toJson()).optional("waiting", waiting);
   }
 }

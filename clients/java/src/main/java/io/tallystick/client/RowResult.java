@@ -2,6 +2,7 @@ package io.tallystick.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.protocol.TransferResult;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -16,7 +17,8 @@ import java.util.Set;
  *     Transfer#NO_AMOUNT}
  * @param firstResult the earlier refusal that used up the id; empty if there was none
  */
-public record RowResult(String result, long timestampNs, long amount, String firstResult) {
+public record RowResult(String result, long timestampNs, long amount, String firstResult)
+    implements JsonRecord {
   /** Settled by this request. */
   public static final String CREATED = "created";
 
@@ -103,5 +105,14 @@ public record RowResult(String result, long timestampNs, long amount, String fir
   /** Whether a retry of the transfer requires a new id. */
   public boolean isBurnt() {
     return result.equals(ID_ALREADY_FAILED) || TransferResult.burnsId(result);
+  }
+
+  @Override
+  public Map<String, Object> toJson() {
+    return new JsonFields()
+        .text("result", result)
+        .digitsUnless(0, "timestamp", timestampNs)
+        .digitsUnless(Transfer.NO_AMOUNT, "amount", amount)
+        .text("first_result", firstResult);
   }
 }

@@ -3,6 +3,7 @@ package io.tallystick.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.protocol.TransferFlags;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -41,7 +42,8 @@ public record SettledTransfer(
     String name,
     String agentOwner,
     Optional<SettledTransfer> resolvedBy,
-    String reversedBy) {
+    String reversedBy)
+    implements JsonRecord {
   private static final String CREATED = "transfer_created";
 
   /** Creates a transfer that was not reversed. */
@@ -136,5 +138,23 @@ public record SettledTransfer(
   /** Whether it moved or holds money; otherwise it was refused, or a hold expired. */
   public boolean isCreated() {
     return type.equals(CREATED);
+  }
+
+  @Override
+  public Map<String, Object> toJson() {
+    return new JsonFields()
+        .text("type", type)
+        .all(transfer.toJson())
+        .text("internal_id", internalId)
+        .text("name", name)
+        .text("result", result)
+        .text("pending_state", pendingState)
+        .optional("resolved_by", resolvedBy)
+        .text("reversed_by", reversedBy)
+        .text("agent_owner", agentOwner)
+        .text("submitter", submitter)
+        .text("key", key)
+        .digitsUnless(0, "timestamp", timestampNs)
+        .value("height", height);
   }
 }

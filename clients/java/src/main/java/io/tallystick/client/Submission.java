@@ -1,6 +1,7 @@
 package io.tallystick.client;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -9,7 +10,8 @@ import java.util.Optional;
  * @param rows one result per transfer, in the same order
  * @param waiting the pending approvals; empty if none are required
  */
-public record Submission(List<RowResult> rows, Optional<WaitingApproval> waiting) {
+public record Submission(List<RowResult> rows, Optional<WaitingApproval> waiting)
+    implements JsonRecord {
   public Submission {
     rows = List.copyOf(rows);
   }
@@ -17,5 +19,10 @@ public record Submission(List<RowResult> rows, Optional<WaitingApproval> waiting
   /** Whether every row is settled. */
   public boolean isSettled() {
     return rows.stream().allMatch(RowResult::isSettled);
+  }
+
+  @Override
+  public Map<String, Object> toJson() {
+    return new JsonFields().list("rows", rows).optional("waiting", waiting);
   }
 }

@@ -6,6 +6,8 @@ import io.tallystick.protocol.Escrows;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferFlags;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -47,7 +49,8 @@ public record Transfer(
     int timeoutSeconds,
     UserData userData,
     String note,
-    EscrowTerms escrow) {
+    EscrowTerms escrow)
+    implements JsonRecord {
   /** Means that the transfer names no amount. */
   public static final long NO_AMOUNT = -1;
 
@@ -130,6 +133,11 @@ public record Transfer(
     int secretBytes =
         escrow.fulfilment().isEmpty() ? 0 : RecordsBody.ITEM_BYTES + Escrows.CONDITION_BYTES;
     return RecordsBody.ITEM_BYTES + idBytes + noteBytes + secretBytes;
+  }
+
+  @Override
+  public Map<String, Object> toJson() {
+    return new JsonFields().all(Json.onlyRow(TransferJson.transfers(List.of(this))));
   }
 
   /** Builds a transfer. Not thread-safe. */

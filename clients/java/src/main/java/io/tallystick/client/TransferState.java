@@ -2,6 +2,7 @@ package io.tallystick.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.Checks;
+import java.util.Map;
 
 /**
  * What became of a submitted transfer. Pay another way only if {@link #canNeverSettle}.
@@ -24,7 +25,8 @@ public record TransferState(
     String result,
     long timestampNs,
     String expiresAt,
-    String hold) {
+    String hold)
+    implements JsonRecord {
   /** Creates the state of a transfer that is no hold. */
   public TransferState(
       String id, String state, boolean isFinal, String result, long timestampNs, String expiresAt) {
@@ -57,5 +59,17 @@ public record TransferState(
   /** Whether no money has moved under this id, and no copy of the transfer can move any. */
   public boolean canNeverSettle() {
     return isFinal && !isSettled() && !isConflict();
+  }
+
+  @Override
+  public Map<String, Object> toJson() {
+    return new JsonFields()
+        .text("id", id)
+        .text("state", state)
+        .value("final", isFinal)
+        .text("result", result)
+        .digitsUnless(0, "timestamp", timestampNs)
+        .text("expires_at", expiresAt)
+        .text("hold", hold);
   }
 }

@@ -3,6 +3,7 @@ package io.tallystick.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Transfers that settle after the required approvals. {@link LedgerClient#states} reports what
@@ -11,7 +12,7 @@ import java.util.List;
  * @param id the transfer's id, or a number derived from the chain
  * @param accounts the guarded accounts whose policies require approvals
  */
-public record WaitingApproval(String id, List<At> accounts) {
+public record WaitingApproval(String id, List<At> accounts) implements JsonRecord {
   /**
    * Approvals for one account.
    *
@@ -20,7 +21,17 @@ public record WaitingApproval(String id, List<At> accounts) {
    * @param approved number of approvals received
    * @param expiresAt expiry of the approvals, RFC 3339
    */
-  public record At(String account, int needed, int approved, String expiresAt) {
+  public record At(String account, int needed, int approved, String expiresAt)
+      implements JsonRecord {
+    @Override
+    public Map<String, Object> toJson() {
+      return new JsonFields()
+          .text("account", account)
+          .value("approvals_needed", needed)
+          .value("approvals_counted", approved)
+          .text("expires_at", expiresAt);
+    }
+
     private static At of(JsonNode json) {
       return new At(
           Json.text(json, "account"),
@@ -42,5 +53,10 @@ public record WaitingApproval(String id, List<At> accounts) {
       accounts.add(At.of(json));
     }
     return new WaitingApproval(Json.text(json, "id"), accounts);
+  }
+
+  @Override
+  public Map<String, Object> toJson() {
+    return new JsonFields().text("id", id).list("accounts", accounts);
   }
 }

@@ -30,7 +30,7 @@ class CombinerTest {
   private final List<List<String>> requests = new CopyOnWriteArrayList<>();
   private final Semaphore arrived = new Semaphore(0);
   private final CompletableFuture<Void> released = new CompletableFuture<>();
-  private final Combiner combiner = new Combiner(this::answer, 4);
+  private final Combiner combiner = new Combiner(this::answer, 4, new ClientThreads(4));
 
   private Delivery<Submission> answer(byte[] body, int rows) {
     List<String> ids = new ArrayList<>();

@@ -27,6 +27,7 @@ public final class ConnectionPool {
   // Guarded by this. The most recently used connection is the last.
   private final Map<URI, Deque<Idle>> idle = new HashMap<>();
   private boolean isSweeping;
+  private boolean isClosed;
 
   /**
    * @param tls empty for the JDK's defaults
@@ -58,11 +59,21 @@ public final class ConnectionPool {
     idle.clear();
   }
 
+  /** Closes the idle connections, and from now on each connection after its call. */
+  public synchronized void close() {
+    isClosed = true;
+    clear();
+  }
+
   Optional<SSLContext> tls() {
     return tls;
   }
 
   synchronized void release(URI server, Connection connection) {
+    if (isClosed) {
+      connection.socket().close();
+      return;
+    }
     idle.computeIfAbsent(server, first -> new ArrayDeque<>())
         .addLast(new Idle(connection, clockMs.getAsLong()));
     if (!isSweeping) {
