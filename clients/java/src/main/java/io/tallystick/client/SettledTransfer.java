@@ -135,6 +135,16 @@ public record SettledTransfer(
         : Optional.empty();
   }
 
+  /**
+   * The amount that it added to the posted balances, in minor units: the amount of a plain transfer
+   * or a post, and 0 for a hold, a void, an expiry or a refusal.
+   */
+  public long postedAmount() {
+    boolean posts =
+        (transfer.flagBits() & (TransferFlags.PENDING | TransferFlags.VOID_PENDING_TRANSFER)) == 0;
+    return isCreated() && posts ? transfer.amount() : 0;
+  }
+
   /** Whether it moved or holds money; otherwise it was refused, or a hold expired. */
   public boolean isCreated() {
     return type.equals(CREATED);
