@@ -142,6 +142,7 @@
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-options</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-toolkit</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-batches</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-batches</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-settlement</artifactId><version>${project.version}</version></dependency>

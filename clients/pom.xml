@@ -8,5 +8,6 @@
   <modules>
     <module>java</module>
     <module>toolkit</module>
+    <module>testkit</module>
   </modules>
 </project>

@@ -271,6 +271,11 @@ public final class ApiServer {
         failure);
   }
 
+  /** Whether such a request can change the ledger, a policy or the cluster. */
+  public static boolean isWrite(String method, String path) {
+    return Routes.isWrite(method, path);
+  }
+
   /** The address that the server is bound to. */
   public InetSocketAddress address() {
     return listener.address();

@@ -31,6 +31,7 @@ import io.tallystick.api.http.Router;
 import io.tallystick.pipeline.Members;
 import io.tallystick.settlement.DiscardedTransfers;
 import io.tallystick.settlement.Queries;
+import java.util.Set;
 
 /** The routes for each type of node. */
 final class Routes {
@@ -50,7 +51,15 @@ final class Routes {
   private static final String IDENTITY = "/v1/identity";
   private static final String STREAM = "/v1/batches/stream";
 
+  /** Queries that are sent with POST, because their ids or rows need a body. */
+  private static final Set<String> POSTED_QUERIES =
+      Set.of(BALANCES, ACCOUNTS_BY_ID, TRANSFERS_BY_ID, LATEST_TRANSFERS, HOLDS_OF_ACCOUNTS, STATE);
+
   private Routes() {}
+
+  static boolean isWrite(String method, String path) {
+    return method.equals("DELETE") || (method.equals("POST") && !POSTED_QUERIES.contains(path));
+  }
 
   /** Routes of a node with a replica. */
   static Router ofReplica(

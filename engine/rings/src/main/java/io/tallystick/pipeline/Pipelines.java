@@ -218,6 +218,15 @@ public final class Pipelines implements AutoCloseable {
     return stages.clock;
   }
 
+  /**
+   * {@linkplain StampClock#skip Skips} time, and has a batch proposed even if no body arrives, so
+   * that the ledger's time follows.
+   */
+  public void skipTime(long nanos) {
+    stages.clock.skip(nanos);
+    stages.unit.resumeOpen(System.nanoTime());
+  }
+
   public LedgerGauge gauge() {
     return stages.apply.gauge();
   }

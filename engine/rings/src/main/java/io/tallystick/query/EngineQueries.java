@@ -339,6 +339,11 @@ public final class EngineQueries implements Queries, AutoCloseable {
   }
 
   @Override
+  public long skippedNanos() {
+    return pipelines.clock().skippedNanos();
+  }
+
+  @Override
   public void close() {
     threads.close();
   }

@@ -9,4 +9,9 @@ public interface NodeState {
 
   /** Why transfers cannot settle through the node now; empty if they can. */
   Optional<String> notReadyBecause();
+
+  /** How far a test has moved the ledger's time ahead of the wall clock, ns. */
+  default long skippedNanos() {
+    return 0;
+  }
 }

@@ -108,7 +108,7 @@ public final class Listener {
     return listener;
   }
 
-  private Listener serve(IntFunction<ChannelHandler> serving) {
+  Listener serve(IntFunction<ChannelHandler> serving) {
     dispatcher.passTo(threads, serving.apply(address().getPort()));
     channel.config().setAutoRead(true);
     return this;
@@ -123,6 +123,11 @@ public final class Listener {
       EventLoopGroup borrower, IntFunction<ChannelHandler> serving, ChannelHandler afterwards) {
     return new Listener(channel, borrower, dispatcher, Optional.of(() -> serve(port -> afterwards)))
         .serve(serving);
+  }
+
+  /** A listener for a server on this port, which gets connections only after {@link #serve}. */
+  Listener share(EventLoopGroup sharer) {
+    return new Listener(channel, sharer, dispatcher, Optional.of(() -> {}));
   }
 
   public InetSocketAddress address() {

@@ -31,6 +31,7 @@ public final class RequestVerifier {
   private final MemberDirectory members;
   private final SignatureSettings settings;
   private final LongSupplier nowNanos;
+  private final LongSupplier keyNanos;
   private final NonceMemory nonces;
   private final Ed25519Verifier ed25519;
   private final byte[] seed = new byte[16];
@@ -38,21 +39,24 @@ public final class RequestVerifier {
   /** Verifies without native code. */
   public RequestVerifier(
       MemberDirectory members, SignatureSettings settings, LongSupplier nowNanos) {
-    this(members, settings, nowNanos, new Ed25519Verifier());
+    this(members, settings, nowNanos, nowNanos, new Ed25519Verifier());
   }
 
   /**
-   * @param nowNanos clock, nanoseconds since 1970
+   * @param nowNanos clock for the age of signatures, nanoseconds since 1970
+   * @param keyNanos clock for the validity of keys, whose times are the ledger's
    */
   public RequestVerifier(
       MemberDirectory members,
       SignatureSettings settings,
       LongSupplier nowNanos,
+      LongSupplier keyNanos,
       Ed25519Verifier ed25519) {
     this.ed25519 = ed25519;
     this.members = members;
     this.settings = settings;
     this.nowNanos = nowNanos;
+    this.keyNanos = keyNanos;
     this.nonces =
         new NonceMemory(settings.ageMaxSeconds(), settings.noncesMax(), settings.noncesPerKeyMax());
     new SecureRandom().nextBytes(seed);
@@ -84,7 +88,7 @@ public final class RequestVerifier {
     }
     checkSignature(message, parsed, holder.key());
     // Only the key's owner may learn its state.
-    holder.requireValid(now);
+    holder.requireValid(keyNanos.getAsLong());
     remember(message, parsed, holder.key().number(), TimeUnit.NANOSECONDS.toSeconds(now));
     return holder.submitter();
   }
@@ -96,7 +100,7 @@ public final class RequestVerifier {
    */
   public Submitter still(Id keyId) {
     Holder holder = members.key(keyId).orElseThrow();
-    holder.requireValid(nowNanos.getAsLong());
+    holder.requireValid(keyNanos.getAsLong());
     return holder.submitter();
   }
 

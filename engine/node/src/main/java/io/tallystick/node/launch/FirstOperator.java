@@ -7,26 +7,12 @@ import io.tallystick.participant.MemberDirectory;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.key.PublicKeyText;
-import io.tallystick.protocol.member.KeyAction;
 import io.tallystick.protocol.member.KeyIds;
-import io.tallystick.protocol.member.KeyRequest;
-import io.tallystick.protocol.member.KeyResult;
 import io.tallystick.protocol.member.KeyType;
-import io.tallystick.protocol.member.ParticipantRequest;
-import io.tallystick.protocol.member.ParticipantResult;
 import io.tallystick.protocol.member.Roles;
-import io.tallystick.protocol.member.ValueKind;
-import io.tallystick.settlement.Body;
-import io.tallystick.settlement.BodyKind;
 import io.tallystick.settlement.Intake;
-import io.tallystick.settlement.Outcome;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.IntPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,8 +25,6 @@ final class FirstOperator {
   static final String CODE = "operator";
 
   private static final Logger LOG = LoggerFactory.getLogger(FirstOperator.class);
-  private static final byte[] NAME = "Operator".getBytes(StandardCharsets.UTF_8);
-  private static final long WAIT_S = 30;
   private static final long RETRY_MS = 500;
 
   private final NodeSettings.Security security;
@@ -131,19 +115,14 @@ final class FirstOperator {
 
   private void make() {
     byte[] publicKey = PublicKeyText.parse(security.operatorKey(), "security.operator-key");
-    Id keyId = KeyIds.of(KeyType.ED25519.number(), publicKey);
-    byte[] participant = new byte[ParticipantRequest.BYTES];
-    ParticipantRequest.write(participant, 0, CODE, Roles.OF_PARTICIPANTS, 0, 0, 1);
-    submit(
-        body(BodyKind.PARTICIPANTS, participant, ValueKind.DISPLAY_NAME, NAME),
-        result -> result == ParticipantResult.EXISTS.number());
-    byte[] key = new byte[KeyRequest.BYTES];
-    KeyRequest.begin(key, 0, KeyAction.ADD, keyId, CODE);
-    KeyRequest.brings(key, 0, KeyType.ED25519, Roles.OF_PARTICIPANTS, 0, 0);
-    submit(
-        body(BodyKind.KEYS, key, ValueKind.PUBLIC_KEY, publicKey),
-        result -> result == KeyResult.EXISTS.number());
+    Id keyId = enrol(intake, publicKey);
     LOG.info("the first operator has the key {}", KeyIds.text(keyId));
+  }
+
+  /** Creates the operator with this key, and returns the key's id. */
+  static Id enrol(Intake intake, byte[] publicKey) {
+    return new Enrolment(intake, Submitter.NOBODY, "operator")
+        .enrol(CODE, "Operator", Roles.OF_PARTICIPANTS, publicKey);
   }
 
   private static void noteIfUnknown(String operatorKey, MemberDirectory members) {
@@ -155,45 +134,6 @@ final class FirstOperator {
       LOG.warn(
           "security.operator-key is ignored, since an operator already has a key. Add further keys"
               + " with tallystick participant key add");
-    }
-  }
-
-  private static Body body(BodyKind kind, byte[] record, int valueKind, byte[] value) {
-    return new Body(
-        kind,
-        1,
-        record,
-        List.of(),
-        false,
-        List.of(new Body.Value(0, valueKind, value)),
-        Submitter.NOBODY);
-  }
-
-  private void submit(Body body, IntPredicate exists) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_S);
-    try {
-      Outcome outcome =
-          intake.submit(body, deadline).toCompletableFuture().get(WAIT_S, TimeUnit.SECONDS);
-      int result = outcome.results()[0];
-      // If another node was faster, bodies without a key are no longer accepted.
-      boolean another = result == KeyResult.SUBMITTER_NOT_AUTHORISED.number();
-      if (result != 0 && !another && !exists.test(result)) {
-        throw TallystickException.of(
-            ErrorKind.INVALID,
-            "operator_refused",
-            "the first operator could not be created: the participant "
-                + CODE
-                + " exists with different values (result "
-                + result
-                + ")");
-      }
-    } catch (ExecutionException | TimeoutException e) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, "operator_not_made", "the first operator could not be ordered", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, "interrupted", "interrupted while creating the first operator", e);
     }
   }
 }

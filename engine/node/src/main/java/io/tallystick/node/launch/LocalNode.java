@@ -5,6 +5,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.NodeSettings;
+import io.tallystick.node.CassandraChoice;
 import io.tallystick.node.NodeFutures;
 import io.tallystick.node.NodeOptions;
 import io.tallystick.node.RunningNode;
@@ -129,8 +130,7 @@ public final class LocalNode implements RunningNode {
     Optional<GroupIdentity> known = DataFolders.known(folder, settings.group().name());
     NodeArchive archive = NodeArchive.lock(settings, folder, teardown);
     boolean history = known.isPresent();
-    NodeCassandra cassandra =
-        NodeCassandra.start(options, configuration, folder, history, progress);
+    NodeCassandra cassandra = cassandra(history);
     if (cassandra != null) {
       teardown.add("cassandra", cassandra);
     }
@@ -170,6 +170,13 @@ public final class LocalNode implements RunningNode {
     if (cluster != null) {
       cluster.join(pipelines);
     }
+  }
+
+  /** Null if there is none. Cassandra's driver is then not loaded, and need not be present. */
+  private NodeCassandra cassandra(boolean history) {
+    return options.cassandra().mode() == CassandraChoice.Mode.NONE
+        ? null
+        : NodeCassandra.start(options, configuration, folder, history, progress);
   }
 
   private void requireSameHistory(NodeCassandra cassandra, GroupIdentity identity) {

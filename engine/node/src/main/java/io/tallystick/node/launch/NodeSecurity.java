@@ -16,6 +16,7 @@ import io.tallystick.pipeline.WallClock;
 import io.tallystick.protocol.key.Ed25519Verifier;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +29,15 @@ final class NodeSecurity {
 
   private NodeSecurity() {}
 
+  /** Creates a node's gate, as {@link #gate} does. */
+  interface GateFactory {
+    Gate create(
+        NodeSettings.Security security,
+        Pipelines pipelines,
+        ActorSystem<Void> system,
+        MeterRegistry registry);
+  }
+
   /** The gate that authenticates requests. */
   static Gate gate(
       NodeSettings.Security security,
@@ -37,22 +47,10 @@ final class NodeSecurity {
     if (!security.signed()) {
       return Gate.OPEN;
     }
-    SignatureSettings accepted =
-        new SignatureSettings(
-            TimeUnit.MILLISECONDS.toSeconds(security.signatureAgeMaxMs()),
-            TimeUnit.MILLISECONDS.toSeconds(security.signatureAheadMaxMs()),
-            security.noncesMax(),
-            security.noncesPerKeyMax());
-    Executor threads = system.classicSystem().dispatchers().lookup(DISPATCHER);
     NativeCrypto crypto = NativeCrypto.get();
     LOG.info("signatures are verified with {}", crypto.description());
-    Ed25519Verifier ed25519 = new Ed25519Verifier(crypto.provider());
     SignedGate gate =
-        new SignedGate(
-            new RequestVerifier(pipelines.members(), accepted, WallClock::nowNanos, ed25519),
-            pipelines::appliedBarrier,
-            threads,
-            security.signaturesWaitingMax());
+        signedGate(security, pipelines, system, new Ed25519Verifier(crypto.provider()));
     Gauge.builder("tallystick.signatures.waiting", gate, SignedGate::waiting)
         .description("signatures waiting to be verified")
         .register(registry);
@@ -69,5 +67,25 @@ final class NodeSecurity {
         gate,
         new CertificateVerifier(pipelines.members(), WallClock::nowNanos),
         pipelines::appliedBarrier);
+  }
+
+  static SignedGate signedGate(
+      NodeSettings.Security security,
+      Pipelines pipelines,
+      ActorSystem<Void> system,
+      Ed25519Verifier ed25519) {
+    SignatureSettings accepted =
+        new SignatureSettings(
+            TimeUnit.MILLISECONDS.toSeconds(security.signatureAgeMaxMs()),
+            TimeUnit.MILLISECONDS.toSeconds(security.signatureAheadMaxMs()),
+            security.noncesMax(),
+            security.noncesPerKeyMax());
+    LongSupplier keyNanos = () -> WallClock.nowNanos() + pipelines.clock().skippedNanos();
+    Executor threads = system.classicSystem().dispatchers().lookup(DISPATCHER);
+    return new SignedGate(
+        new RequestVerifier(pipelines.members(), accepted, WallClock::nowNanos, keyNanos, ed25519),
+        pipelines::appliedBarrier,
+        threads,
+        security.signaturesWaitingMax());
   }
 }

@@ -100,7 +100,8 @@ final class NodeStatus implements AutoCloseable {
         gauge.accounts(),
         gauge.openPendings(),
         gauge.lastTimestamp(),
-        Math.max(0, gauge.lastTimestamp() - WallClock.nowNanos()),
+        Math.max(
+            0, gauge.lastTimestamp() - pipelines.clock().skippedNanos() - WallClock.nowNanos()),
         runtime.totalMemory() - runtime.freeMemory(),
         store.index().offHeapBytes(),
         folder.getUsableSpace(),

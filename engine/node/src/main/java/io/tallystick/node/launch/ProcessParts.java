@@ -4,11 +4,12 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.tallystick.api.http.Listener;
 import io.tallystick.api.http.PortBinder;
 
-/** The ports and meters that outlive a restart within the process. */
-record ProcessParts(PortBinder apiPort, PortBinder healthPort, MeterBinder meters) {
+/** The ports, meters and kind of authentication that outlive a restart within the process. */
+record ProcessParts(
+    PortBinder apiPort, PortBinder healthPort, MeterBinder meters, NodeSecurity.GateFactory gates) {
   /** For a node that never restarts within its process. */
   static final ProcessParts SINGLE_RUN =
-      new ProcessParts(Listener::bind, Listener::bind, registry -> {});
+      new ProcessParts(Listener::bind, Listener::bind, registry -> {}, NodeSecurity::gate);
 
   ProcessParts with(MeterBinder more) {
     return new ProcessParts(
@@ -17,6 +18,7 @@ record ProcessParts(PortBinder apiPort, PortBinder healthPort, MeterBinder meter
         registry -> {
           meters.bindTo(registry);
           more.bindTo(registry);
-        });
+        },
+        gates);
   }
 }

@@ -130,7 +130,7 @@ final class ReplicaApi {
                 system.classicSystem(),
                 http.settings(),
                 process.apiPort(),
-                NodeSecurity.gate(settings.security(), parts.pipelines(), system, registry),
+                process.gates().create(settings.security(), parts.pipelines(), system, registry),
                 parts.group().intake(),
                 queries,
                 parts.group().members(),

@@ -28,7 +28,7 @@ final class Restarts implements AutoCloseable {
   }
 
   ProcessParts process() {
-    return new ProcessParts(apiPort, healthPort, this::bind);
+    return new ProcessParts(apiPort, healthPort, this::bind, NodeSecurity::gate);
   }
 
   void count() {

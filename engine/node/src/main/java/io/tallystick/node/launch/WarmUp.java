@@ -14,6 +14,7 @@ import io.tallystick.node.StartProgress;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -32,6 +33,9 @@ final class WarmUp {
 
   private static final int OPTIMIZING_TIER = 4;
   private static final long STOP_S_MAX = 60;
+
+  /** Far longer than a warm-up can last. */
+  private static final Duration ABANDONED_AFTER = Duration.ofMinutes(10);
 
   /** Small tables and files; the checkpoints and columns are due within the warm-up. */
   private static final String SETTINGS =
@@ -124,7 +128,7 @@ final class WarmUp {
 
   private void settleAndRemove(StartProgress progress) {
     Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
-    try (WarmUpFolder folder = WarmUpFolder.in(temporary)) {
+    try (TemporaryFolder folder = folderIn(temporary)) {
       progress.step("warmed up with " + settle(folder.path()));
       completed = true;
     } catch (IOException | RuntimeException problem) {
@@ -132,6 +136,10 @@ final class WarmUp {
     } finally {
       removed.countDown();
     }
+  }
+
+  static TemporaryFolder folderIn(Path parent) throws IOException {
+    return TemporaryFolder.in(parent, "tallystick-warm-up-", ABANDONED_AFTER);
   }
 
   /** Describes the requests that it sent. */

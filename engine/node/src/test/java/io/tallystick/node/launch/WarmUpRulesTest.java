@@ -26,7 +26,7 @@ class WarmUpRulesTest {
     Files.createFile(abandoned.resolve("group"));
     Files.setLastModifiedTime(abandoned, FileTime.fromMillis(0));
     Files.setLastModifiedTime(foreign, FileTime.fromMillis(0));
-    WarmUpFolder.in(parent).close();
+    WarmUp.folderIn(parent).close();
     assertThat(parent.toFile().listFiles())
         .containsExactlyInAnyOrder(running.toFile(), foreign.toFile());
   }

@@ -47,6 +47,7 @@ public final class StampClock {
   private long acceptedNanos;
   private long steppedToNanos;
   private long steppedAtNanos;
+  private volatile long skippedNanos;
   private volatile long aheadNanos;
   private volatile boolean handingOver;
 
@@ -97,7 +98,20 @@ public final class StampClock {
           TimeUnit.NANOSECONDS.toMillis(found - acceptedNanos),
           TimeUnit.MILLISECONDS.toSeconds(SETTLED_MS));
     }
-    return steady + acceptedNanos;
+    return steady + acceptedNanos + skippedNanos;
+  }
+
+  /**
+   * Moves the time for timestamps ahead of the wall clock, for good. Unlike a step of the wall
+   * clock, this counts at once and has no limit. Only a temporary node does it.
+   */
+  public synchronized void skip(long nanos) {
+    skippedNanos += nanos;
+  }
+
+  /** The sum of all skips, ns. */
+  public long skippedNanos() {
+    return skippedNanos;
   }
 
   private boolean isSettled(long found, long steady) {

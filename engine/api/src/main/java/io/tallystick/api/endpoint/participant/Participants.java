@@ -121,12 +121,16 @@ public final class Participants {
 
   /** {@code GET /v1/participants/{code}}. */
   public CompletionStage<Answer> one(ApiRequest request) {
-    return visible(request, (json, row) -> MemberJson.write(json, row, WallClock.nowNanos()));
+    return visible(request, (json, row) -> MemberJson.write(json, row, nowNanos()));
   }
 
   /** {@code GET /v1/participants/{code}/keys}. */
   public CompletionStage<Answer> keys(ApiRequest request) {
-    return visible(request, (json, row) -> MemberJson.writeKeys(json, row, WallClock.nowNanos()));
+    return visible(request, (json, row) -> MemberJson.writeKeys(json, row, nowNanos()));
+  }
+
+  private long nowNanos() {
+    return WallClock.nowNanos() + context.lookups().skippedNanos();
   }
 
   private CompletionStage<Answer> visible(ApiRequest request, Json.Writer<MemberRow> writer) {

@@ -103,8 +103,7 @@ final class RowFates {
               .thenApply(
                   found ->
                       found
-                          .flatMap(
-                              known -> MemberRetries.key(request, at, known, WallClock.nowNanos()))
+                          .flatMap(known -> MemberRetries.key(request, at, known, nowNanos()))
                           .map(RowFates::fate));
     };
   }
@@ -157,5 +156,9 @@ final class RowFates {
         ? new Fate(
             result, timestamp, StoredRecord.result(again.stored(), 0), timestamp, Outcome.NO_AMOUNT)
         : new Fate(result, timestamp, 0, 0, again.moved());
+  }
+
+  private long nowNanos() {
+    return WallClock.nowNanos() + lookups.skippedNanos();
   }
 }

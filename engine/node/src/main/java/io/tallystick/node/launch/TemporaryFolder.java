@@ -12,19 +12,20 @@ import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The data folder of a warm-up. Closing removes it. */
-record WarmUpFolder(Path path) implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(WarmUpFolder.class);
-  private static final String PREFIX = "tallystick-warm-up-";
+/** A folder that only its creator can read. Closing removes it. */
+public record TemporaryFolder(Path path) implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(TemporaryFolder.class);
 
-  /** Far longer than a warm-up can last. */
-  private static final Duration ABANDONED_AFTER = Duration.ofMinutes(10);
-
-  /** Creates one, and removes those that killed processes of the same user have left. */
-  static WarmUpFolder in(Path parent) throws IOException {
-    Path own = Files.createTempDirectory(parent, PREFIX);
-    try (DirectoryStream<Path> all = Files.newDirectoryStream(parent, PREFIX + "*")) {
-      Instant before = Files.getLastModifiedTime(own).toInstant().minus(ABANDONED_AFTER);
+  /**
+   * Creates one, and removes those that killed processes of the same user have left.
+   *
+   * @param abandonedAfter far longer than a folder with this prefix is in use
+   */
+  public static TemporaryFolder in(Path parent, String prefix, Duration abandonedAfter)
+      throws IOException {
+    Path own = Files.createTempDirectory(parent, prefix);
+    try (DirectoryStream<Path> all = Files.newDirectoryStream(parent, prefix + "*")) {
+      Instant before = Files.getLastModifiedTime(own).toInstant().minus(abandonedAfter);
       for (Path other : all) {
         if (Files.getOwner(other, NOFOLLOW_LINKS).equals(Files.getOwner(own))
             && Files.getLastModifiedTime(other, NOFOLLOW_LINKS).toInstant().isBefore(before)) {
@@ -34,7 +35,7 @@ record WarmUpFolder(Path path) implements AutoCloseable {
     } catch (IOException problem) {
       LOG.debug("another process may be removing its folder in {}", parent, problem);
     }
-    return new WarmUpFolder(own);
+    return new TemporaryFolder(own);
   }
 
   @Override

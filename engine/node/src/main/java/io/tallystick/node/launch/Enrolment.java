@@ -1,0 +1,89 @@
+package io.tallystick.node.launch;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.participant.Submitter;
+import io.tallystick.protocol.Id;
+import io.tallystick.protocol.member.KeyAction;
+import io.tallystick.protocol.member.KeyIds;
+import io.tallystick.protocol.member.KeyRequest;
+import io.tallystick.protocol.member.KeyResult;
+import io.tallystick.protocol.member.KeyType;
+import io.tallystick.protocol.member.ParticipantRequest;
+import io.tallystick.protocol.member.ParticipantResult;
+import io.tallystick.protocol.member.ValueKind;
+import io.tallystick.settlement.Body;
+import io.tallystick.settlement.BodyKind;
+import io.tallystick.settlement.Intake;
+import io.tallystick.settlement.Outcome;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Creates a participant with its first key from within the node. Repeating it has no effect.
+ *
+ * @param kind names the participant in errors and their codes: {@code operator} or {@code member}
+ */
+record Enrolment(Intake intake, Submitter submitter, String kind) {
+  private static final long WAIT_S = 30;
+
+  /**
+   * @param roles of both the participant and its key
+   * @return the key's id
+   * @throws TallystickException {@code KIND_refused} (INVALID), {@code KIND_not_made} (UNAVAILABLE)
+   */
+  Id enrol(String code, String name, int roles, byte[] publicKey) {
+    byte[] participant = new byte[ParticipantRequest.BYTES];
+    ParticipantRequest.write(participant, 0, code, roles, 0, 0, 1);
+    byte[] displayName = name.getBytes(StandardCharsets.UTF_8);
+    require(
+        code,
+        submit(body(BodyKind.PARTICIPANTS, participant, ValueKind.DISPLAY_NAME, displayName)),
+        ParticipantResult.EXISTS.number());
+    Id keyId = KeyIds.of(KeyType.ED25519.number(), publicKey);
+    byte[] key = new byte[KeyRequest.BYTES];
+    KeyRequest.begin(key, 0, KeyAction.ADD, keyId, code);
+    KeyRequest.brings(key, 0, KeyType.ED25519, roles, 0, 0);
+    require(
+        code,
+        submit(body(BodyKind.KEYS, key, ValueKind.PUBLIC_KEY, publicKey)),
+        KeyResult.EXISTS.number());
+    return keyId;
+  }
+
+  private Body body(BodyKind rows, byte[] record, int valueKind, byte[] value) {
+    return new Body(
+        rows, 1, record, List.of(), false, List.of(new Body.Value(0, valueKind, value)), submitter);
+  }
+
+  private void require(String code, int result, int exists) {
+    // If another node was faster, bodies without a key are no longer accepted.
+    boolean another = submitter.isNobody() && result == KeyResult.SUBMITTER_NOT_AUTHORISED.number();
+    if (result != 0 && result != exists && !another) {
+      throw TallystickException.of(
+          ErrorKind.INVALID,
+          kind + "_refused",
+          "the %s could not be created: the participant %s exists with different values (result %d)"
+              .formatted(kind, code, result));
+    }
+  }
+
+  private int submit(Body body) {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_S);
+    try {
+      Outcome outcome =
+          intake.submit(body, deadline).toCompletableFuture().get(WAIT_S, TimeUnit.SECONDS);
+      return outcome.results()[0];
+    } catch (ExecutionException | TimeoutException e) {
+      throw TallystickException.of(
+          ErrorKind.UNAVAILABLE, kind + "_not_made", "the " + kind + " could not be ordered", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw TallystickException.of(
+          ErrorKind.UNAVAILABLE, "interrupted", "interrupted while creating the " + kind, e);
+    }
+  }
+}
