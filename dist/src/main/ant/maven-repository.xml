@@ -7,17 +7,28 @@
   <macrodef name="pom">
     <attribute name="folder"/>
     <attribute name="id"/>
+    <attribute name="file" default="pom.xml"/>
     <sequential>
-      <copy file="${root}/@{folder}/pom.xml" tofile="${group}/@{id}/${version}/@{id}-${version}.pom"/>
+      <copy file="${root}/@{folder}/@{file}" tofile="${group}/@{id}/${version}/@{id}-${version}.pom"/>
+    </sequential>
+  </macrodef>
+
+  <macrodef name="binary">
+    <attribute name="folder"/>
+    <attribute name="id"/>
+    <attribute name="pom" default="pom.xml"/>
+    <sequential>
+      <pom folder="@{folder}" id="@{id}" file="@{pom}"/>
+      <copy file="${root}/@{folder}/target/@{id}-${version}.jar" todir="${group}/@{id}/${version}"/>
     </sequential>
   </macrodef>
 
   <macrodef name="library">
     <attribute name="folder"/>
     <attribute name="id"/>
+    <attribute name="pom" default="pom.xml"/>
     <sequential>
-      <pom folder="@{folder}" id="@{id}"/>
-      <copy file="${root}/@{folder}/target/@{id}-${version}.jar" todir="${group}/@{id}/${version}"/>
+      <binary folder="@{folder}" id="@{id}" pom="@{pom}"/>
       <jar basedir="${root}/@{folder}/src/main/java" destfile="${group}/@{id}/${version}/@{id}-${version}-sources.jar"
            modificationtime="${timestamp}"/>
     </sequential>
@@ -39,6 +50,19 @@
     <library folder="engine/transparency" id="tallystick-transparency"/>
     <library folder="support/tables" id="tallystick-tables"/>
     <library folder="support/charts" id="tallystick-charts"/>
+    <!-- The test kit, and the node that it runs. -->
+    <library folder="clients/testkit" id="tallystick-testkit"/>
+    <binary folder="cluster-config" id="tallystick-cluster-config"/>
+    <binary folder="persistence" id="tallystick-persistence"/>
+    <binary folder="engine/accounts" id="tallystick-accounts"/>
+    <binary folder="engine/api" id="tallystick-api"/>
+    <binary folder="engine/cluster" id="tallystick-cluster"/>
+    <binary folder="engine/console" id="tallystick-console"/>
+    <binary folder="engine/node" id="tallystick-node"/>
+    <binary folder="engine/ordering" id="tallystick-ordering"/>
+    <binary folder="engine/rings" id="tallystick-rings"/>
+    <binary folder="engine/settlement" id="tallystick-settlement"/>
+    <library folder="gatling" id="tallystick-gatling" pom="target/.flattened-pom.xml"/>
   </target>
 
   <!-- One set of pages for the client and the two modules whose types its methods use. An index would bundle jQuery. -->

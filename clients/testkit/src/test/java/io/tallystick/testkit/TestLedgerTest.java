@@ -195,9 +195,10 @@ class TestLedgerTest {
 
   @Test
   void changesOfTheClusterAreRefusedByName() {
-    assertThat(codeOf(() -> operator.api().post("/v1/cluster/leader", json("{\"to\":2}"))))
+    String order = "{\"node\":2,\"version\":\"1.1\"}";
+    assertThat(codeOf(() -> operator.api().post("/v1/cluster/leader", json(order))))
         .isEqualTo("not_a_cluster");
-    assertThat(codeOf(() -> operator.api().delete("/v1/cluster/members/2")))
+    assertThat(codeOf(() -> operator.api().delete("/v1/cluster/members/2?version=1.1")))
         .isEqualTo("not_a_cluster");
   }
 
