@@ -17,7 +17,8 @@
 #   server       proxy (default), prefixed (the proxy under a path), nowhere, tls (a node that requires client
 #                certificates), a list of these, or cluster: three unsigned nodes, the leader first
 #   same_client  uses the client of the step before
-#   before       late_copy: the proxy forwards the request that it kept; leader_stops: the cluster loses its leader
+#   before       late_copy: the proxy forwards the request that it kept; leader_stops: the cluster loses its leader;
+#                hold_expires: the hold h-4 expires
 #   tls          the client's TLS folder: none (default), ca, client, or the certificate of a key: operator, stranger
 #                or maker, who has no accounts on that node at first
 #   proxy        the proxy's actions, one for each request; it passes later requests on
@@ -178,6 +179,32 @@
       returns: {rows: [{result: created, amount: 30}, {result: created, amount: 50}, {result: created}]}
     - {call: transfer, with: {id: h-1}, returns: {pending_state: posted, resolved_by: {amount: 30}}}
     - {call: holds, with: {id: main}, returns: []}
+
+- name: the state of a hold shows whether it has paid
+  paid: 50
+  steps:
+    - call: submit
+      with: &holds
+        rows:
+          - {id: h-1, amount: 50, hold: 600}
+          - {id: h-2, amount: 50, hold: 600}
+          - {id: h-3, amount: 50, hold: 600}
+          - {id: h-4, amount: 50, hold: 1}
+          - {id: paid, posts: h-2}
+          - {id: released, voids: h-3}
+      returns: {refused: null}
+    - {before: hold_expires, call: states, with: {rows: [{id: h-4, amount: 50, hold: 1}]}, returns: [{hold: expired}]}
+    - call: states
+      with: *holds
+      returns: &hold-states
+        - {state: settled, final: true, hold: open}
+        - {state: settled, final: true, hold: posted}
+        - {state: settled, final: true, hold: voided}
+        - {state: settled, final: true, hold: expired}
+        - {state: settled, hold: null}
+        - {state: settled, hold: null}
+    - {call: abandon, with: *holds, returns: *hold-states}
+    - {call: states, with: {rows: [{id: h-1, amount: 51, hold: 600}]}, returns: [{state: conflict, hold: null}]}
 
 - name: escrows
   paid: 30

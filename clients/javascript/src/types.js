@@ -73,6 +73,7 @@
  * @property {bigint} [amount]
  * @property {string} [expiresAt] of a waiting request, in RFC 3339
  * @property {number} [attempt] of a reversal, from 1
+ * @property {'open' | 'posted' | 'voided' | 'expired'} [hold] of a settled hold, which has paid only if this is `posted`
  */
 
 /** @typedef {{debitsPending: bigint, debitsPosted: bigint, creditsPending: bigint, creditsPosted: bigint}} Balances */

@@ -67,6 +67,8 @@ class TransferState:
     """Of a waiting request, in RFC 3339."""
     attempt: int | None = None
     """Of a reversal, from 1."""
+    hold: str | None = None
+    """Of a settled hold: open, posted, voided or expired. It has paid only if this is posted."""
 
     @property
     def settled(self) -> bool:

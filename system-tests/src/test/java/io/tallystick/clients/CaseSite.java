@@ -1,6 +1,7 @@
 package io.tallystick.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -23,6 +24,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -54,6 +56,12 @@ final class CaseSite implements AutoCloseable {
   record Bank(SignedClient maker, Path keys) {
     Path key(String name) {
       return keys.resolve(name + ".pem");
+    }
+
+    void awaitExpiry(String hold) {
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> maker.get("/v1/transfers/" + hold).body().contains("pending_expired"));
     }
 
     String paidTo(String account) throws Exception {
@@ -177,10 +185,11 @@ final class CaseSite implements AutoCloseable {
   }
 
   /** Does what a step's {@code before} names. */
-  void prepare(String event) throws Exception {
+  void prepare(String event, Bank bank) throws Exception {
     switch (event) {
       case "" -> {}
       case "late_copy" -> assertThat(proxy.forwardKept()).isEqualTo(200);
+      case "hold_expires" -> bank.awaitExpiry("h-4");
       case "leader_stops" -> cluster.stop(cluster.awaitLeader());
       default -> throw new IllegalArgumentException("unknown event " + event);
     }

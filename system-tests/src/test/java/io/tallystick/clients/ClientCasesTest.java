@@ -119,7 +119,7 @@ class ClientCasesTest {
   private static void runSteps(JsonNode one, String language, Driver driver) throws Exception {
     Bank bank = site.newBank();
     for (JsonNode step : one.required("steps")) {
-      site.prepare(step.path("before").asText());
+      site.prepare(step.path("before").asText(), bank);
       site.proxy().script(step.path("proxy"));
       site.proxy().readiness(step.path("readiness").asText("ready"));
       long startNanos = System.nanoTime();
