@@ -8,6 +8,8 @@
 #
 # A step has:
 #   call, with   the client's method and its arguments; `times` repeats a row under other ids
+#                `together` submits its `calls` at once with a combining client, and returns the outcome of each
+#                `json` makes another call, and returns the JSON text of each field of its result
 #   returns      the result; fields that are not listed are not compared, and {count: N} matches a list of that length
 #   fails        the error
 #   retry        seconds for retries; 0 by default
@@ -122,6 +124,17 @@
       returns: {rows: [{result: created}, {result: created}]}
     - {call: transfer, with: {id: big}, returns: {amount: '9007199254740993'}}
     - {call: account, with: {id: shop}, returns: {credits_posted: '9223372036854775807'}}
+
+- name: records are JSON in the form of the HTTP API
+  except: java
+  steps:
+    - {call: submit, with: {rows: [{id: big, amount: '9007199254740993'}, {id: small, amount: 5}]}, returns: {refused: null}}
+    - {call: json, with: {call: transfer, with: {id: big}}, returns: {amount: '"9007199254740993"'}}
+    - call: json
+      with: {call: transfer, with: {id: small}}
+      returns: {amount: '"5"', debit_account_id: '"main"', code: '1', user_data_64: '"0"', user_data_32: '0', settled: 'true', note: null}
+    - {call: json, with: {call: account, with: {id: shop}}, returns: {credits_posted: '"9007199254740998"', debits_posted: '"0"', flags: '[]'}}
+    - {call: json, with: {call: create_ledger, with: {code: EUR}}, key: operator, returns: {id: '"978"', scale: '2'}}
 
 - name: a float is not an amount
   except: java
@@ -536,6 +549,104 @@
     - {call: minor_units, with: {text: '12'}, fails: {code: value_invalid, field: scale}}
     - {call: submit, with: {rows: [{id: t-1, amount: 5, flags: 1}, {id: t-2, amount: 6, flags: 0}]}, returns: {refused: null}}
     - {call: submit, with: {rows: [{id: t-3, amount: 5, flags: 1, hold: 600}]}, fails: *invalid, requests: 0}
+
+- name: concurrent calls share a request, even with the same id
+  except: java
+  paid: 11
+  steps:
+    - call: together
+      with:
+        calls:
+          - {rows: [{id: t-1, amount: 5}]}
+          - {rows: [{id: t-1, amount: 5}]}
+          - {rows: [{id: t-1, amount: 7}]}
+          - {rows: [{id: t-2, credit: absent, amount: 100}]}
+          - {rows: [{id: t-3, float: 12.0}]}
+          - {rows: [{id: t-4, amount: 6}]}
+      returns:
+        - &created {returns: {rows: [{result: created}], refused: null, waiting: null}}
+        - &exists {returns: {rows: [{result: exists}], refused: null}}
+        - {returns: {refused: {id: t-1, result: exists_with_different_amount}}}
+        - {returns: {refused: {id: t-2, result: credit_account_not_found}}}
+        - {fails: {kind: NothingEntered, code: amount_malformed}}
+        - {returns: {rows: [{id: t-4, result: created}], refused: null}}
+      requests: 1
+
+- name: an invalid row or an open chain affects no other combined call
+  except: java
+  paid: 63
+  steps:
+    - call: together
+      with:
+        calls:
+          - {rows: [{id: open-1, amount: 100, flags: [linked]}]}
+          - {rows: [{id: t-1, amount: 1}]}
+          - {rows: [{id: open-2, amount: 100, flags: 1}]}
+          - {rows: [{id: t-2, amount: 2}]}
+          - {rows: [{id: bell, amount: 100, note: "\a"}]}
+          - {rows: [{id: francs, amount: 100, ledger: CHF}]}
+          - {rows: [{id: t-3, amount: 4}]}
+          - {rows: [{id: misspelt, amount: 100, flags: [Linked]}]}
+          - {rows: [{id: t-4, amount: 8}]}
+          - {chain: true, rows: [{id: c-1, amount: 16}, {id: c-2, amount: 32}]}
+      returns:
+        - &open {returns: {refused: {result: linked_event_chain_open}}}
+        - *created
+        - *open
+        - *created
+        - {fails: {kind: NothingEntered, code: note_malformed, row: 0}}
+        - {fails: {kind: NothingEntered, code: ledger_unknown, row: 0}}
+        - *created
+        - {fails: {kind: NothingEntered, field: flags, row: 0}}
+        - *created
+        - {returns: {rows: [{result: created}, {result: created}]}}
+
+- name: a combined debit of a guarded account is resent alone
+  except: java
+  paid: 11
+  steps:
+    - call: together
+      with: {calls: [*guarded, {rows: [{id: t-2, amount: 6}]}]}
+      returns: [{returns: {rows: [{result: waiting}], waiting: t-1}}, *created]
+      requests: 2
+    - {call: approve, key: approver, returns: {state: settled}}
+    - {call: together, with: {calls: [*guarded, {rows: [{id: t-2, amount: 6}]}]}, returns: [*exists, *exists]}
+
+- name: each combined call has its own unknown outcome
+  except: java
+  paid: 6
+  steps:
+    - call: together
+      with: {calls: [{rows: [{id: t-2, amount: 6}]}, *escrow, {rows: [{id: t-3, debit: vault, amount: 7}]}]}
+      retry: 60
+      proxy: *delayed
+      returns: [*created, {fails: {<<: *doubtful, row: 0}}, {returns: {waiting: t-3}}]
+      requests: 3
+    - {call: create_accounts, with: {ids: [agent]}, returns: {refused: null}}
+    - {before: late_copy, call: states, with: *escrow, returns: [{state: settled}]}
+
+- name: a lost response leaves doubt on the parts of a combined request
+  except: java
+  paid: 6
+  steps:
+    - call: together
+      with: {calls: [{rows: [{id: t-2, amount: 6}]}, *escrow, {rows: [{id: francs, amount: 7, ledger: CHF}]}]}
+      retry: 60
+      proxy: [{fault: close}]
+      returns: [*created, {fails: *doubtful}, {fails: *unknown}]
+      requests: 5
+
+- name: a failure of the whole request reaches every combined call
+  except: java
+  paid: 11
+  steps:
+    - call: together
+      with: &two {calls: [*pay, {rows: [{id: t-2, amount: 6}]}]}
+      key: stranger
+      returns: [&no-key {fails: {kind: NothingEntered, code: key_unknown}}, *no-key]
+      requests: 1
+    - {call: together, with: *two, proxy: [{forward: true, fault: close}], returns: [{fails: *unknown}, {fails: *unknown}], requests: 1}
+    - {call: together, with: *two, proxy: [{status: 400, body: <html>}], returns: [{fails: *foreign}, {fails: *foreign}], requests: 1}
 
 - name: a base URL may have a path
   paid: 5

@@ -27,6 +27,14 @@ async function list(items, most = Infinity) {
   return all;
 }
 
+const outcome = (call) => call.then((returns) => ({ returns }), (failure) => {
+  if (!(failure instanceof tallystick.TallystickError)) throw failure;
+  return { fails: { ...tallystick.jsonData(failure), kind: failure.name } };
+});
+
+const jsonTexts = (record) => Object.fromEntries(
+  Object.entries(tallystick.jsonData(record)).map(([name, value]) => [name, JSON.stringify(value)]));
+
 const calls = (client, key) => ({
   sign: ({ method, target, body, ...fixed }) => tallystick.signRequest(key, method, new URL(target, 'http://localhost'), body, fixed),
   internal_id: ({ id, scope }) => tallystick.internalId(id, scope),
@@ -37,6 +45,8 @@ const calls = (client, key) => ({
   create_accounts: ({ ids, limited }) => client.createAccounts(
     ids.map((id) => ({ id, ledger: 'EUR', code: 1, flags: limited ? ['debits_must_not_exceed_credits'] : [] }))),
   submit: (given) => client.submit(transfers(given)),
+  together: (given) => Promise.all(given.calls.map((one) => outcome(client.submit(transfers(one))))),
+  json: async (given) => jsonTexts(await calls(client, key)[given.call](given.with)),
   states: (given) => client.states(transfers(given)),
   abandon: (given) => client.abandon(transfers(given)),
   reversal_state: ({ id }) => client.reversalState(id),
@@ -76,25 +86,18 @@ let connected;
 
 async function run(step) {
   const options = { tls: step.tls && tlsOptions(step.tls), retryForMs: step.retry * 1000, timeoutMs: step.timeout * 1000 };
-  try {
-    const key = step.key && await tallystick.readKeyFile(step.key);
-    if (!step.same_client) connected = new tallystick.Client(step.url, { ...options, key });
-    return { returns: await calls(connected, key)[step.call](step.with) ?? null };
-  } catch (failure) {
-    if (!(failure instanceof tallystick.TallystickError)) throw failure;
-    return { fails: { ...failure, kind: failure.name, message: failure.message } };
-  }
-}
-
-/** The cases spell fields as the HTTP API does. */
-function asJson(_, value) {
-  if (typeof value === 'bigint') return String(value);
-  if (value?.constructor !== Object) return value;
-  const snakeCase = (name) => name.replace(/(?<=[a-z])[A-Z]/g, (first) => `_${first.toLowerCase()}`);
-  return Object.fromEntries(Object.entries(value).map(([name, item]) => [snakeCase(name), item]));
+  const key = step.key && await tallystick.readKeyFile(step.key);
+  if (!step.same_client) connected = new tallystick.Client(step.url, { ...options, key, combining: step.call === 'together' });
+  const result = await calls(connected, key)[step.call](step.with) ?? null;
+  // The names of header fields are not those of a record, and minorUnits returns a bare bigint.
+  if (step.call === 'sign') return result;
+  if (step.call === 'minor_units') return String(result);
+  // Every result must be fit for a log, without help.
+  JSON.stringify(result);
+  return tallystick.jsonData(result);
 }
 
 let number = 0;
 for await (const line of createInterface({ input: stdin })) {
-  console.log(`${number++} ${JSON.stringify(await run(JSON.parse(line)), asJson)}`);
+  console.log(`${number++} ${JSON.stringify(await outcome(run(JSON.parse(line))))}`);
 }

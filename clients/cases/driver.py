@@ -1,6 +1,6 @@
 """Makes the calls of cases.yaml with the installed Python client: a line of JSON in, a numbered line of JSON out."""
 
-import dataclasses
+import asyncio
 import json
 import ssl
 import sys
@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import tallystick
-from tallystick import Client, EscrowAgent, Key, NewAccount, Submission, TallystickError, Transfer
+from tallystick import Client, EscrowAgent, Key, NewAccount, TallystickError, Transfer
 
 
 def transfer(row: dict[str, Any]) -> Transfer:
@@ -59,6 +59,25 @@ def changes_from_now(client: Client, given: dict[str, Any]) -> object:
     return list(feed)
 
 
+async def together(client: Client, given: dict[str, Any]) -> object:
+    async def outcome(one: dict[str, Any]) -> object:
+        try:
+            return {"returns": await combiner.submit(transfers(one))}
+        except TallystickError as failure:
+            return failed(failure)
+
+    async with client.combining() as combiner:
+        return await asyncio.gather(*map(outcome, given["calls"]))
+
+
+def failed(failure: TallystickError) -> object:
+    return {"fails": {"kind": type(failure).__name__, **tallystick.json_data(failure)}}
+
+
+def json_texts(record: object) -> object:
+    return {name: json.dumps(value) for name, value in tallystick.json_data(record).items()}
+
+
 def accounts(given: dict[str, Any]) -> list[NewAccount]:
     flags: list[tallystick.AccountFlag] = ["debits_must_not_exceed_credits"] if "limited" in given else []
     return [NewAccount(id, ledger="EUR", code=1, flags=flags) for id in given["ids"]]
@@ -78,6 +97,8 @@ def call(name: str, client: Client, key: Key | None, given: Any) -> object:
         "create_ledger": lambda: client.create_ledger(given["code"]),
         "create_accounts": lambda: client.create_accounts(accounts(given)),
         "submit": lambda: client.submit(transfers(given)),
+        "together": lambda: asyncio.run(together(client, given)),
+        "json": lambda: json_texts(call(given["call"], client, key, given["with"])),
         "states": lambda: client.states(transfers(given)),
         "abandon": lambda: client.abandon(transfers(given)),
         "reversal_state": lambda: client.reversal_state(given["id"]),
@@ -117,17 +138,9 @@ def run(step: dict[str, Any], connected: list[Client]) -> object:
         with connected[0] as client:
             return {"returns": call(step["call"], client, key, step.get("with", {}))}
     except TallystickError as failure:
-        return {"fails": {"kind": type(failure).__name__, **vars(failure)}}
-
-
-def as_json(value: object) -> object:
-    if isinstance(value, Submission):
-        return {**vars(value), "refused": value.refused}
-    if hasattr(value, "settled"):
-        return {**vars(value), "settled": value.settled}
-    return vars(value) if dataclasses.is_dataclass(value) else repr(value)
+        return failed(failure)
 
 
 last_client: list[Client] = []
 for number, line in enumerate(sys.stdin.buffer):
-    print(number, json.dumps(run(json.loads(line), last_client), default=as_json), flush=True)
+    print(number, json.dumps(tallystick.json_data(run(json.loads(line), last_client))), flush=True)

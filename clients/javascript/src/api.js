@@ -1,4 +1,3 @@
-import { checkedOptions } from './arguments.js';
 import { NothingEntered, OutcomeUnknown, TallystickError } from './errors.js';
 import { IDENTITY, Nodes, isIdentity } from './nodes.js';
 import { isOutage, mayMoveAtOnce, noResponse, refusal } from './outcome.js';
@@ -10,7 +9,8 @@ import { decode, encode, queryText } from './wire.js';
 
 const FIRST_PAUSE_MS = 100;
 const LONGEST_PAUSE_MS = 5_000;
-const TIMEOUT_MS = 60_000;
+export const TIMEOUT_MS = 60_000;
+export const RETRY_FOR_MS = 120_000;
 const PROBE_TIMEOUT_MS = 3_000;
 
 /** Where doubling ends during an outage if there are several nodes: one may be back any time. */
@@ -21,7 +21,6 @@ const RESEND_AFTER_MS = 20_000;
 
 /** Requests in progress per client, each on a connection of its own. All members share a node's 1,024 connections. */
 export const REQUESTS_MAX = 64;
-export const OPTIONS = ['key', 'timeoutMs', 'retryForMs', 'onRetry', 'transport'];
 
 /**
  * @typedef {object} Options
@@ -62,7 +61,7 @@ export class Api {
    */
   constructor(url, options) {
     this.#nodes = new Nodes(url, (base) => this.#probe(base));
-    this.#options = checkedOptions(options, OPTIONS);
+    this.#options = options;
   }
 
   /**
@@ -112,7 +111,7 @@ export class Api {
    * @returns {Promise<Delivery>}
    */
   async #call(call) {
-    const { retryForMs = 120_000, onRetry } = this.#options;
+    const { retryForMs = RETRY_FOR_MS, onRetry } = this.#options;
     let deadline = performance.now() + retryForMs;
     let mayHaveEntered = false;
     let wasCutShort = false;

@@ -1,16 +1,24 @@
-import { Api } from './api.js';
+import { Api, RETRY_FOR_MS, TIMEOUT_MS } from './api.js';
 import { checkedOptions, holdFilters, refuseOptions, requireArray } from './arguments.js';
+import { Combiner, canShare } from './combiner.js';
 import { NothingEntered, OutcomeUnknown } from './errors.js';
 import { ChangeFeed } from './feed.js';
 import { abandonReversal, reversalState, reverse } from './reversals.js';
 import { fromBase64, sign } from './signer.js';
 import { readStatement } from './statement.js';
 import { ACCOUNTS, ROWS_MAX, TRANSFERS, rowResult, states, submit, transferRecord } from './submit.js';
+import { serialisable } from './wire.js';
 
 /** @import { Key } from './signer.js' */
 /** @import { Account, AccountQuery, ApprovalRequest, Decision, Id, Ledger, NewAccount, NewLedger } from './types.js' */
 /** @import { Range, RowResult, Time, Transfer, TransferQuery, TransferRecord } from './types.js' */
 
+/**
+ * @typedef {import('./api.js').Options & {combining?: boolean}} Options with `combining`, concurrent submissions of one
+ * transfer share requests, and have no order
+ */
+
+export const OPTIONS = ['key', 'timeoutMs', 'retryForMs', 'onRetry', 'transport', 'combining'];
 const PAGE_ROWS = 1_000;
 const DECLINE = new TextEncoder().encode('tallystick decline\n');
 const USER_DATA = ['userData128', 'userData64', 'userData32'];
@@ -30,15 +38,18 @@ const isTransfer = (found) => typeof found.type === 'string' && typeof found.amo
  */
 export class Client {
   #key;
+  #combiner;
 
   /**
    * @param {import('./nodes.js').Urls} url such as `https://ledger.example:8443`
-   * @param {import('./api.js').Options} [options]
+   * @param {Options} [options]
    */
   constructor(url, options = {}) {
+    const { key, combining, timeoutMs = TIMEOUT_MS, retryForMs = RETRY_FOR_MS } = checkedOptions(options, OPTIONS);
     /** @readonly */
     this.api = new Api(url, options);
-    this.#key = options.key;
+    this.#key = key;
+    this.#combiner = combining ? new Combiner(this.api, timeoutMs + retryForMs) : undefined;
   }
 
   /**
@@ -80,7 +91,7 @@ export class Client {
    */
   async submit(transfers, /** @type {undefined} */ extra = undefined) {
     refuseOptions(extra);
-    return submit(this.api, TRANSFERS, transfers);
+    return this.#combiner && canShare(transfers) ? this.#combiner.submit(transfers[0]) : submit(this.api, TRANSFERS, transfers);
   }
 
   /**
@@ -242,7 +253,9 @@ export class Client {
         const further = cursor ? this.#rows(`${ACCOUNTS}/-/approvals`, 'waiting', { ...query, id: account }, cursor) : [];
         for (const requests of [waiting, further]) {
           for await (const request of requests) {
-            yield { ...request, account, signed: await readStatement(fromBase64(request.statement)) };
+            const signed = await readStatement(fromBase64(request.statement));
+            for (const part of [signed, signed.policy, ...signed.transfers ?? []]) if (part) serialisable(part);
+            yield serialisable({ ...request, account, signed });
           }
         }
       }

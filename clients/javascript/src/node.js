@@ -4,9 +4,9 @@ import { readFile, stat } from 'node:fs/promises';
 import http from 'node:http';
 import https from 'node:https';
 import { platform } from 'node:process';
-import { OPTIONS, REQUESTS_MAX } from './api.js';
+import { REQUESTS_MAX } from './api.js';
 import { checkedOptions } from './arguments.js';
-import { Client as PortableClient } from './client.js';
+import { Client as PortableClient, OPTIONS } from './client.js';
 import { NothingEntered } from './errors.js';
 import { readKey } from './signer.js';
 import { CONNECT_TIMEOUT_MS, NoResponse } from './transport.js';
@@ -38,7 +38,7 @@ export class Client extends PortableClient {
 
   /**
    * @param {import('./nodes.js').Urls} url such as `https://ledger.example:8443`
-   * @param {import('./api.js').Options & {tls?: Tls}} [options] `tls` has the trusted CAs and the client's certificate
+   * @param {import('./client.js').Options & {tls?: Tls}} [options] `tls` has the trusted CAs and the client's certificate
    */
   constructor(url, options = {}) {
     const { tls, ...portable } = checkedOptions(options, [...OPTIONS, 'tls']);

@@ -3,6 +3,7 @@ import { unknownAfter } from './api.js';
 import { requireArray } from './arguments.js';
 import { NothingEntered } from './errors.js';
 import { requireFinal } from './late-copies.js';
+import { serialisable } from './wire.js';
 
 export const ROWS_MAX = 8_190;
 export const ACCOUNTS = '/v1/accounts';
@@ -13,18 +14,25 @@ const LINKED_BIT = 1;
 /** @typedef {{id: import('./types.js').Id, flags?: string[]}} Row */
 /** @typedef {import('./types.js').RowResult} RowResult */
 
+/**
+ * @typedef {object} Delivered the ledger's response, which no caller sees before `conclude`
+ * @property {RowResult[]} results
+ * @property {string} [waiting] the id of the request for approvals
+ * @property {boolean} followsLoss whether a lost attempt may still arrive
+ */
+
 /** @param {{id: string, result: string}} row */
-export const rowResult = (row) => ({ ...row, settled: row.result === 'created' || row.result === 'exists' });
+export const rowResult = (row) => serialisable({ ...row, settled: row.result === 'created' || row.result === 'exists' });
 
 /**
  * @param {any} found
  * @returns {any} with `settled`, since the record of a refusal has the same fields as that of a payment
  */
-export const transferRecord = (found) => found && {
+export const transferRecord = (found) => found && serialisable({
   ...found,
   settled: found.type === 'transfer_created',
   ...(found.resolvedBy && { resolvedBy: transferRecord(found.resolvedBy) }),
-};
+});
 
 /** @param {any} found */
 export const isState = (found) => typeof found.state === 'string' && typeof found.final === 'boolean';
@@ -33,7 +41,7 @@ export const isState = (found) => typeof found.state === 'string' && typeof foun
  * @param {any} found
  * @returns {import('./types.js').TransferState}
  */
-export const transferState = (found) => ({ ...found, settled: found.state === 'settled' });
+export const transferState = (found) => serialisable({ ...found, settled: found.state === 'settled' });
 
 /** @param {Row} row the ledger also accepts the flags' bits as a number */
 const isLinked = ({ flags }) => (Array.isArray(flags) ? flags.includes('linked') : (Number(flags) & LINKED_BIT) !== 0);
@@ -69,13 +77,32 @@ export async function states(api, method, path, rows) {
  */
 export async function submit(api, path, rows) {
   requireRows(rows);
-  if (rows.length === 0) return { rows: [] };
+  return rows.length === 0 ? { rows: [] } : conclude(api, path, rows, await deliver(api, path, rows));
+}
+
+/**
+ * @param {import('./api.js').Api} api
+ * @param {string} path
+ * @param {Row[]} rows
+ * @returns {Promise<Delivered>}
+ */
+export async function deliver(api, path, rows) {
   const { response, followsLoss } = await api.deliver(path, rows, (found) => found.state === 'waiting' || hasResults(found, rows.length));
-  if (response.state === 'waiting') {
-    return { rows: rows.map(({ id }) => rowResult({ id: String(id), result: 'waiting' })), waiting: response.id };
-  }
-  /** @type {RowResult[]} */
-  const results = response.map(rowResult);
+  if (response.state !== 'waiting') return { results: response.map(rowResult), followsLoss };
+  return { results: rows.map(({ id }) => rowResult({ id: String(id), result: 'waiting' })), waiting: response.id, followsLoss };
+}
+
+/**
+ * The outcome of one call, from the results of its own rows.
+ *
+ * @param {import('./api.js').Api} api
+ * @param {string} path
+ * @param {Row[]} rows
+ * @param {Delivered} delivered
+ * @returns {Promise<import('./types.js').Submission>}
+ */
+export async function conclude(api, path, rows, { results, waiting, followsLoss }) {
+  if (results[0].result === 'waiting') return { rows: results, waiting };
   if (followsLoss) requireFinal(results, { usesUpIds: path === TRANSFERS });
   try {
     await revealRepeated(api, path, rows, results);

@@ -4,6 +4,7 @@ import { NothingEntered } from './errors.js';
 const AMOUNTS = ['amount', 'amount_min', 'amount_max', 'requested_amount', 'transfer_max', 'approvals_above',
   'debits_pending', 'debits_posted', 'credits_pending', 'credits_posted', 'sum', 'cap', 'net_debit'];
 const BIGINTS = new Set([...AMOUNTS, 'timestamp', 'first_timestamp', 'user_data_64', 'user_data_128']);
+const ENCODED = Symbol('encoded');
 
 /** @param {string} name */
 const snakeCase = (name) => name.replace(/[A-Z]|(?<=[a-z])\d/g, (first) => `_${first.toLowerCase()}`);
@@ -32,9 +33,17 @@ export function encode(value, field = '') {
   if (typeof value === 'bigint') return String(value);
   if (value instanceof Date) return value.toISOString();
   if (Array.isArray(value)) return value.map((item) => encode(item, field));
-  if (typeof value !== 'object' || value === null) return value;
+  if (typeof value !== 'object' || value === null || ENCODED in value) return value;
   return Object.fromEntries(Object.entries(value).map(([name, item]) => [snakeCase(name), encode(item, snakeCase(name))]));
 }
+
+/**
+ * A copy of a row as JSON data, which `encode` leaves unchanged.
+ *
+ * @param {object} row
+ * @returns {any}
+ */
+export const encoded = (row) => Object.assign(/** @type {object} */ (encode(row)), { [ENCODED]: true });
 
 /**
  * A response's JSON data as a JavaScript value. Fields that are null are omitted.
@@ -48,7 +57,46 @@ export function decode(value, field = '') {
   if (Array.isArray(value)) return value.map((item) => decode(item));
   if (typeof value !== 'object' || value === null) return value;
   const given = Object.entries(value).filter(([, item]) => item !== null);
-  return Object.fromEntries(given.map(([name, item]) => [camelCase(name), decode(item, name)]));
+  return serialisable(Object.fromEntries(given.map(([name, item]) => [camelCase(name), decode(item, name)])));
+}
+
+/**
+ * Lets `JSON.stringify` write a record's bigints as strings of digits. The record remains a plain object.
+ *
+ * @template {object} T
+ * @param {T} record
+ */
+export const serialisable = (record) => Object.defineProperty(record, 'toJSON', { value: toJSON, writable: true, configurable: true });
+
+/** @this {object} */
+function toJSON() {
+  return withDigits(this, (name) => name);
+}
+
+/**
+ * A record, row or error, or an array or object of them, as JSON data with the field names of the HTTP API. As there,
+ * amounts and timestamps are strings of digits, which no reader rounds.
+ *
+ * @param {unknown} value
+ * @returns {any}
+ */
+export const jsonData = (value) => withDigits(value, snakeCase);
+
+/**
+ * @param {unknown} value
+ * @param {(name: string) => string} rename
+ * @returns {unknown}
+ */
+function withDigits(value, rename) {
+  if (typeof value === 'bigint') return String(value);
+  if (Array.isArray(value)) return value.map((item) => withDigits(item, rename));
+  if (typeof value !== 'object' || value === null) return value;
+  // A date, or the caller's own decimal, knows its JSON.
+  if ('toJSON' in value && value.toJSON !== toJSON) return value;
+  const fields = Object.entries(value instanceof Error ? { ...value, message: value.message } : value);
+  // The properties of keyNames are ids of keys, which must keep their spelling.
+  return Object.fromEntries(fields.filter(([, item]) => item !== undefined)
+    .map(([name, item]) => [rename(name), name === 'keyNames' ? item : withDigits(item, rename)]));
 }
 
 /**

@@ -27,7 +27,16 @@ RESEND_AFTER_SECONDS = 20.0
 PAGE_ROWS = 1_000
 
 T = TypeVar("T")
+Row = dict[str, Any]
 log = logging.getLogger("tallystick")
+
+
+class Encoded(Row):
+    """A row whose values are already those of a request."""
+
+    @classmethod
+    def of(cls, row: Row) -> "Encoded":
+        return cls({name: _encode(value, name) for name, value in row.items()})
 
 
 def _unchanged(document: Any) -> Any:
@@ -190,6 +199,8 @@ def _json(body: object) -> bytes:
 
 
 def _encode(value: object, field: str) -> object:
+    if isinstance(value, Encoded):
+        return value
     if isinstance(value, Mapping):
         return {name: _encode(item, name) for name, item in value.items()}
     if isinstance(value, list | tuple):

@@ -8,6 +8,7 @@ from typing import Any, Literal
 
 from ._api import Api, listed
 from ._approvals import ApprovalRequest, Decision, decide, waiting_requests
+from ._combiner import Combiner
 from ._errors import NothingEntered
 from ._feed import ChangeFeed
 from ._ids import Id
@@ -49,6 +50,7 @@ class Client:
             raise ValueError("At least one URL is required.")
         self._nodes = Nodes([Transport(one, tls, timeout) for one in dict.fromkeys(urls)])
         self._key = key
+        self._queue_seconds = timeout + retry_for
         self.api = Api(self._nodes, key, retry_for)
 
     def close(self) -> None:
@@ -88,6 +90,10 @@ class Client:
     def submit(self, transfers: Iterable[Transfer]) -> Submission:
         """Submits up to 8,190 transfers, which the ledger applies in order."""
         return submit(self.api, TRANSFERS, transfers)
+
+    def combining(self) -> Combiner:
+        """For asyncio: submits through this client, and combines concurrent calls. One is enough for an event loop."""
+        return Combiner(self.api, self._queue_seconds)
 
     def reverse(self, id: Id) -> RowResult:
         """Books the opposite transfer, at most once: later calls get exists."""

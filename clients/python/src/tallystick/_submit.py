@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable
 from typing import Any
 
-from ._api import Api, after_submission, listed
+from ._api import Api, Row, after_submission, listed
 from ._errors import NothingEntered
 from ._late_copies import require_final
 from ._records import CHAIN_FAILED, RowResult, Submission, TransferState, parse
@@ -14,14 +14,19 @@ ACCOUNTS = "/v1/accounts"
 TRANSFERS = "/v1/transfers"
 LINKED_BIT = 1
 
-Row = dict[str, Any]
-
 
 def submit(api: Api, path: str, given: Iterable[NewAccount | Transfer]) -> Submission:
-    rows = _rows(Transfer if path == TRANSFERS else NewAccount, given)
-    if not rows:
-        return Submission([])
-    submission, follows_loss = api.deliver(path, rows, lambda response: _submission(rows, response))
+    rows = checked_rows(Transfer if path == TRANSFERS else NewAccount, given)
+    return conclude(api, path, rows, *deliver(api, path, rows)) if rows else Submission([])
+
+
+def deliver(api: Api, path: str, rows: list[Row]) -> tuple[Submission, bool]:
+    """The ledger's results, and whether a lost attempt may still arrive. No caller sees them before conclude."""
+    return api.deliver(path, rows, lambda response: _submission(rows, response))
+
+
+def conclude(api: Api, path: str, rows: list[Row], submission: Submission, follows_loss: bool) -> Submission:
+    """The outcome of one call, from the results of its own rows."""
     if follows_loss:
         require_final(submission.rows, uses_up_ids=path == TRANSFERS)
     with after_submission():
@@ -31,7 +36,7 @@ def submit(api: Api, path: str, given: Iterable[NewAccount | Transfer]) -> Submi
 
 def states(send: Callable[..., list[TransferState]], path: str, given: Iterable[Transfer]) -> list[TransferState]:
     """Sends transfers to a path that reports their states."""
-    rows = _rows(Transfer, given)
+    rows = checked_rows(Transfer, given)
 
     def read(response: Any) -> list[TransferState]:
         return [parse(TransferState, state) for _, state in zip(rows, response, strict=True)]
@@ -39,7 +44,7 @@ def states(send: Callable[..., list[TransferState]], path: str, given: Iterable[
     return send(path, rows, read) if rows else []
 
 
-def _rows(kind: type, given: Iterable[NewAccount | Transfer]) -> list[Row]:
+def checked_rows(kind: type, given: Iterable[NewAccount | Transfer]) -> list[Row]:
     items = listed(given, "rows")
     if not all(isinstance(item, kind) for item in items):
         raise NothingEntered("value_invalid", f"Each row must be a {kind.__name__}.")

@@ -171,7 +171,7 @@ class ClientCasesTest {
   @Test
   void thePythonExamplePaysOnceAndHasValidTypes() throws Exception {
     paysOnce(python(), "python", "example.py");
-    Path cache = InstalledClient.BUILT.resolve("mypy-cache");
+    Path cache = InstalledClient.TOOLS.resolve("mypy-cache");
     Path home = python().folder();
     Path interpreter = home.resolve("venv/bin/python");
     InstalledClient.run(
@@ -182,7 +182,7 @@ class ClientCasesTest {
   @Test
   void theJavaScriptExamplePaysOnceAndHasValidTypes() throws Exception {
     paysOnce(javascript(), "javascript", "example.mjs");
-    Path tools = InstalledClient.BUILT.resolve("sources/javascript/node_modules");
+    Path tools = InstalledClient.TOOLS.resolve("javascript/node_modules");
     String node = " --lib es2022 --types node --typeRoots \"$0/@types\" example.mjs";
     String bundler = "--module esnext --moduleResolution bundler";
     Files.writeString(
@@ -197,17 +197,22 @@ class ClientCasesTest {
 
   @Test
   void theJavaScriptClientBoundsAndClosesItsConnections() throws Exception {
-    passes(javascript(), "connections.mjs");
+    javascript().runCase("connections.mjs", Map.of()).ok();
   }
 
   @Test
   void thePythonClientReplacesForgottenConnections() throws Exception {
-    passes(python(), "connections.py");
+    python().runCase("connections.py", Map.of()).ok();
   }
 
-  private static void passes(InstalledClient client, String file) throws IOException {
-    Files.copy(Launcher.ROOT.resolve("clients/cases").resolve(file), client.folder().resolve(file));
-    client.runScript(file, Map.of()).ok();
+  @Test
+  void theJavaScriptCombinerBoundsItsQueues() throws Exception {
+    javascript().runCase("combining.mjs", Map.of()).ok();
+  }
+
+  @Test
+  void thePythonCombinerBoundsItsQueuesCancelsAndCloses() throws Exception {
+    python().runCase("combining.py", Map.of()).ok();
   }
 
   private static void paysOnce(InstalledClient client, String language, String file)

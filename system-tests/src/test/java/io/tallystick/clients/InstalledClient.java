@@ -18,9 +18,10 @@ import java.util.stream.Stream;
 
 /** The Python or JavaScript client, installed from its package in a folder outside the checkout. */
 final class InstalledClient implements Driver, AutoCloseable {
-  /** The output of .ci/clients. */
-  static final Path BUILT = Launcher.ROOT.resolve("target/clients");
+  /** Installed by .ci/clients. */
+  static final Path TOOLS = Launcher.ROOT.resolve("target/clients");
 
+  private static final Path PACKAGED = Launcher.ROOT.resolve("dist/target/package/clients");
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Path folder;
@@ -42,7 +43,7 @@ final class InstalledClient implements Driver, AutoCloseable {
     Path wheel = built(".whl");
     Files.createDirectories(folder);
     // The base environment provides pip and cryptography, so that no index is required.
-    Path base = BUILT.resolve("python/bin/python");
+    Path base = TOOLS.resolve("python/bin/python");
     run(folder, base, "-m", "venv", "--system-site-packages", "--without-pip", "--copies", "venv")
         .ok();
     Path python = folder.resolve("venv/bin/python");
@@ -60,9 +61,8 @@ final class InstalledClient implements Driver, AutoCloseable {
   }
 
   private static Path built(String suffix) throws IOException {
-    Path packages = BUILT.resolve("packages");
-    assumeTrue(Files.isDirectory(packages), "no packages of the clients: .ci/clients builds them");
-    try (Stream<Path> files = Files.list(packages)) {
+    assumeTrue(Files.isDirectory(TOOLS), "no tools for the clients: .ci/clients installs them");
+    try (Stream<Path> files = Files.list(PACKAGED)) {
       return files.filter(file -> file.toString().endsWith(suffix)).findAny().orElseThrow();
     }
   }
@@ -83,6 +83,12 @@ final class InstalledClient implements Driver, AutoCloseable {
         Pattern.compile("(?s)```" + language + "\n(.*?)```").matcher(Files.readString(readme));
     assertThat(block.find()).as("a block of %s in %s", language, readme).isTrue();
     return block.group(1);
+  }
+
+  /** Runs a program of clients/cases. */
+  Ran runCase(String file, Map<String, String> environment) throws IOException {
+    Files.copy(Launcher.ROOT.resolve("clients/cases").resolve(file), folder.resolve(file));
+    return runScript(file, environment);
   }
 
   /** Runs a program that uses the client. */
