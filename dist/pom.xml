@@ -111,6 +111,18 @@
             </configuration>
           </execution>
           <execution>
+            <id>npm</id>
+            <phase>prepare-package</phase>
+            <goals><goal>single</goal></goals>
+            <configuration>
+              <descriptors><descriptor>src/main/assembly/npm.xml</descriptor></descriptors>
+              <outputDirectory>${project.build.directory}/package/clients</outputDirectory>
+              <finalName>tallystick-${project.version}</finalName>
+              <appendAssemblyId>false</appendAssemblyId>
+              <attach>false</attach>
+            </configuration>
+          </execution>
+          <execution>
             <id>archive</id>
             <phase>package</phase>
             <goals><goal>single</goal></goals>
@@ -138,7 +150,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Links, licence notices and bills of materials: after target/package is laid out, and before the archives are made. -->
+        <!-- Links, the wheel, licence notices and bills of materials: after target/package is laid out, and before the archives are made. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <configuration>
@@ -154,6 +166,20 @@
               <skip>false</skip>
               <mainClass>io.tallystick.notices.RepeatedJars</mainClass>
               <arguments><argument>${project.build.directory}/package/lib</argument></arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>wheel</id>
+            <phase>prepare-package</phase>
+            <goals><goal>java</goal></goals>
+            <configuration>
+              <skip>false</skip>
+              <mainClass>io.tallystick.notices.Wheel</mainClass>
+              <arguments>
+                <argument>${project.build.directory}/package/clients/python</argument>
+                <argument>${project.build.directory}/package/clients</argument>
+                <argument>${project.build.outputTimestamp}</argument>
+              </arguments>
             </configuration>
           </execution>
           <execution>

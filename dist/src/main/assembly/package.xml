@@ -79,12 +79,13 @@
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
-      <!-- As sources: building their packages requires Python and Node.js. -->
+      <!-- The sources, from which dist/pom.xml then makes the wheel and the npm tarball. -->
       <directory>${root}/clients</directory>
       <includes>
         <include>python/README.md</include><include>python/pyproject.toml</include>
         <include>python/src/tallystick/*.py</include><include>python/src/tallystick/py.typed</include>
         <include>javascript/README.md</include><include>javascript/*.json</include><include>javascript/src/*.js</include>
+        <include>javascript/types/*.d.ts</include>
       </includes>
       <outputDirectory>clients</outputDirectory>
       <fileMode>0644</fileMode>

@@ -60,13 +60,12 @@ final class ReleaseScriptTest {
           Launcher.ROOT.resolve(file), project.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
     }
     Files.writeString(project.resolve("CHANGELOG.md"), "## 99.1.0\nnew\n## 0.5.0\nold\n");
-    stub(
-        ".ci/run",
-        "mkdir -p target/clients/packages && cd $_ && touch tallystick-99.1.0{.tgz,-py3-none-any.whl}");
+    stub(".ci/run", "");
     stub(".ci/release", "");
     stub(
         "mvnw",
-        "mkdir -p dist/target && cd $_ && echo a | tee tallystick{,-gatling}-99.1.0.{tar.gz,deb}");
+        "mkdir -p dist/target && cd $_ && echo a | tee tallystick{,-gatling}-99.1.0.{tar.gz,deb}"
+            + " && mkdir -p package/clients && touch $_/tallystick-99.1.0{.tgz,-py3-none-any.whl}");
     stub("system-tests/stored/write", "touch system-tests/stored/$2.zip");
     ok(
         "mkdir target && git init -q && git config user.name Test && git config user.email test@example.com");

@@ -1,5 +1,5 @@
 /**
  * Writes the licence notices and the bill of materials of an archive, from the jars that it
- * contains, and links its repeated jars. Part of the build only.
+ * contains, links its repeated jars, and writes the Python wheel. Part of the build only.
  */
 package io.tallystick.notices;
