@@ -36,6 +36,7 @@ final class ReleaseScriptTest {
           "cluster-config/kubernetes/kustomization.yaml",
           "engine/api/src/main/resources/io/tallystick/api/openapi.yaml",
           "docs/guides/java-client.md",
+          "docs/guides/testkit.md",
           "gatling/README.md");
 
   @TempDir Path project;
