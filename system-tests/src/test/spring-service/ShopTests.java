@@ -5,19 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.NewAccount;
 import io.tallystick.client.Transfer;
-import io.tallystick.testkit.SharedTallystickExtension;
+import io.tallystick.testkit.TallystickExtension;
 import io.tallystick.testkit.TestLedger;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest;
-import org.springframework.test.context.DynamicPropertyRegistry;
-import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.web.reactive.function.client.WebClient;
 
 // MavenRepositoryTest appends the guide's ServiceTest.
@@ -30,7 +25,12 @@ class HoldTest extends ServiceTest {
     ledger.requireSignatures();
     service.createAccounts(List.of(NewAccount.of("a", "EUR", 1), NewAccount.of("b", "EUR", 1)));
     Transfer hold =
-        Transfer.withId("hold").debit("a").credit("b").amount(5).ledger("EUR").code(1)
+        Transfer.withId("hold")
+            .debit("a")
+            .credit("b")
+            .amount(5)
+            .ledger("EUR")
+            .code(1)
             .pending(Duration.ofDays(3))
             .build();
     assertThat(service.transfer(hold.id())).isEmpty();
@@ -55,11 +55,10 @@ class WebClientTest extends ServiceTest {
   }
 }
 
-@ExtendWith(io.tallystick.testkit.TallystickExtension.class)
+@ExtendWith(TallystickExtension.class)
 class PlainTest {
   @Test
   void aLedgerWithoutAContext(TestLedger ledger) {
     assertThat(ledger.client().ledgers()).isEmpty();
   }
 }
-

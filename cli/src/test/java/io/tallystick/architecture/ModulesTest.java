@@ -12,6 +12,9 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.lang.ArchRule;
+import io.tallystick.api.auth.OptionalSignatureGate;
+import io.tallystick.node.launch.TemporaryNode;
+import io.tallystick.pipeline.Pipelines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -284,6 +287,20 @@ class ModulesTest {
             "akka..",
             "io.netty..",
             "picocli..")
+        .check(CLASSES);
+  }
+
+  /** A production node must neither skip time nor take an unsigned request for the operator's. */
+  @Test
+  void onlyTheTestKitsNodeSkipsTimeAndSignatures() {
+    noClasses()
+        .that()
+        .doNotBelongToAnyOf(TemporaryNode.class, OptionalSignatureGate.class)
+        .should()
+        .dependOnClassesThat()
+        .belongToAnyOf(TemporaryNode.class, OptionalSignatureGate.class)
+        .orShould()
+        .callMethod(Pipelines.class, "skipTime", long.class)
         .check(CLASSES);
   }
 

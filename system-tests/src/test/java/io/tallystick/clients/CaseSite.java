@@ -20,6 +20,7 @@ import io.tallystick.system.SignedBanks;
 import io.tallystick.system.SignedClient;
 import io.tallystick.system.TestCluster;
 import io.tallystick.system.TestNode;
+import io.tallystick.testkit.TestLedger;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,12 +46,15 @@ final class CaseSite implements AutoCloseable {
        {"id":"treasury","ledger":"EUR","code":1,"flags":["guarded"]}]""";
 
   private final Path folder;
-  private final TestNode node;
-  private final TestNode tlsNode;
+  private final SignedBanks banks;
   private final FaultyProxy proxy;
   private final URI nowhere = URI.create("http://127.0.0.1:" + FreePorts.next());
   private int participants;
   private TestCluster cluster;
+
+  // Null at a site of the test kit.
+  private TestNode node;
+  private TestNode tlsNode;
 
   /** The participant of one case; {@code keys} is the folder of its key files. */
   record Bank(SignedClient maker, Path keys) {
@@ -70,16 +74,35 @@ final class CaseSite implements AutoCloseable {
     }
   }
 
-  CaseSite(Path folder) throws Exception {
+  private CaseSite(Path folder, URI url, SigningKey operator) throws Exception {
     this.folder = folder;
-    SigningKey operator = SigningKey.generate();
     KeyFile.write(folder.resolve("operator.pem"), operator);
     KeyFile.write(folder.resolve("stranger.pem"), SigningKey.generate());
     KeyFile.write(
         folder.resolve("rfc-8032.pem"), SigningKey.of(HexFormat.of().parseHex(RFC_8032_SECRET)));
-    node = TestNode.in(folder.resolve("data")).signed(operator).embed();
-    node.banks().open();
-    proxy = new FaultyProxy(node.url());
+    banks = new SignedBanks(new SignedClient(url, operator));
+    banks.open();
+    proxy = new FaultyProxy(url);
+  }
+
+  /** A site for all cases. */
+  static CaseSite ofNodes(Path folder) throws Exception {
+    SigningKey operator = SigningKey.generate();
+    TestNode node = TestNode.in(folder.resolve("data")).signed(operator).embed();
+    CaseSite site = new CaseSite(folder, node.url(), operator);
+    site.node = node;
+    site.startTlsNode(operator);
+    return site;
+  }
+
+  /** A site for the cases that require neither TLS nor a cluster. */
+  static CaseSite ofKit(Path folder, TestLedger ledger) throws Exception {
+    ledger.requireSignatures();
+    return new CaseSite(
+        folder, ledger.url(), ledger.client().options().signer().orElseThrow().key());
+  }
+
+  private void startTlsNode(SigningKey operator) throws Exception {
 
     Path tls = folder.resolve("tls");
     new DevCertificates().make(tls, 1, List.of());
@@ -102,16 +125,16 @@ final class CaseSite implements AutoCloseable {
   }
 
   URI nodeUrl() {
-    return node.url();
+    return banks.operator().url();
   }
 
   Bank newBank() throws Exception {
     String code = "bank-" + ++participants;
-    SignedClient maker = node.banks().participant(code, "submit", "read", "admin", "approve");
-    SignedClient approver = node.banks().key(code, "read", "approve");
+    SignedClient maker = banks.participant(code, "submit", "read", "admin", "approve");
+    SignedClient approver = banks.key(code, "read", "approve");
     assertThat(SignedClient.json(maker.post("/v1/accounts", ACCOUNTS)).findValuesAsText("result"))
         .containsExactly("created", "created", "created", "created");
-    SignedClient second = node.banks().key(code, "read", "approve");
+    SignedClient second = banks.key(code, "read", "approve");
     guard(maker, "vault", approver);
     guard(maker, "treasury", approver, second);
     Bank bank = new Bank(maker, Files.createDirectory(folder.resolve(code)));
@@ -231,7 +254,6 @@ final class CaseSite implements AutoCloseable {
   @Override
   public void close() {
     proxy.close();
-    tlsNode.close();
-    node.close();
+    Stream.of(tlsNode, node).flatMap(Stream::ofNullable).forEach(TestNode::close);
   }
 }

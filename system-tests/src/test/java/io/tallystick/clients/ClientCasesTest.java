@@ -12,12 +12,16 @@ import io.tallystick.protocol.AccountResult;
 import io.tallystick.protocol.TransferResult;
 import io.tallystick.system.Browser;
 import io.tallystick.system.Launcher;
+import io.tallystick.testkit.TallystickExtension;
+import io.tallystick.testkit.TestLedger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterAll;
@@ -26,6 +30,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -42,7 +47,7 @@ class ClientCasesTest {
 
   @BeforeAll
   static void start() throws Exception {
-    site = new CaseSite(folder);
+    site = CaseSite.ofNodes(folder);
   }
 
   @AfterAll
@@ -80,6 +85,19 @@ class ClientCasesTest {
     return cases("javascript", javascript());
   }
 
+  @TestFactory
+  @ExtendWith(TallystickExtension.class)
+  Stream<DynamicTest> casesOfOneNodeOnTheTestKit(TestLedger ledger, @TempDir Path keys)
+      throws Exception {
+    CaseSite kit = CaseSite.ofKit(keys, ledger);
+    Driver driver = new JavaDriver();
+    return casesOf("java")
+        .filter(
+            one -> Collections.disjoint(one.findValuesAsText("server"), Set.of("tls", "cluster")))
+        .map(one -> dynamicTest(one.get("name").asText(), () -> run(kit, one, "java", driver)))
+        .onClose(kit::close);
+  }
+
   @Test
   void theTableHasEveryResult() throws IOException {
     JsonNode table = load("results.yaml");
@@ -99,24 +117,30 @@ class ClientCasesTest {
   }
 
   private static Stream<DynamicTest> cases(String language, Driver driver) throws IOException {
+    return casesOf(language)
+        .map(one -> dynamicTest(one.get("name").asText(), () -> run(site, one, language, driver)));
+  }
+
+  private static Stream<JsonNode> casesOf(String language) throws IOException {
     JsonNode table = load("results.yaml");
     return Stream.concat(
             StreamSupport.stream(load("cases.yaml").spliterator(), false),
             Stream.of("transfers", "accounts").map(kind -> ResultCases.of(table, kind)))
         .filter(one -> !one.path("except").asText().equals(language))
-        .filter(one -> one.path("only").asText(language).equals(language))
-        .map(one -> dynamicTest(one.get("name").asText(), () -> run(one, language, driver)));
+        .filter(one -> one.path("only").asText(language).equals(language));
   }
 
-  private static void run(JsonNode one, String language, Driver driver) throws Exception {
+  private static void run(CaseSite site, JsonNode one, String language, Driver driver)
+      throws Exception {
     try {
-      runSteps(one, language, driver);
+      runSteps(site, one, language, driver);
     } finally {
       site.endCase();
     }
   }
 
-  private static void runSteps(JsonNode one, String language, Driver driver) throws Exception {
+  private static void runSteps(CaseSite site, JsonNode one, String language, Driver driver)
+      throws Exception {
     Bank bank = site.newBank();
     for (JsonNode step : one.required("steps")) {
       site.prepare(step.path("before").asText(), bank);

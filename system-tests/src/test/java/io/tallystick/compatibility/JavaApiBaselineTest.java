@@ -4,6 +4,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.base.compatibility.JavaSurface;
 import io.tallystick.base.compatibility.Surface;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.testkit.TestLedger;
 import io.tallystick.toolkit.Toolkit;
 import java.io.IOException;
 import java.net.URI;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Programs that use the Java client or the toolkit of the last release still compile and link. */
+/** Programs that use the last release's Java client, toolkit or test kit still compile and link. */
 @Tag("verify")
 final class JavaApiBaselineTest {
   private static final String INTERNAL = "io.tallystick.client.http.";
@@ -27,7 +28,7 @@ final class JavaApiBaselineTest {
   static Surface current() {
     // The exception is unchecked, so no signature has to name it.
     List<Class<?>> types = new ArrayList<>(List.of(TallystickException.class));
-    for (Class<?> entry : List.of(LedgerClient.class, Toolkit.class)) {
+    for (Class<?> entry : List.of(LedgerClient.class, Toolkit.class, TestLedger.class)) {
       URI module = URI.create(entry.getProtectionDomain().getCodeSource().getLocation().toString());
       types.addAll(
           ReflectionSupport.findAllClassesInClasspathRoot(
