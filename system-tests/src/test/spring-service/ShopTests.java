@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.web.reactive.function.client.WebClient;
 
-// MavenRepositoryTest appends the guide's ServiceTest.
+// MavenRepositoryTest takes ServiceTest from docs/guides/testkit.md.
 
 class HoldTest extends ServiceTest {
   @Autowired LedgerClient service;
@@ -43,7 +43,7 @@ class HoldTest extends ServiceTest {
   }
 }
 
-/** Shares the context with the class above, and its connection pool with later tests. */
+/** Shares the context with the class above. Reactor Netty keeps its connections between tests. */
 class WebClientTest extends ServiceTest {
   @RepeatedTest(3)
   void reactorNettyReadsTheLedger(TestLedger ledger) {

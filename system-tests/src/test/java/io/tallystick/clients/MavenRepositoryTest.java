@@ -33,6 +33,16 @@ class MavenRepositoryTest {
         %s
       </project>""";
 
+  private static final String SPRING_IMPORTS =
+      """
+      package shop;
+      import io.tallystick.testkit.*;
+      import org.junit.jupiter.api.*;
+      import org.junit.jupiter.api.extension.*;
+      import org.springframework.boot.test.context.*;
+      import org.springframework.test.context.*;
+      """;
+
   @TempDir Path folder;
 
   @Test
@@ -87,13 +97,16 @@ class MavenRepositoryTest {
         "src/main/java/shop/Shop.java", Files.readString(SPRING_SERVICE.resolve("Shop.java")));
     project.write(
         "src/test/java/shop/ShopTests.java",
-        Files.readString(SPRING_SERVICE.resolve("ShopTests.java"))
-            + blocks(KIT_GUIDE, "java").get(4));
+        Files.readString(SPRING_SERVICE.resolve("ShopTests.java")));
+    project.write(
+        "src/test/java/shop/ServiceTest.java", SPRING_IMPORTS + blocks(KIT_GUIDE, "java").get(4));
+    Path temporary = Files.createDirectory(folder.resolve("tmp"));
 
-    assertThat(project.maven("test"))
+    assertThat(project.maven("test", "-DargLine=-Djava.io.tmpdir=" + temporary))
         .contains("Tests run: 6, Failures: 0, Errors: 0, Skipped: 0")
         .containsOnlyOnce(":: Spring Boot ::")
         .doesNotContainPattern("(INFO|WARN|ERROR) .* (i|io)\\.(t|tallystick)\\.");
+    assertThat(temporary).isDirectoryNotContaining("glob:**/tallystick-*");
   }
 
   @Test

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * @DynamicPropertySource
  * static void ledger(DynamicPropertyRegistry properties) {
  *   properties.add("ledger.url", TALLYSTICK::url);
- *   properties.add("ledger.key", () -> TALLYSTICK.member("bank-a").keyFile());
+ *   properties.add("ledger.key", () -> TALLYSTICK.member("bank-a").keyFile().toString());
  * }
  * }</pre>
  *

@@ -22,6 +22,9 @@ class SharedTallystickExtensionTest {
   /** Without retries, so that a request on a connection to the previous ledger would fail. */
   private static LedgerClient service;
 
+  /** Of the previous test's feed; null in the first test. */
+  private static String cursor;
+
   @BeforeAll
   static void startService() throws IOException {
     service =
@@ -48,6 +51,12 @@ class SharedTallystickExtensionTest {
 
     assertThat(submit(service, payment("first"))).isEqualTo("created");
     assertThat(paidToShop(ledger.member("bank-a").client())).isEqualTo(500);
+
+    if (cursor != null) {
+      assertThat(Books.codeOf(() -> service.changes(cursor).iterator().hasNext()))
+          .isEqualTo("cursor_of_other_ledger");
+    }
+    cursor = service.changes().iterator().next().cursor();
 
     // None of these may reach the next test.
     ledger.advance(Duration.ofDays(2));

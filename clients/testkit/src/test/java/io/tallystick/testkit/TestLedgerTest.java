@@ -8,6 +8,7 @@ import static io.tallystick.testkit.Books.submit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.client.AccountFlag;
 import io.tallystick.client.Change;
 import io.tallystick.client.ClientOptions;
@@ -200,6 +201,14 @@ class TestLedgerTest {
         .isEqualTo("not_a_cluster");
     assertThat(codeOf(() -> operator.api().delete("/v1/cluster/members/2?version=1.1")))
         .isEqualTo("not_a_cluster");
+  }
+
+  @Test
+  void theStatusShowsNoJournalAndNoClockError() {
+    ledger.advance(Duration.ofDays(1));
+    JsonNode status = operator.api().get("/v1/status");
+    assertThat(status.get("journal").asText()).isEqualTo("off");
+    assertThat(status.get("clock_behind_ns").asLong()).isZero();
   }
 
   /** The kit's pom leaves out libraries of the node, which no endpoint may miss. */

@@ -7,6 +7,7 @@ import io.tallystick.api.auth.OptionalSignatureGate;
 import io.tallystick.api.http.Gate;
 import io.tallystick.api.http.Listener;
 import io.tallystick.api.http.PortBinder;
+import io.tallystick.base.DaemonThreads;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.NodeConfiguration;
@@ -80,7 +81,8 @@ public final class TemporaryNode implements AutoCloseable {
   public static TemporaryNode start(Path folder, PortBinder port) {
     TemporaryNode started = new TemporaryNode();
     // The first key loads Bouncy Castle, which need not delay the node.
-    started.operatorKey.completeAsync(SigningKey::generate, task -> new Thread(task).start());
+    started.operatorKey.completeAsync(
+        SigningKey::generate, task -> new DaemonThreads("operator-key").newThread(task).start());
     NodeSettings settings =
         NodeConfiguration.ofOnly(ConfigFactory.parseString(SETTINGS)).settings();
     started.node =
