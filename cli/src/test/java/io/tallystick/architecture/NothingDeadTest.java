@@ -43,9 +43,10 @@ class NothingDeadTest {
   private static final Pattern TYPE = Pattern.compile("\\b[A-Z]\\w*+");
   private static final Pattern QUALIFIED = Pattern.compile("io\\.tallystick\\.[a-z.]*([A-Z]\\w*+)");
 
-  /** Started by the JVM, JMH or Gatling rather than by other classes. */
+  /** Started by the JVM, JMH, Gatling or JUnit rather than by other classes. */
   private static final Pattern STARTED =
-      Pattern.compile("static void main\\(|@Benchmark|extends \\w*Simulation\\b");
+      Pattern.compile(
+          "static void main\\(|@Benchmark|extends \\w*Simulation\\b|implements .*ParameterResolver");
 
   /** Public classes for users of the client, Gatling's simulations, and support for tests. */
   private static final List<String> REACHED_FROM_OUTSIDE =
