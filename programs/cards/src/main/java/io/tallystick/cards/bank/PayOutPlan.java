@@ -115,13 +115,15 @@ public final class PayOutPlan {
     Map<String, Long> free = new HashMap<>();
     refunds.forEach(
         (member, amount) -> free.put(member, standings.get(member).in(currency).funds().net()));
+    Map<String, Long> unpaidNets = promised.isEmpty() ? Map.of() : unpaidNets();
     List<Line> lines = new ArrayList<>();
     for (WithheldNets.Account account : accounts) {
       lines.add(
           line(
               account,
               standings.get(account.member()),
-              promised.getOrDefault(account.member(), 0L)));
+              promised.getOrDefault(account.member(), 0L),
+              unpaidNets.getOrDefault(Accounts.settlement(account.member(), currency), 0L)));
       free.computeIfPresent(account.member(), (member, funds) -> funds - account.amount());
     }
     for (Map.Entry<String, Long> refund : refunds.entrySet()) {
@@ -158,12 +160,16 @@ public final class PayOutPlan {
     return amounts;
   }
 
+  /**
+   * @param unpaid below {@code promised} if a manual pay-out has taken the money of an order that
+   *     still waits. That order may yet be withdrawn, so it spends no later net
+   */
   private static Line line(
-      WithheldNets.Account account, PayOutGate.Standing standing, long promised) {
+      WithheldNets.Account account, PayOutGate.Standing standing, long promised, long unpaid) {
     String member = account.member();
     String currency = account.currency();
     Balances funds = standing.in(currency).funds();
-    long left = Math.max(0, Math.min(account.amount(), funds.net() - promised));
+    long left = Math.max(0, Math.min(account.amount(), funds.net() - Math.min(promised, unpaid)));
     long spent = account.amount() - left;
     long owes = standing.in(currency).windows().debits();
     Optional<TallystickException> refusal = standing.refusal();

@@ -298,4 +298,26 @@ class PayOutGateTest {
         .contains("order_withdrawn");
     assertThat(day.euros("set:C")).isEqualTo(350_00);
   }
+
+  @Test
+  void aLaterNetIsPaidAfterAnOrderThatAManualPayOutOvertookIsWithdrawn() throws IOException {
+    BankDay bank = fundAtTheBank();
+    day.settle();
+    day.serve();
+    day.run("member pay-out C EUR 250 --reference manual");
+    day.ledger.approve(day.ledger.waiting().get(2));
+    day.serve();
+    assertThat(day.euros("set:C")).isZero();
+    day.owe("B", "C", 100_00, "EUR");
+    bank.receive("B", "EUR", 100_00, "B/window-2");
+    bank.report();
+    day.settle();
+    day.serve();
+    assertThat(day.euros("set:C")).isEqualTo(100_00);
+
+    day.run("bank order withdraw out-1-C");
+    day.serve();
+
+    assertThat(approveOrders()).containsExactly("out-1-A 75000", "out-2-C 10000");
+  }
 }
