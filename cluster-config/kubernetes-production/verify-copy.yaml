@@ -35,6 +35,8 @@ spec:
                 - --config
                 - /etc/tallystick/production/archive.conf
               env:
+                - name: TALLYSTICK_JAVA_OPTS
+                  value: -Xmx2g -XX:MaxDirectMemorySize=2g
                 - name: TALLYSTICK_POD_NAME
                   value: tallystick-0
               envFrom:
@@ -45,7 +47,7 @@ spec:
                   cpu: 500m
                   memory: 3Gi
                 limits:
-                  memory: 3Gi
+                  memory: 5Gi
               securityContext:
                 allowPrivilegeEscalation: false
                 readOnlyRootFilesystem: true

@@ -40,6 +40,8 @@ spec:
               image: tallystick
               args: ["verify", "--data", "/var/lib/tallystick", "--config", "/etc/tallystick/node.conf"]
               env:
+                - name: TALLYSTICK_JAVA_OPTS
+                  value: -Xmx2g -XX:MaxDirectMemorySize=2g
                 - name: TALLYSTICK_TLS_FOLDER
                   value: /etc/tallystick/tls
                 - name: TALLYSTICK_CASSANDRA_AUTH
@@ -59,7 +61,7 @@ spec:
                   cpu: 500m
                   memory: 3Gi
                 limits:
-                  memory: 3Gi
+                  memory: 5Gi
               securityContext:
                 allowPrivilegeEscalation: false
                 readOnlyRootFilesystem: true

@@ -93,9 +93,9 @@ spec:
           resources:
             requests:
               cpu: "1"
-              memory: 1Gi
+              memory: 1600Mi
             limits:
-              memory: 1Gi
+              memory: 1600Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

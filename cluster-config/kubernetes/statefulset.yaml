@@ -70,8 +70,8 @@ spec:
               --peers 1=tallystick-0.tallystick:25520,2=tallystick-1.tallystick:25520,3=tallystick-2.tallystick:25520
           env:
             - name: JAVA_OPTIONS
-              # Memory for the heap and, outside it, the id index (128 MiB, and 350 MB per 100 million transfers; see
-              # -XX:MaxDirectMemorySize in docs/guides/sizing.md), direct buffers, and page cache.
+              # Direct memory holds the id index (docs/guides/sizing.md). If you raise either size, raise the memory
+              # limit too (docs/guides/kubernetes.md).
               value: -Xms3g -Xmx3g -XX:MaxDirectMemorySize=3g
             - name: TALLYSTICK_JAVA_OPTS
               value: $(JAVA_OPTIONS)
@@ -133,9 +133,9 @@ spec:
           resources:
             requests:
               cpu: "2"
-              memory: 6Gi
+              memory: 7Gi
             limits:
-              memory: 6Gi
+              memory: 7Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
