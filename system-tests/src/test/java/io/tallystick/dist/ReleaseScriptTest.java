@@ -34,6 +34,7 @@ final class ReleaseScriptTest {
           "clients/javascript/package-lock.json",
           "clients/python/pyproject.toml",
           "cluster-config/kubernetes/kustomization.yaml",
+          "cluster-config/kubernetes-programs/kustomization.yaml",
           "engine/api/src/main/resources/io/tallystick/api/openapi.yaml",
           "docs/guides/java-client.md",
           "docs/guides/testkit.md",
