@@ -70,7 +70,7 @@ class TestLedgerTest {
 
   @Test
   void moreHoldsExpireThanOneBatchTakes() {
-    for (int list = 0; list < 3; list++) {
+    for (int list = 0; list < 8; list++) {
       int first = list * LedgerClient.ROWS_MAX;
       operator.submitList(
           IntStream.range(first, first + LedgerClient.ROWS_MAX)
@@ -78,7 +78,7 @@ class TestLedgerTest {
               .toList());
     }
     assertThat(operator.account("main").orElseThrow().balances().debitsPending())
-        .isEqualTo(3 * 500L * LedgerClient.ROWS_MAX);
+        .isEqualTo(8 * 500L * LedgerClient.ROWS_MAX);
     ledger.advance(Duration.ofHours(1));
     assertThat(operator.account("main").orElseThrow().balances().debitsPending()).isZero();
   }
