@@ -55,7 +55,8 @@ public class TranscriptsTest {
 
   protected boolean runs(String transcript) {
     return !OF_PROGRAMS.contains(transcript)
-        && !transcript.equals(SecureClusterGuideTest.TRANSCRIPT);
+        && !transcript.equals(SecureClusterSession.TRANSCRIPT)
+        && !transcript.equals(SchemeGuideTest.TRANSCRIPT);
   }
 
   protected Stream<Named<Transcript>> transcripts() throws IOException {
