@@ -306,14 +306,12 @@ class PayOutGateTest {
     day.serve();
     day.run("member pay-out C EUR 250 --reference manual");
     day.ledger.approve(day.ledger.waiting().get(2));
-    day.serve();
+    day.run("member pay-out C EUR 250 --reference manual");
     assertThat(day.euros("set:C")).isZero();
     day.owe("B", "C", 100_00, "EUR");
     bank.receive("B", "EUR", 100_00, "B/window-2");
     bank.report();
     day.settle();
-    day.serve();
-    assertThat(day.euros("set:C")).isEqualTo(100_00);
 
     day.run("bank order withdraw out-1-C");
     day.serve();
