@@ -340,6 +340,7 @@
           <version>${spotless.version}</version>
           <configuration>
             <java>
+              <includes><include>src/*/java/**/*.java</include><include>examples/**/*.java</include></includes>
               <!-- It also removes unused imports. -->
               <googleJavaFormat><version>${google.java.format.version}</version></googleJavaFormat>
             </java>

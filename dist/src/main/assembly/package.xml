@@ -136,6 +136,7 @@
         <include>gatling/report.png</include>
         <include>gatling/examples/**</include>
       </includes>
+      <excludes><exclude>examples/*/target/**</exclude></excludes>
       <outputDirectory>.</outputDirectory>
       <fileMode>0644</fileMode>
     </fileSet>

@@ -125,9 +125,12 @@ class PagesTest {
     assertThat(named).hasSizeGreaterThan(50).filteredOn(name -> !known.contains(name)).isEmpty();
   }
 
+  /** An example has a pom of its own, but is no module. */
   static List<Path> modules() throws IOException {
     try (Stream<Path> poms = Files.find(ROOT, 3, (file, kind) -> file.endsWith("pom.xml"))) {
-      return poms.map(Path::getParent).toList();
+      return poms.map(Path::getParent)
+          .filter(one -> !one.startsWith(ROOT.resolve("examples")))
+          .toList();
     }
   }
 

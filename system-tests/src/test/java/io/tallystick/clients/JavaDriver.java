@@ -233,6 +233,7 @@ final class JavaDriver implements Driver {
         .put("id", state.id())
         .put("state", state.state())
         .put("final", state.isFinal())
+        .put("hold", state.hold().isEmpty() ? null : state.hold())
         .put("settled", state.isSettled());
   }
 

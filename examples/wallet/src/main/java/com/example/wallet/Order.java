@@ -1,0 +1,87 @@
+package com.example.wallet;
+
+import io.tallystick.client.Transfer;
+import io.tallystick.client.TransferFlag;
+import io.tallystick.client.TransferId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The transfers of one purchase. Each id follows from the order, so a repeated request books
+ * nothing twice. All amounts are in cents.
+ */
+record Order(String id) {
+  static final long FEE = 50;
+  static final Duration HOLD_FOR = Duration.ofDays(7);
+
+  private static final int PURCHASE = 2;
+  private static final int SERVICE_FEE = 3;
+  private static final int REFUND = 4;
+
+  String account() {
+    return Accounts.order(id);
+  }
+
+  TransferId idOf(String step) {
+    return TransferId.of("order/" + id + "/" + step);
+  }
+
+  List<Transfer> payment(String customer, String payee, long amount) {
+    return purchase(row("debit", PURCHASE, Accounts.wallet(customer), account()), payee, amount);
+  }
+
+  Transfer hold(String customer, long amount) {
+    return row("hold", PURCHASE, Accounts.wallet(customer), account())
+        .amount(amount + FEE)
+        .pending(HOLD_FOR)
+        .build();
+  }
+
+  /** Has the ids of {@link #payment}, so an order is either paid or captured. */
+  List<Transfer> capture(String payee, long amount) {
+    return purchase(Transfer.withId(idOf("debit")).posts(idOf("hold")), payee, amount);
+  }
+
+  /** Every row touches the order's account, so none can be reversed once that is closed. */
+  private List<Transfer> purchase(Transfer.Builder debit, String payee, long amount) {
+    return List.of(
+        debit.amount(amount + FEE).linked().build(),
+        row("payee", PURCHASE, account(), payee).amount(amount).linked().build(),
+        row("fee", SERVICE_FEE, account(), Accounts.FEES).amount(FEE).build());
+  }
+
+  /** Passes the amount on to the wallet, sets any other money aside, and closes the account. */
+  List<Transfer> refund(String wallet, long amount, boolean withFee) {
+    List<Transfer> chain = new ArrayList<>();
+    if (withFee) {
+      chain.add(row("fee-refund", REFUND, Accounts.FEES, account()).amount(FEE).linked().build());
+    }
+    chain.add(
+        row("refund", REFUND, account(), wallet)
+            .amount(withFee ? amount + FEE : amount)
+            .linked()
+            .build());
+    chain.add(
+        row("rest", REFUND, account(), Accounts.UNCLAIMED)
+            .flag(TransferFlag.BALANCING_DEBIT)
+            .amount(Long.MAX_VALUE)
+            .linked()
+            .build());
+    chain.add(
+        row("close", REFUND, account(), Accounts.UNCLAIMED)
+            .flag(TransferFlag.CLOSING_DEBIT)
+            .pending(Duration.ZERO)
+            .amount(0)
+            .build());
+    return chain;
+  }
+
+  private Transfer.Builder row(String step, int code, String debit, String credit) {
+    return Transfer.withId(idOf(step))
+        .debit(debit)
+        .credit(credit)
+        .ledger(Accounts.CURRENCY)
+        .code(code);
+  }
+}

@@ -1,0 +1,116 @@
+package com.example.wallet;
+
+import io.tallystick.client.Account;
+import io.tallystick.client.ChainResult;
+import io.tallystick.client.HistoryQuery;
+import io.tallystick.client.LedgerClient;
+import io.tallystick.client.RowResult;
+import io.tallystick.client.SettledTransfer;
+import io.tallystick.client.Transfer;
+import io.tallystick.client.TransferId;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Service;
+
+/** Moves customers' money. It keeps no state, and every method can be repeated. */
+@Service
+class Wallets {
+  private static final int TOP_UP = 1;
+
+  private final LedgerClient ledger;
+
+  Wallets(LedgerClient ledger) {
+    this.ledger = ledger;
+  }
+
+  Optional<Account> account(String customer) {
+    return ledger.account(Accounts.wallet(customer));
+  }
+
+  /**
+   * The first top-up opens the wallet.
+   *
+   * @param reference the bank's, so that a credit which it reports twice is booked once
+   */
+  void topUp(String reference, String customer, long amount) {
+    require(ledger.createAccounts(Accounts.forCustomer(customer)));
+    book(
+        List.of(
+            Transfer.withId("top-up/" + reference)
+                .debit(Accounts.BANK)
+                .credit(Accounts.wallet(customer))
+                .amount(amount)
+                .ledger(Accounts.CURRENCY)
+                .code(TOP_UP)
+                .build()));
+  }
+
+  /**
+   * @param payee another member's account, such as {@code @shops/shop:7}
+   */
+  void pay(Order order, String customer, String payee, long amount) {
+    require(ledger.createAccounts(Accounts.forOrder(order.id())));
+    book(order.payment(customer, payee, amount));
+  }
+
+  void hold(Order order, String customer, long amount) {
+    require(ledger.createAccounts(Accounts.forOrder(order.id())));
+    book(List.of(order.hold(customer, amount)));
+  }
+
+  /** Pays at most the held amount, and releases the rest. */
+  void capture(Order order, String payee, long amount) {
+    book(order.capture(payee, amount));
+  }
+
+  /**
+   * Credits the wallet with what the payee has returned to the order's account, and with the fee if
+   * that is the whole price. An order has one refund.
+   */
+  SettledTransfer refund(Order order) {
+    TransferId refund = order.idOf("refund");
+    if (ledger.transfer(refund).filter(SettledTransfer::isCreated).isEmpty()) {
+      Transfer payment = paid(order.idOf("payee"));
+      long returned = Math.min(payment.amount(), returnedBy(payment.creditAccount(), order));
+      if (returned == 0) {
+        throw new Refusal("nothing_returned", /* isFinal= */ false);
+      }
+      String wallet = paid(order.idOf("debit")).debitAccount();
+      book(order.refund(wallet, returned, returned == payment.amount()));
+    }
+    return ledger.transfer(refund).orElseThrow();
+  }
+
+  private Transfer paid(TransferId id) {
+    return ledger
+        .transfer(id)
+        .filter(SettledTransfer::isCreated)
+        .orElseThrow(() -> new Refusal("not_paid", /* isFinal= */ false))
+        .transfer();
+  }
+
+  /** Any member can credit the order's account, with money that it may not have. */
+  private long returnedBy(String payee, Order order) {
+    return ledger
+        .transfersOf(order.account(), HistoryQuery.ALL)
+        .filter(row -> row.transfer().debitAccount().equals(payee))
+        .mapToLong(SettledTransfer::postedAmount)
+        .sum();
+  }
+
+  private void book(List<Transfer> chain) {
+    require(ledger.submit(chain).rows());
+  }
+
+  private static void require(List<RowResult> rows) {
+    if (rows.stream().allMatch(RowResult::isSettled)) {
+      return;
+    }
+    RowResult cause = ChainResult.unsettled(rows).map(ChainResult::result).orElse(rows.get(0));
+    // A changed copy of a settled chain has "exists" in its first row.
+    if (cause.isSettled() || cause.isTakenOtherwise()) {
+      throw new Refusal("booked_with_other_values", /* isFinal= */ false);
+    }
+    throw new Refusal(cause.result(), cause.isBurnt());
+  }
+}

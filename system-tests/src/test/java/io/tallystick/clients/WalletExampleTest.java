@@ -1,0 +1,58 @@
+package io.tallystick.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tallystick.system.Launcher;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Builds the package's examples/wallet outside the checkout, with this build's Error Prone. */
+@Tag("ci")
+class WalletExampleTest {
+  private static final Path EXAMPLE = Launcher.PACKAGE.resolve("examples/wallet");
+
+  @TempDir Path folder;
+
+  @Test
+  void theExampleBuildsAndPassesItsTests() throws IOException {
+    String pom = Files.readString(EXAMPLE.resolve("pom.xml"));
+    MavenProject project =
+        new MavenProject(folder, pom.replace("<plugins>", "<plugins>" + errorProne()));
+    project.write(".mvn/jvm.config", Files.readString(Launcher.ROOT.resolve(".mvn/jvm.config")));
+    try (Stream<Path> files = Files.walk(EXAMPLE.resolve("src"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        project.write(EXAMPLE.relativize(file).toString(), Files.readString(file));
+      }
+    }
+
+    String output =
+        project.maven(
+            "-Dtallystick.home=" + Launcher.PACKAGE.toAbsolutePath(),
+            "-DargLine=-XX:TieredStopAtLevel=1",
+            "verify");
+
+    assertThat(output)
+        .containsPattern("(?m)Tests run: [1-9]\\d+, Failures: 0, Errors: 0, Skipped: 0$");
+    assertThat(folder.resolve("target/wallet.jar")).isNotEmptyFile();
+  }
+
+  /** The compiler plugin of the root pom's profile {@code ci}. */
+  private static String errorProne() throws IOException {
+    String root = Files.readString(Launcher.ROOT.resolve("pom.xml"));
+    String configuration =
+        first("(?s)(<compilerArgs combine.*?</annotationProcessorPaths>)", root)
+            .replace("${errorprone.version}", first("<errorprone.version>(.*?)<", root));
+    return "<plugin><artifactId>maven-compiler-plugin</artifactId><configuration>%s</configuration></plugin>"
+        .formatted(configuration);
+  }
+
+  private static String first(String pattern, String text) {
+    return Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow().group(1);
+  }
+}
