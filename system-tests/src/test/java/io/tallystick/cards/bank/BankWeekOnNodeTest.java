@@ -21,6 +21,7 @@ import io.tallystick.nostro.simulator.SimulatedBank;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.remote.RemoteLedger;
 import io.tallystick.system.FreePorts;
 import io.tallystick.system.Launcher;
@@ -43,6 +44,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.awaitility.Awaitility;
@@ -281,7 +283,11 @@ class BankWeekOnNodeTest {
   /** The newest timestamp alone also rises with the empty batches of an idle ledger. */
   private boolean hasTransfersAfter(long ns) {
     AtomicBoolean any = new AtomicBoolean();
-    ledger.transfers(ns + 1, ledger.newestNs() + 1, transfer -> any.set(true));
+    ledger.transfersIn(
+        Set.of("EUR", "GBP", "USD", Ops.LEDGER),
+        ns + 1,
+        ledger.newestNs() + 1,
+        transfer -> any.set(true));
     return any.get();
   }
 

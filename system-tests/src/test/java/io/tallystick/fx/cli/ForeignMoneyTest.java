@@ -23,6 +23,7 @@ import io.tallystick.client.UserData;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.remote.RemoteLedger;
@@ -38,6 +39,7 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
@@ -480,7 +482,7 @@ class ForeignMoneyTest {
     // Whatever codes a program selects, those of the settlement banks included.
     Ledger ledger = new RemoteLedger(network.anna, settled -> true);
     List<Settled> read = new ArrayList<>(ledger.find(Query.of(Codes.BANK_ORDER)));
-    ledger.transfers(0, ledger.newestNs(), read::add);
+    ledger.transfersIn(Set.of("EUR", "SGD", "HKD", Ops.LEDGER), 0, ledger.newestNs(), read::add);
     ledger.transfersOf("marked", 0, Long.MAX_VALUE, read::add);
     ledger.transfersOf("queued", 0, Long.MAX_VALUE, read::add);
     assertThat(read).isNotEmpty().noneMatch(settled -> settled.note().contains("forged"));

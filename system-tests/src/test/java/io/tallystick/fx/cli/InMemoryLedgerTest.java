@@ -191,7 +191,8 @@ class InMemoryLedgerTest {
   private List<String> reads(Ledger ledger) {
     List<Object> read = new ArrayList<>();
     List<String> names = ACCOUNTS.stream().map(AccountDraft::name).toList();
-    ledger.transfers(0, ledger.newestNs(), read::add);
+    ledger.transfersIn(Set.of("EUR", Ops.LEDGER), 0, ledger.newestNs(), read::add);
+    ledger.transfersIn(Set.of("EUR"), 0, ledger.newestNs(), read::add);
     ledger.chains(0, ledger.newestNs(), read::add);
     for (String name : names) {
       ledger.transfersOf(name, 0, Long.MAX_VALUE, read::add);

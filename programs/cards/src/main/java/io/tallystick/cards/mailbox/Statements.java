@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes members' statements of a window: camt.053 and a CSV with every record. */
@@ -129,7 +130,10 @@ public final class Statements {
       byAccount.forEach((account, files) -> ledger.transfersOf(account, fromNs, toNs, files::add));
       return;
     }
-    ledger.transfers(
+    ledger.transfersIn(
+        tables.members().values().stream()
+            .flatMap(member -> member.currencies().stream())
+            .collect(Collectors.toSet()),
         fromNs,
         toNs,
         settled -> {

@@ -124,8 +124,8 @@ public class ForwardingLedger implements Ledger {
   }
 
   @Override
-  public void transfers(long fromNs, long toNs, Consumer<Settled> each) {
-    ledger.transfers(fromNs, toNs, each);
+  public void transfersIn(Set<String> ledgers, long fromNs, long toNs, Consumer<Settled> each) {
+    ledger.transfersIn(ledgers, fromNs, toNs, each);
   }
 
   @Override

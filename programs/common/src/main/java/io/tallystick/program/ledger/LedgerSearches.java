@@ -2,6 +2,7 @@ package io.tallystick.program.ledger;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -38,12 +39,14 @@ public interface LedgerSearches {
   void histories(List<HistoryRead> reads);
 
   /**
-   * Passes on all transfers of the program, oldest first, in constant memory.
+   * Passes on the program's transfers in some ledgers, oldest first. On a server, each batch that
+   * has any costs one request.
    *
+   * @param ledgers their codes
    * @param fromNs not before, in nanoseconds since 1970
    * @param toNs not after
    */
-  void transfers(long fromNs, long toNs, Consumer<Settled> each);
+  void transfersIn(Set<String> ledgers, long fromNs, long toNs, Consumer<Settled> each);
 
   /**
    * Passes on the program's transfers of one account, oldest first, in constant memory and without

@@ -6,18 +6,26 @@ import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Pages;
 import io.tallystick.client.SettledTransfer;
 import io.tallystick.client.TransferQuery;
+import io.tallystick.program.ledger.Ledger;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 
-/**
- * Reads transfers in the order of time and in constant memory; searches return the newest first.
- * Thread-safe.
- */
+/** Reads transfers in the order of time; searches return the newest first. Thread-safe. */
 final class OldestFirst {
   /** The year 2000: no ledger is older. */
   private static final long FIRST_NS = 946_684_800_000_000_000L;
+
+  /** Each event and each expiry of a batch takes one nanosecond. */
+  private static final long BATCH_NS_MAX = 2L * Ledger.ROWS_MAX;
+
+  private static final int SAMPLE_ROWS = 100;
 
   private final LedgerClient client;
 
@@ -33,16 +41,36 @@ final class OldestFirst {
     return timestampNs < FIRST_NS ? 0 : timestampNs;
   }
 
-  /** All that the caller may see. Times are inclusive, in nanoseconds since 1970. */
-  void all(long fromNs, long toNs, Consumer<SettledTransfer> each) {
-    if (newest(TransferQuery.ALL.from(from(fromNs)).to(toNs)).isEmpty()) {
-      return;
-    }
-    long last = heightAt(toNs);
-    for (long height = Math.max(1, heightAt(fromNs)); height <= last; height++) {
+  /**
+   * Those of some ledgers. Times are inclusive, in nanoseconds since 1970. It reads whole batches,
+   * but searches for them first, since each renewal of a lease has a batch too.
+   */
+  void in(Set<String> codes, long fromNs, long toNs, Consumer<SettledTransfer> each) {
+    SortedSet<Long> heights = new TreeSet<>();
+    codes.forEach(code -> addHeights(code, fromNs, toNs, heights));
+    for (long height : heights) {
       client.transfersIn(height).stream()
           .filter(one -> one.timestampNs() >= fromNs && one.timestampNs() <= toNs)
+          .filter(one -> codes.contains(one.transfer().ledger()))
           .forEach(each);
+    }
+  }
+
+  private void addHeights(String ledger, long fromNs, long toNs, Set<Long> heights) {
+    TransferQuery query = TransferQuery.ALL.ledger(ledger).from(from(fromNs));
+    for (long endNs = toNs; endNs >= fromNs; ) {
+      List<SettledTransfer> sample =
+          Pages.transfers(client.api(), query.to(endNs).on("/v1/transfers"), SAMPLE_ROWS)
+              .limit(SAMPLE_ROWS)
+              .toList();
+      sample.forEach(one -> heights.add(one.height()));
+      if (sample.size() < SAMPLE_ROWS) {
+        return;
+      }
+      // Skips the rest of the last batch. The step may reach into earlier batches, so they count.
+      SettledTransfer last = sample.get(SAMPLE_ROWS - 1);
+      endNs = last.timestampNs() - BATCH_NS_MAX;
+      LongStream.range(Math.max(1, heightAt(endNs)), last.height()).forEach(heights::add);
     }
   }
 

@@ -284,8 +284,8 @@ public final class RemoteLedger implements Ledger {
   }
 
   @Override
-  public void transfers(long fromNs, long toNs, Consumer<Settled> each) {
-    inOrder.all(fromNs, toNs, one -> ours(one).ifPresent(each));
+  public void transfersIn(Set<String> ledgers, long fromNs, long toNs, Consumer<Settled> each) {
+    inOrder.in(ledgers, fromNs, toNs, one -> ours(one).ifPresent(each));
   }
 
   @Override

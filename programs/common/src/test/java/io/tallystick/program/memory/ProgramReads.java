@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -200,6 +201,14 @@ abstract class ProgramReads implements Ledger {
   }
 
   @Override
+  public synchronized void transfersIn(
+      Set<String> ledgers, long fromNs, long toNs, Consumer<Settled> each) {
+    ours(index().created().oldestFirst(fromNs, toNs))
+        .filter(one -> ledgers.contains(one.movement().ledger()))
+        .forEach(each);
+  }
+
+  /** {@link #transfersIn} of all ledgers. */
   public synchronized void transfers(long fromNs, long toNs, Consumer<Settled> each) {
     ours(index().created().oldestFirst(fromNs, toNs)).forEach(each);
   }
