@@ -136,6 +136,10 @@ public final class ServerRole {
         round.run();
       } finally {
         rounds.readLock().unlock();
+        if (!isActive()) {
+          // A round can outlast its term, and a standby runs none that would end its failures.
+          log.counts().clearFailingTasks();
+        }
       }
     };
   }
