@@ -1,9 +1,9 @@
 // The first page: tasks, each with the command that resolves it, and the newest transfers.
 import { get, ifAllowed } from './api.js';
 import { waitingRequests } from './approvals.js';
-import { Feed } from './feed.js';
 import { count, time } from './format.js';
 import { TRANSFER_COLUMNS, described, isBookkeeping, recordKey } from './records.js';
+import { TransferFeed } from './transfers.js';
 import { allClear, command, figure, figures, h, heading, shellWord, table, todo } from './view.js';
 
 export const title = 'Now';
@@ -16,7 +16,7 @@ const LAG_MAX = 10_000;
 
 /** @param {import('./live.js').Page} page */
 export function show(page) {
-  const feed = new Feed(page, '/v1/transfers', 'transfers', (rows) => described(rows.slice(0, NEWEST_ROWS)), { rows: NEWEST_ROWS });
+  const feed = new TransferFeed(page, (rows) => described(rows.slice(0, NEWEST_ROWS)), { rows: NEWEST_ROWS });
   page.live(LIVE_MS, async () => {
     const [status, cluster] = await Promise.all([ifAllowed(get('/v1/status')), ifAllowed(get('/v1/cluster'))]);
     // Without a leader these reads fail, and the page must still show why.
