@@ -114,6 +114,23 @@ public final class Running implements AutoCloseable {
     return new Ran(process.exitValue(), out(), err());
   }
 
+  /** Sends SIGSTOP. Its sockets stay open, and the kernel still accepts connections for it. */
+  public void pause() {
+    signal("STOP");
+  }
+
+  /** Sends SIGCONT. */
+  public void resume() {
+    signal("CONT");
+  }
+
+  private void signal(String name) {
+    try (Running kill =
+        start(new ProcessBuilder("sh", "-c", "kill -" + name + ' ' + process.pid()))) {
+      kill.awaitEnd().ok();
+    }
+  }
+
   /** Sends SIGTERM and waits for the exit. */
   public Ran stop() {
     handle().destroy();

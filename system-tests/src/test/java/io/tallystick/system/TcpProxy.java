@@ -79,7 +79,10 @@ public final class TcpProxy implements AutoCloseable {
         request -> {
           if (request.contains(wanted) && seen.incrementAndGet() == nth) {
             held.complete(null);
-            Awaitility.await().until(() -> resume.getCount() == 0);
+            Awaitility.await()
+                .forever()
+                .dontCatchUncaughtExceptions()
+                .until(() -> resume.getCount() == 0);
           }
         };
     return held;

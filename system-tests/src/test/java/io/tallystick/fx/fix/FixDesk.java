@@ -16,6 +16,7 @@ import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -76,6 +77,32 @@ final class FixDesk implements AutoCloseable {
   void serve(Launcher with) {
     server = with.start("fx", "serve", "--fix", "--fix-tls", certificates.get(0));
     server.awaitOutput("port " + (firstPort + count - 1) + ": listening");
+  }
+
+  /** Starts a further server on a loopback address of its own, and returns at once. */
+  Running serveOn(String address) {
+    return launcher.start(
+        "fx", "serve", "--fix", "--fix-tls", certificates.get(0), "--fix-address", address);
+  }
+
+  /** Starts the banks, each with the addresses of two servers. */
+  void connectBanks(String first, String second) throws Exception {
+    for (int bank = 0; bank < count; bank++) {
+      Path own = certificates.get(bank + 1);
+      Map<String, String> settings =
+          Map.of(
+              "DataDictionary",
+              FixDictionary.write(own).toString(),
+              "SocketConnectHost",
+              first,
+              "SocketConnectHost1",
+              second,
+              "SocketConnectPort1",
+              Integer.toString(firstPort + bank),
+              "HeartBtInt",
+              "10");
+      banks.add(new FixBank("BANK" + bank, firstPort + bank, own, settings));
+    }
   }
 
   /** The session of a bank, for a client other than {@link #banks}. */

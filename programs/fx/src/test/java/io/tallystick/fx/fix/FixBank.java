@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -36,6 +37,8 @@ import quickfix.SessionID;
 import quickfix.SessionSettings;
 import quickfix.SocketInitiator;
 import quickfix.field.MsgType;
+import quickfix.field.ResetSeqNumFlag;
+import quickfix.field.Text;
 
 /** A bank's QuickFIX/J client. It keeps its messages, so it resends them after a reconnect. */
 public final class FixBank extends ApplicationAdapter implements AutoCloseable {
@@ -45,6 +48,7 @@ public final class FixBank extends ApplicationAdapter implements AutoCloseable {
   private final SessionID id;
   private final SocketInitiator initiator;
   private final BlockingQueue<Message> received = new LinkedBlockingQueue<>();
+  private final List<String> sequenceFaults = new CopyOnWriteArrayList<>();
   private volatile Consumer<Message> receiver = received::add;
 
   /**
@@ -61,6 +65,12 @@ public final class FixBank extends ApplicationAdapter implements AutoCloseable {
   /** The client validates as QuickFIX/J does by default, and rejects what its dictionary lacks. */
   FixBank(String compId, int port, Path own, String dictionary)
       throws IOException, GeneralSecurityException, ConfigError {
+    this(compId, port, own, Map.of("DataDictionary", dictionary));
+  }
+
+  /** The same with further settings of QuickFIX/J, which must name the dictionary. */
+  FixBank(String compId, int port, Path own, Map<String, String> more)
+      throws IOException, GeneralSecurityException, ConfigError {
     id = new SessionID(FixVersions.BEGINSTRING_FIX44, compId, "TALLYSTICK", "client" + port);
     SessionSettings settings = new SessionSettings();
     Map.ofEntries(
@@ -70,7 +80,6 @@ public final class FixBank extends ApplicationAdapter implements AutoCloseable {
             Map.entry("HeartBtInt", "30"),
             Map.entry("ReconnectInterval", "1"),
             Map.entry("NonStopSession", "Y"),
-            Map.entry("DataDictionary", dictionary),
             Map.entry("SocketUseSSL", "Y"),
             Map.entry(
                 "SocketKeyStore",
@@ -84,6 +93,7 @@ public final class FixBank extends ApplicationAdapter implements AutoCloseable {
                 store(own.resolve("trusted.p12"), KeyStores.authorities(own.resolve("ca.crt")))),
             Map.entry("SocketTrustStorePassword", PASSWORD))
         .forEach((key, value) -> settings.setString(id, key, value));
+    more.forEach((key, value) -> settings.setString(id, key, value));
     initiator =
         new SocketInitiator(
             this,
@@ -187,8 +197,21 @@ public final class FixBank extends ApplicationAdapter implements AutoCloseable {
     receiver.accept(message);
   }
 
+  /** The messages of either side that have reset the sequence numbers, or found one too low. */
+  List<String> sequenceFaults() {
+    return List.copyOf(sequenceFaults);
+  }
+
+  private void checkSequence(Message message) {
+    if (fields(message, ResetSeqNumFlag.FIELD).equals("Y")
+        || fields(message, Text.FIELD).contains("too low")) {
+      sequenceFaults.add(message.toString());
+    }
+  }
+
   @Override
   public void fromAdmin(Message message, SessionID session) throws FieldNotFound {
+    checkSequence(message);
     if (message.getHeader().getString(MsgType.FIELD).equals(MsgType.REJECT)) {
       receiver.accept(message);
     }
@@ -197,6 +220,7 @@ public final class FixBank extends ApplicationAdapter implements AutoCloseable {
   /** Its own rejections of the desk's messages are received too. */
   @Override
   public void toAdmin(Message message, SessionID session) {
+    checkSequence(message);
     if (fields(message.getHeader(), MsgType.FIELD).equals(MsgType.REJECT)) {
       receiver.accept(message);
     }

@@ -7,8 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** A file system in a sparse file, whose writes can be stalled. Requires permission to mount. */
-final class LoopDisk implements AutoCloseable {
+/**
+ * A file system in a sparse file, whose writes can be stalled or lost. Requires permission to
+ * mount.
+ */
+public final class LoopDisk implements AutoCloseable {
   /**
    * Thaws when its input closes, which also happens if this process is killed. No signal ends a
    * node that waits for a frozen disk.
@@ -24,15 +27,33 @@ final class LoopDisk implements AutoCloseable {
 
   private final Path folder;
   private Optional<Process> freezer = Optional.empty();
+  private int mounts;
 
-  LoopDisk(Path folder) throws IOException {
+  public LoopDisk(Path folder) throws IOException {
     this.folder = Files.createDirectories(folder);
-    String image = folder + ".img";
-    Programs.run("mkfs.ext4", "-q", image, "4G");
-    Programs.run("mount", "-o", "loop,noinit_itable", image, folder.toString());
+    Programs.run("mkfs.ext4", "-q", image(0), "4G");
+    mount();
   }
 
-  Path folder() {
+  private String image(int number) {
+    return folder + (number == 0 ? "" : "-" + number) + ".img";
+  }
+
+  private void mount() throws IOException {
+    Programs.run("mount", "-o", "loop,noinit_itable", image(mounts), folder.toString());
+    mounts++;
+  }
+
+  /**
+   * Discards what is only in the page cache, by mounting a copy of the device over the folder. Stop
+   * all writers first: their open files stay on the old device.
+   */
+  public void cutPower() throws IOException {
+    Programs.run("cp", "--sparse=always", image(mounts - 1), image(mounts));
+    mount();
+  }
+
+  public Path folder() {
     return folder;
   }
 
@@ -56,6 +77,8 @@ final class LoopDisk implements AutoCloseable {
   @Override
   public void close() throws IOException {
     resume();
-    Programs.run("umount", "--lazy", folder.toString());
+    for (; mounts > 0; mounts--) {
+      Programs.run("umount", "--lazy", folder.toString());
+    }
   }
 }
