@@ -15,6 +15,7 @@ import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -162,13 +163,11 @@ public final class ServerRole {
 
   /** Opens the folder, so a mount that hangs stops the renewals as it stops the work. */
   private int priority() {
-    try {
-      Files.newDirectoryStream(inbox).close();
+    try (DirectoryStream<Path> opened = Files.newDirectoryStream(inbox)) {
+      return closeSessions.isPresent() ? WITH_SESSIONS : ORDINARY;
     } catch (IOException unmounted) {
       return WITHOUT_FOLDER;
     }
-
-    return closeSessions.isPresent() ? WITH_SESSIONS : ORDINARY;
   }
 
   private void stop() {
