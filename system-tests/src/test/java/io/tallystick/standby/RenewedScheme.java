@@ -13,6 +13,7 @@ import io.tallystick.program.ledger.SharedAccounts;
 import io.tallystick.program.remote.RemoteLedger;
 import io.tallystick.system.FreePorts;
 import io.tallystick.system.Launcher;
+import io.tallystick.system.Patience;
 import io.tallystick.system.Ran;
 import io.tallystick.system.TcpProxy;
 import io.tallystick.system.TestNode;
@@ -78,7 +79,7 @@ final class RenewedScheme implements AutoCloseable {
   }
 
   Ran run(String line, Object... more) {
-    return launcher.inThisJvm(line, more).ok();
+    return Patience.command(() -> launcher.inThisJvm(line, more)).ok();
   }
 
   /** Each has a batch of its own. */
