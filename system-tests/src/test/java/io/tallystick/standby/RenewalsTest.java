@@ -28,7 +28,7 @@ class RenewalsTest {
       long before = scheme.storedBytes();
       scheme.renew(RENEWALS);
       long ofDay = (scheme.storedBytes() - before) * RenewedScheme.RENEWALS_A_DAY / RENEWALS;
-      assertThat(ofDay).isBetween(1_000_000L, 10_000_000L);
+      assertThat(ofDay).as("half of 10 MB, for each program").isBetween(1_000_000L, 5_000_000L);
     }
   }
 

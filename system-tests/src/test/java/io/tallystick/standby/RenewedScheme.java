@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /** The tutorial's card scheme on one node, whose lease is renewed as fast as the node allows. */
 final class RenewedScheme implements AutoCloseable {
   /** Of one program. */
-  static final int RENEWALS_A_DAY = 8_640;
+  static final int RENEWALS_A_DAY = 7_200;
 
   private static final Pattern RESPONSE = Pattern.compile("HTTP/1\\.1 \\d{3}");
 

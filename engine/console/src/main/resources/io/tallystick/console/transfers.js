@@ -17,7 +17,7 @@ const FILTERED_MS = 60_000;
 const LEASES = [778, 847];
 
 /**
- * The list of all transfers. An active server renews its lease every 10 seconds, so a quiet night has thousands of hidden
+ * The list of all transfers. An active server renews its lease every 12 seconds, so a quiet night has thousands of hidden
  * rows. After a hidden page that ends in a renewal, the list goes on with one search for each ledger but the programs' own.
  */
 export class TransferFeed extends Feed {

@@ -26,8 +26,8 @@ import java.util.function.Predicate;
  * </ol>
  */
 final class Lease {
-  /** Leaves half the duration for an election or a slow ledger. */
-  static final Duration BETWEEN_RENEWALS = LeaseNote.DURATION.dividedBy(2);
+  /** Leaves 8 s for an election or a slow ledger, and keeps two programs under 10 MB a day. */
+  static final Duration BETWEEN_RENEWALS = Duration.ofSeconds(12);
 
   /** How long a yielded lease is reserved for the standby that asked for it. */
   static final Duration RESERVED = Duration.ofSeconds(5);

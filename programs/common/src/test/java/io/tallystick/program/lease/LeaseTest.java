@@ -111,12 +111,12 @@ class LeaseTest {
   }
 
   @Test
-  void anHourCostsOneTransferInTenSecondsAndOneProbeOfEachStandby() {
+  void anHourCostsOneTransferInTwelveSecondsAndOneProbeOfEachStandby() {
     Lease first = holder();
     run(3_600, first, server(), server());
     assertThat(first.isHeld()).isTrue();
     assertThat(first.terms()).isEqualTo(1);
-    assertThat(ledger.find(Query.of(Codes.FX_LEASE))).hasSize(1 + 360 + 2);
+    assertThat(ledger.find(Query.of(Codes.FX_LEASE))).hasSize(1 + 300 + 2);
   }
 
   @Test
@@ -136,7 +136,7 @@ class LeaseTest {
     Lease first = holder();
     Lease second = server();
     beforeWrite = () -> run(15, second);
-    run(10, first);
+    run(12, first);
     assertThat(List.of(first.isHeld(), second.isHeld())).containsExactly(false, true);
     second.end(Kind.RELEASED);
     assertThat(first.confirm()).as("a round of the old term").isFalse();
@@ -173,7 +173,8 @@ class LeaseTest {
         .join();
     run(60, first, second);
     assertThat(List.of(first.isHeld(), second.isHeld())).containsExactly(true, false);
-    assertThat(secondsUntilHeld(second, 1)).isBetween(10, 20);
+    // The renewals were a second late, so the last was after 49 s.
+    assertThat(secondsUntilHeld(second, 1)).isEqualTo(49 + 20 - 60);
   }
 
   @Test
