@@ -22,6 +22,11 @@ final class JsonFields extends AbstractMap<String, Object> {
     return text.isEmpty() ? this : value(name, text);
   }
 
+  JsonFields without(String name) {
+    fields.remove(name);
+    return this;
+  }
+
   JsonFields digits(String name, long number) {
     return value(name, Long.toString(number));
   }

@@ -65,13 +65,25 @@ class JsonRecordTest {
 
   static Stream<Arguments> reads() {
     SettledTransfer settled =
-        new SettledTransfer(PAYMENT, "0x1", "transfer_created", "created", "", 5, 6);
+        new SettledTransfer(
+            PAYMENT,
+            "0x1",
+            "transfer_created",
+            "created",
+            "",
+            5,
+            6,
+            "",
+            "",
+            "t-1",
+            "",
+            Optional.empty());
     return Stream.of(
         arguments(
             new Change(settled, "c"),
             "'cursor':'c','type':'transfer_created',"
-                + PAYMENT_JSON
-                + ",'internal_id':'0x1','result':'created','timestamp':'5','height':6"),
+                + PAYMENT_JSON.replace("t-1", "0x1")
+                + ",'name':'t-1','result':'created','timestamp':'5','height':6"),
         arguments(
             new Account(NewAccount.of("a", "EUR", 1).asRestricted(), "0x2", BALANCES, 5, 6),
             "'id':'a','ledger':'EUR','code':1,'flags':[],'restricted':true,'internal_id':'0x2',"

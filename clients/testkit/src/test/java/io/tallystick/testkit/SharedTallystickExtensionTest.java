@@ -53,7 +53,7 @@ class SharedTallystickExtensionTest {
     assertThat(paidToShop(ledger.member("bank-a").client())).isEqualTo(500);
 
     if (cursor != null) {
-      assertThat(Books.codeOf(() -> service.changes(cursor).iterator().hasNext()))
+      assertThat(Books.codeOf(() -> service.changes(cursor).forEach(change -> {})))
           .isEqualTo("cursor_of_other_ledger");
     }
     cursor = service.changes().iterator().next().cursor();

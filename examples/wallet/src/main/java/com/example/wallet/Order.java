@@ -6,6 +6,7 @@ import io.tallystick.client.TransferId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * The transfers of one purchase. Each id follows from the order, so a repeated request books
@@ -19,6 +20,15 @@ record Order(String id) {
   private static final int SERVICE_FEE = 3;
   private static final int REFUND = 4;
 
+  /** The ledger's ids have at most 64 bytes, and that of the last refund row must fit too. */
+  private static final Pattern ID = Pattern.compile("[A-Za-z0-9-]{1,40}");
+
+  Order {
+    if (!ID.matcher(id).matches()) {
+      throw new IllegalArgumentException("an order's id has 1 to 40 letters, digits and dashes");
+    }
+  }
+
   String account() {
     return Accounts.order(id);
   }
@@ -31,16 +41,20 @@ record Order(String id) {
     return purchase(row("debit", PURCHASE, Accounts.wallet(customer), account()), payee, amount);
   }
 
+  /** Has the first id of {@link #payment}, so an order is either paid or held. */
   Transfer hold(String customer, long amount) {
-    return row("hold", PURCHASE, Accounts.wallet(customer), account())
+    return row("debit", PURCHASE, Accounts.wallet(customer), account())
         .amount(amount + FEE)
         .pending(HOLD_FOR)
         .build();
   }
 
-  /** Has the ids of {@link #payment}, so an order is either paid or captured. */
+  Transfer release() {
+    return Transfer.withId(idOf("void")).voids(idOf("debit")).build();
+  }
+
   List<Transfer> capture(String payee, long amount) {
-    return purchase(Transfer.withId(idOf("debit")).posts(idOf("hold")), payee, amount);
+    return purchase(Transfer.withId(idOf("capture")).posts(idOf("debit")), payee, amount);
   }
 
   /** Every row touches the order's account, so none can be reversed once that is closed. */
@@ -51,7 +65,10 @@ record Order(String id) {
         row("fee", SERVICE_FEE, account(), Accounts.FEES).amount(FEE).build());
   }
 
-  /** Passes the amount on to the wallet, sets any other money aside, and closes the account. */
+  /**
+   * Passes the amount on to the wallet, sets any other money aside, and closes the account. A
+   * balancing row moves at most the balance, so no lack of funds can use up its id.
+   */
   List<Transfer> refund(String wallet, long amount, boolean withFee) {
     List<Transfer> chain = new ArrayList<>();
     if (withFee) {
@@ -59,6 +76,7 @@ record Order(String id) {
     }
     chain.add(
         row("refund", REFUND, account(), wallet)
+            .flag(TransferFlag.BALANCING_DEBIT)
             .amount(withFee ? amount + FEE : amount)
             .linked()
             .build());

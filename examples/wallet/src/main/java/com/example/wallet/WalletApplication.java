@@ -19,7 +19,7 @@ public class WalletApplication {
     SpringApplication.run(WalletApplication.class, arguments);
   }
 
-  /** A customer waits for each call, so retries end well before the default of two minutes. */
+  /** A customer waits for each call, so both limits are well below the defaults. */
   @Bean
   LedgerClient ledger(
       @Value("${wallet.ledger-url}") String url,
@@ -30,6 +30,7 @@ public class WalletApplication {
         ClientOptions.of(url)
             .signedBy(Path.of(keyFile))
             .participant(member)
+            .answerWithin(Duration.ofSeconds(5))
             .retryFor(Duration.ofSeconds(10)));
   }
 }

@@ -3,12 +3,14 @@ package com.example.wallet;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Account;
+import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.Map;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -45,6 +47,12 @@ class WalletController {
     this.statements = statements;
   }
 
+  /** Spring drops what follows a semicolon, so two references could become one. */
+  @ModelAttribute
+  void refuseSemicolons(HttpServletRequest request) {
+    require(!request.getRequestURI().contains(";"));
+  }
+
   @PutMapping("/top-ups/{reference}")
   void topUp(@PathVariable String reference, @RequestBody Amount body) {
     wallets.topUp(reference, body.customer(), body.amount());
@@ -65,6 +73,11 @@ class WalletController {
     wallets.capture(new Order(order), body.payee(), body.amount());
   }
 
+  @PutMapping("/orders/{order}/void")
+  void release(@PathVariable String order) {
+    wallets.release(new Order(order));
+  }
+
   @PutMapping("/orders/{order}/refund")
   Map<String, Object> refund(@PathVariable String order) {
     return wallets.refund(new Order(order)).toJson();
@@ -83,6 +96,11 @@ class WalletController {
   @ExceptionHandler
   ResponseEntity<Map<String, Object>> refused(Refusal refusal) {
     return problem(HttpStatus.UNPROCESSABLE_CONTENT, refusal.getMessage(), refusal.isFinal());
+  }
+
+  @ExceptionHandler
+  ResponseEntity<Map<String, Object>> malformed(IllegalArgumentException cause) {
+    return problem(HttpStatus.BAD_REQUEST, "request_malformed", /* isFinal= */ false);
   }
 
   /** After 503 the request may have been booked: the caller repeats it. */

@@ -60,7 +60,18 @@ class Wallets {
 
   /** Pays at most the held amount, and releases the rest. */
   void capture(Order order, String payee, long amount) {
+    requireHold(order);
     book(order.capture(payee, amount));
+  }
+
+  void release(Order order) {
+    requireHold(order);
+    book(List.of(order.release()));
+  }
+
+  /** A post or void that overtook its hold would use up its id. */
+  private void requireHold(Order order) {
+    booked(order.idOf("debit"), "no_hold");
   }
 
   /**
@@ -70,32 +81,36 @@ class Wallets {
   SettledTransfer refund(Order order) {
     TransferId refund = order.idOf("refund");
     if (ledger.transfer(refund).filter(SettledTransfer::isCreated).isEmpty()) {
-      Transfer payment = paid(order.idOf("payee"));
-      long returned = Math.min(payment.amount(), returnedBy(payment.creditAccount(), order));
-      if (returned == 0) {
+      Transfer payment = booked(order.idOf("payee"), "not_paid");
+      long returned = payment.amount() - Math.max(0, keptBy(payment.creditAccount(), order));
+      if (returned <= 0) {
         throw new Refusal("nothing_returned", /* isFinal= */ false);
       }
-      String wallet = paid(order.idOf("debit")).debitAccount();
+      String wallet = booked(order.idOf("debit"), "not_paid").debitAccount();
       book(order.refund(wallet, returned, returned == payment.amount()));
     }
     return ledger.transfer(refund).orElseThrow();
   }
 
-  private Transfer paid(TransferId id) {
+  private Transfer booked(TransferId id, String otherwise) {
     return ledger
         .transfer(id)
         .filter(SettledTransfer::isCreated)
-        .orElseThrow(() -> new Refusal("not_paid", /* isFinal= */ false))
+        .orElseThrow(() -> new Refusal(otherwise, /* isFinal= */ false))
         .transfer();
   }
 
-  /** Any member can credit the order's account, with money that it may not have. */
-  private long returnedBy(String payee, Order order) {
-    return ledger
-        .transfersOf(order.account(), HistoryQuery.ALL)
-        .filter(row -> row.transfer().debitAccount().equals(payee))
-        .mapToLong(SettledTransfer::postedAmount)
-        .sum();
+  /** Ignores other accounts: any member can credit the order's, with money that it may not have. */
+  private long keptBy(String payee, Order order) {
+    long kept = 0;
+    for (SettledTransfer row : ledger.transfersOf(order.account(), HistoryQuery.ALL).toList()) {
+      if (row.transfer().creditAccount().equals(payee)) {
+        kept += row.postedAmount();
+      } else if (row.transfer().debitAccount().equals(payee)) {
+        kept -= row.postedAmount();
+      }
+    }
+    return kept;
   }
 
   private void book(List<Transfer> chain) {

@@ -102,6 +102,12 @@ class WalletApplicationTest {
     assertThat(pay("17", amount)).hasStatus(400);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"17;2", "a.b", "12345678901234567890123456789012345678901"})
+  void anOrderIdIsTakenWholeOrRefused(String order) {
+    assertThat(pay(order, "100")).hasStatus(400);
+  }
+
   private MvcTestResult pay(String order, String amount) {
     return put(
         "/orders/" + order + "/payment",

@@ -86,6 +86,36 @@ class WalletsTest {
   }
 
   @Test
+  void aCaptureThatOvertakesItsHoldCanBeRepeated() {
+    assertThatThrownBy(() -> wallets.capture(ORDER, SHOP, 25_00)).hasMessage("no_hold");
+    wallets.hold(ORDER, "anna", 25_00);
+
+    wallets.capture(ORDER, SHOP, 25_00);
+
+    assertBalances(74_50, 25_00, 50);
+  }
+
+  @Test
+  void aHoldIsReleasedAfterItsCaptureWasRefused() {
+    wallets.hold(ORDER, "anna", 25_00);
+    assertThatThrownBy(() -> wallets.capture(ORDER, "@shops/typo", 25_00))
+        .hasMessage("credit_account_not_found");
+
+    wallets.release(ORDER);
+
+    assertBalances(100_00, 0, 0);
+  }
+
+  @Test
+  void aHeldOrderIsNotPaidAsWell() {
+    wallets.hold(ORDER, "anna", 25_00);
+
+    assertThatThrownBy(() -> wallets.pay(ORDER, "anna", SHOP, 25_00))
+        .hasMessage("booked_with_other_values");
+    assertBalances(74_50, 0, 0);
+  }
+
+  @Test
   void anExpiredHoldCannotBeCaptured(TestLedger ledger) {
     wallets.hold(ORDER, "anna", 40_00);
 
@@ -124,11 +154,35 @@ class WalletsTest {
     wallets.refund(ORDER);
 
     assertThat(shops.reverse(receivedByShop()).result().result()).endsWith("already_closed");
-    for (String step : List.of("debit", "payee", "fee", "refund")) {
+    for (String step : List.of("capture", "payee", "fee", "refund")) {
       TransferId row = TransferId.of("@wallets/" + ORDER.idOf(step));
       assertThat(ledger.client().reverse(row).result().result()).endsWith("already_closed");
     }
     assertBalances(84_50, 15_00, 50);
+  }
+
+  @Test
+  void aReturnThatWasSentBackDoesNotCount() {
+    wallets.pay(ORDER, "anna", SHOP, 25_00);
+    shops.submit(List.of(transfer("return-1", "shop:7", "@wallets/order:17", 10_00)));
+    own.reverse(TransferId.of("@shops/return-1"));
+    assertThatThrownBy(() -> wallets.refund(ORDER)).hasMessage("nothing_returned");
+    shops.submit(List.of(transfer("return-2", "shop:7", "@wallets/order:17", 25_00)));
+
+    wallets.refund(ORDER);
+
+    assertBalances(100_00, 0, 0);
+  }
+
+  @Test
+  void anOrderWithTheLongestIdIsRefunded() {
+    Order longest = new Order("x".repeat(40));
+    wallets.pay(longest, "anna", SHOP, 25_00);
+    shops.reverse(receivedByShop());
+
+    wallets.refund(longest);
+
+    assertBalances(100_00, 0, 0);
   }
 
   @Test

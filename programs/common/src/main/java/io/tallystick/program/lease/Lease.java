@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /**
@@ -40,7 +41,7 @@ final class Lease {
   /** When the last renewal was sent; empty once this server has lost or ended its term. */
   private volatile Optional<Instant> renewed = Optional.empty();
 
-  private volatile long terms;
+  private final AtomicLong terms = new AtomicLong();
   private Optional<Holder> watched = Optional.empty();
   private Instant watchedSince = Instant.EPOCH;
   private Duration untilProbe = Duration.ZERO;
@@ -63,7 +64,7 @@ final class Lease {
 
   /** The number of terms that this server has begun. */
   long terms() {
-    return terms;
+    return terms.get();
   }
 
   /** Renews the lease, or takes it, if that is due. */
@@ -124,7 +125,7 @@ final class Lease {
     Instant sent = clock.instant();
     if (log.append(new LeaseNote(Kind.HELD, priority, self))) {
       if (renewed.isEmpty()) {
-        terms++;
+        terms.incrementAndGet();
       }
       renewed = Optional.of(sent);
       watched = Optional.empty();
@@ -138,7 +139,7 @@ final class Lease {
    */
   private boolean isFree(Holder holder, int priority) {
     Duration wait = waitAfter(holder.note(), priority);
-    boolean isStart = terms == 0 && watched.isEmpty();
+    boolean isStart = terms() == 0 && watched.isEmpty();
     if (!watched.equals(Optional.of(holder))) {
       watched = Optional.of(holder);
       probeIn(isStart ? Duration.ZERO : wait);
