@@ -340,7 +340,7 @@
           <version>${spotless.version}</version>
           <configuration>
             <java>
-              <includes><include>src/*/java/**/*.java</include><include>examples/**/*.java</include></includes>
+              <includes><include>src/**/*.java</include><include>examples/**/*.java</include><include>.ci/**/*.java</include></includes>
               <!-- It also removes unused imports. -->
               <googleJavaFormat><version>${google.java.format.version}</version></googleJavaFormat>
             </java>

@@ -15,4 +15,5 @@
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-test</artifactId><scope>test</scope></dependency>
     TALLYSTICK_DEPENDENCIES
   </dependencies>
+  <build><plugins></plugins></build>
 </project>

@@ -35,6 +35,15 @@ final class MavenProject {
     FileTree.remove(REPOSITORY.resolve("io/tallystick"));
   }
 
+  /** For sources of ours that no module compiles. The pom must have a list of plugins. */
+  static MavenProject withErrorProne(Path folder, String pom) throws IOException {
+    assertThat(pom).contains("<plugins>");
+    MavenProject project =
+        new MavenProject(folder, pom.replace("<plugins>", "<plugins>" + errorProne()));
+    project.write(".mvn/jvm.config", Files.readString(Launcher.ROOT.resolve(".mvn/jvm.config")));
+    return project;
+  }
+
   /** The code blocks of a page of the manual. */
   static List<String> blocks(String page, String language) throws IOException {
     return Pattern.compile("(?s)```" + language + "\n(.*?)```")
@@ -58,5 +67,19 @@ final class MavenProject {
     Ran ran = InstalledClient.run(folder, command.toArray()).ok();
     assertThat(ran.out()).contains("Apache Maven " + MAVEN);
     return ran.out();
+  }
+
+  /** The compiler plugin of the root pom's profile {@code ci}. */
+  private static String errorProne() throws IOException {
+    String root = Files.readString(Launcher.ROOT.resolve("pom.xml"));
+    String configuration =
+        first("(?s)(<compilerArgs combine.*?</annotationProcessorPaths>)", root)
+            .replace("${errorprone.version}", first("<errorprone.version>(.*?)<", root));
+    return "<plugin><artifactId>maven-compiler-plugin</artifactId><configuration>%s</configuration></plugin>"
+        .formatted(configuration);
+  }
+
+  private static String first(String pattern, String text) {
+    return Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow().group(1);
   }
 }

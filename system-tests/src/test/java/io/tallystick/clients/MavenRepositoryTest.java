@@ -92,7 +92,7 @@ class MavenRepositoryTest {
         Files.readString(SPRING_SERVICE.resolve("project.xml"))
             .replace("SPRING_BOOT", version)
             .replace("TALLYSTICK_DEPENDENCIES", ourDependencies(blocks(KIT_GUIDE, "xml").get(0)));
-    MavenProject project = new MavenProject(folder, pom);
+    MavenProject project = MavenProject.withErrorProne(folder, pom);
     project.write(
         "src/main/java/shop/Shop.java", Files.readString(SPRING_SERVICE.resolve("Shop.java")));
     project.write(

@@ -6,7 +6,6 @@ import io.tallystick.system.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,9 +21,7 @@ class WalletExampleTest {
   @Test
   void theExampleBuildsAndPassesItsTests() throws IOException {
     String pom = Files.readString(EXAMPLE.resolve("pom.xml"));
-    MavenProject project =
-        new MavenProject(folder, pom.replace("<plugins>", "<plugins>" + errorProne()));
-    project.write(".mvn/jvm.config", Files.readString(Launcher.ROOT.resolve(".mvn/jvm.config")));
+    MavenProject project = MavenProject.withErrorProne(folder, pom);
     try (Stream<Path> files = Files.walk(EXAMPLE.resolve("src"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         project.write(EXAMPLE.relativize(file).toString(), Files.readString(file));
@@ -40,19 +37,5 @@ class WalletExampleTest {
     assertThat(output)
         .containsPattern("(?m)Tests run: [1-9]\\d+, Failures: 0, Errors: 0, Skipped: 0$");
     assertThat(folder.resolve("target/wallet.jar")).isNotEmptyFile();
-  }
-
-  /** The compiler plugin of the root pom's profile {@code ci}. */
-  private static String errorProne() throws IOException {
-    String root = Files.readString(Launcher.ROOT.resolve("pom.xml"));
-    String configuration =
-        first("(?s)(<compilerArgs combine.*?</annotationProcessorPaths>)", root)
-            .replace("${errorprone.version}", first("<errorprone.version>(.*?)<", root));
-    return "<plugin><artifactId>maven-compiler-plugin</artifactId><configuration>%s</configuration></plugin>"
-        .formatted(configuration);
-  }
-
-  private static String first(String pattern, String text) {
-    return Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow().group(1);
   }
 }
