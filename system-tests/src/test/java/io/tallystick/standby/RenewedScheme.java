@@ -39,7 +39,7 @@ final class RenewedScheme implements AutoCloseable {
       new LeaseRecorded(
           LeasedProgram.CARDS_CODE,
           new LeaseNote(
-              LeaseNote.Kind.HELD, 1, new LeaseNote.Server("h".repeat(64), 4_194_304, -1)));
+              LeaseNote.Kind.HELD, 1, new LeaseNote.Server("h".repeat(64), 4_194_304, -1, -1)));
 
   final TestNode node;
 

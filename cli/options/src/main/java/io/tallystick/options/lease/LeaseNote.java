@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The note of a transfer about a lease, such as {@code held 1 scheme-a 4711 9f3a01c2}.
+ * The note of a transfer about a lease, such as {@code held 1 scheme-a 4711 9f3a01c2 5be0d417}.
  *
  * @param priority from 0 to 9; a holder yields to a standby with a higher one
  */
@@ -20,7 +20,8 @@ public record LeaseNote(Kind kind, int priority, Server server) {
 
   private static final Pattern FORM =
       Pattern.compile(
-          "(held|released|yielded|probe|request) ([0-9]) ([\\w.-]{1,64}) ([0-9]{1,18}) ([0-9a-f]{8})");
+          "(held|released|yielded|probe|request) ([0-9]) ([\\w.-]{1,64}) ([0-9]{1,18}) ([0-9a-f]{8})"
+              + " ([0-9a-f]{8})");
 
   public enum Kind {
     /** A takeover or a renewal. */
@@ -38,8 +39,9 @@ public record LeaseNote(Kind kind, int priority, Server server) {
    * One run of {@code serve}.
    *
    * @param nonce distinguishes runs with the same host name and process id, as in a container
+   * @param folder identifies its {@code --folder}
    */
-  public record Server(String host, long pid, int nonce) {
+  public record Server(String host, long pid, int nonce, int folder) {
     @Override
     public String toString() {
       return host + " (pid " + pid + ')';
@@ -59,17 +61,19 @@ public record LeaseNote(Kind kind, int priority, Server server) {
             new Server(
                 words.group(3),
                 Long.parseLong(words.group(4)),
-                Integer.parseUnsignedInt(words.group(5), 16))));
+                Integer.parseUnsignedInt(words.group(5), 16),
+                Integer.parseUnsignedInt(words.group(6), 16))));
   }
 
   public String print() {
     return String.format(
         Locale.ROOT,
-        "%s %d %s %d %08x",
+        "%s %d %s %d %08x %08x",
         kind.name().toLowerCase(Locale.ROOT),
         priority,
         server.host,
         server.pid,
-        server.nonce);
+        server.nonce,
+        server.folder);
   }
 }

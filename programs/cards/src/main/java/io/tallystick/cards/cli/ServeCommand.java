@@ -98,8 +98,7 @@ final class ServeCommand extends LedgerCommand {
     }
     log = new ServerLog(context, "cards", isJson());
     health = new ProgramHealth("cards", log.counts(), context.clock());
-    role =
-        new ServerRole(LeasedProgram.CARDS, connected, folder.resolve("in"), context.clock(), log);
+    role = new ServerRole(LeasedProgram.CARDS, connected, folder, context.clock(), log);
     Ledger ledger = role.ledger();
     CardsPages pages = new CardsPages(ledger, bank, folder, context.clock());
     Path in = Files.createDirectories(folder.resolve("in"));
@@ -114,7 +113,7 @@ final class ServeCommand extends LedgerCommand {
     try (Closeable probes = healthOption.open(health, ledger, log);
         Closeable browsers =
             console.start(pages.console(CardsCommandLine.inside(context)), connection, log);
-        Scheduler tasks = context.schedulers().create(7, log::failure)) {
+        Scheduler tasks = context.schedulers().create(8, log::failure)) {
       role.start(tasks, health, Optional.empty());
       MemberTurns members = new MemberTurns(exchange, context.clock(), this::log, log::failure);
       tasks.every(PAUSE, inFolder(() -> {}, members));

@@ -30,6 +30,11 @@ public final class Retries<K> {
     return latest == null || !clock.instant().isBefore(latest.next);
   }
 
+  /** Whether its last attempt failed. */
+  public boolean hasFailed(K work) {
+    return failures.containsKey(work);
+  }
+
   /** Begins a pause. Returns whether the reason is new and has to be reported. */
   public boolean failed(K work, String reason) {
     Failure before = failures.put(work, new Failure(reason, clock.instant().plus(PAUSE)));

@@ -1,5 +1,7 @@
 package io.tallystick.program.lease;
 
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
 import io.tallystick.options.lease.LeaseNote;
 import io.tallystick.options.lease.LeaseNote.Kind;
 import io.tallystick.options.lease.LeaseNote.Server;
@@ -43,6 +45,8 @@ final class Lease {
 
   private final AtomicLong terms = new AtomicLong();
   private Optional<Holder> watched = Optional.empty();
+  private Optional<Holder> firstSeen = Optional.empty();
+  private boolean hasProbed;
   private Instant watchedSince = Instant.EPOCH;
   private Duration untilProbe = Duration.ZERO;
 
@@ -77,6 +81,7 @@ final class Lease {
       return;
     }
     renewed = Optional.empty();
+    holder.ifPresent(other -> requireFolderOf(other, priority));
     if (holder.isEmpty() || isFree(holder.get(), priority)) {
       hold(priority);
     } else if (priority > holder.get().note().priority() && !log.isYieldRequested()) {
@@ -121,6 +126,25 @@ final class Lease {
     }
   }
 
+  /**
+   * A server that has seen another at work is its standby, and needs its files. One that starts
+   * after the last has stopped may have a new folder, and so may one that the holder must yield to.
+   */
+  private void requireFolderOf(Holder holder, int priority) {
+    if (firstSeen.isEmpty()) {
+      firstSeen = Optional.of(holder);
+    }
+    boolean isStandby = !firstSeen.get().equals(holder) && priority <= holder.note().priority();
+    if (isStandby && holder.note().server().folder() != self.folder()) {
+      throw TallystickException.of(
+          ErrorKind.CONFLICT,
+          "folder_differs",
+          "this server cannot take over, because "
+              + holder.note().server()
+              + " works in another folder: mount the shared one at --folder, and restart");
+    }
+  }
+
   private void hold(int priority) {
     Instant sent = clock.instant();
     if (log.append(new LeaseNote(Kind.HELD, priority, self))) {
@@ -142,7 +166,8 @@ final class Lease {
     boolean isStart = terms() == 0 && watched.isEmpty();
     if (!watched.equals(Optional.of(holder))) {
       watched = Optional.of(holder);
-      probeIn(isStart ? Duration.ZERO : wait);
+      // The first probe also shows whether this server's key can write.
+      probeIn(terms() == 0 && !hasProbed ? Duration.ZERO : wait);
     }
     if (wait.isZero() || (isStart && hasEnded.test(holder.note().server()))) {
       return true;
@@ -152,6 +177,7 @@ final class Lease {
     }
     Instant expiry = holder.time().plus(wait);
     Instant now = log.probe(new LeaseNote(Kind.PROBE, priority, self));
+    hasProbed = true;
     probeIn(Collections.min(List.of(wait, Duration.between(now, expiry))));
     return !now.isBefore(expiry);
   }

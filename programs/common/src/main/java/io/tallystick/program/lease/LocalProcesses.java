@@ -14,12 +14,13 @@ final class LocalProcesses {
 
   private LocalProcesses() {}
 
-  static Server self() {
+  static Server self(int folder) {
     String host = hostName().replaceAll("[^\\w.-]", "_");
     return new Server(
         host.isEmpty() ? "unknown" : host.substring(0, Math.min(host.length(), HOST_CHARS_MAX)),
         ProcessHandle.current().pid(),
-        new SecureRandom().nextInt());
+        new SecureRandom().nextInt(),
+        folder);
   }
 
   /** A restarted container has the process id of its predecessor. */

@@ -8,6 +8,7 @@ import io.tallystick.options.lease.LeaseNote.Server;
 import io.tallystick.options.lease.LeasedProgram;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.Attempts.Work;
+import io.tallystick.program.cli.Failures;
 import io.tallystick.program.cli.Scheduler;
 import io.tallystick.program.cli.ServerLog;
 import io.tallystick.program.health.ProgramHealth;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
@@ -38,7 +40,7 @@ public final class ServerRole {
   private static final int ORDINARY = 1;
   private static final int WITH_SESSIONS = 2;
 
-  private final Server self = LocalProcesses.self();
+  private final Server self;
   private final Lease lease;
   private final Ledger guarded;
   private final Path inbox;
@@ -50,20 +52,23 @@ public final class ServerRole {
   private Optional<Runnable> closeSessions = Optional.empty();
   private volatile boolean isYielding;
   private volatile boolean isStopping;
-  private String reported = "";
+  private volatile boolean isRefused;
+  private volatile String reported = "";
+  private final AtomicBoolean isReportedActive = new AtomicBoolean();
 
   /**
-   * @param inbox the members' folder {@code in}
+   * @param folder contains the members' folder {@code in}
    */
   public ServerRole(
-      LeasedProgram program, Ledger ledger, Path inbox, InstantSource clock, ServerLog log) {
+      LeasedProgram program, Ledger ledger, Path folder, InstantSource clock, ServerLog log) {
+    this.self = LocalProcesses.self(FolderId.of(folder));
     this.lease =
         new Lease(
             new LeaseLog(ledger, program),
             self,
             other -> LocalProcesses.hasEnded(other, self),
             clock);
-    this.inbox = inbox;
+    this.inbox = folder.resolve("in");
     this.log = log;
     this.guarded =
         new ForwardingLedger(ledger) {
@@ -83,7 +88,7 @@ public final class ServerRole {
   }
 
   /**
-   * Decides the first role, and adds the lease's task, which needs a thread of its own.
+   * Decides the first role, and adds the lease's two tasks, which need a thread each.
    *
    * @param closeSessions frees the ports before a handover. A server without sessions yields to one
    *     with them
@@ -91,10 +96,12 @@ public final class ServerRole {
   public void start(Scheduler tasks, ProgramHealth health, Optional<Runnable> closeSessions) {
     this.closeSessions = closeSessions;
     health.activeWhile(this::isActive);
+    health.require("cannot_take_over", () -> !isRefused || lease.isHeld());
     tasks.onStop(new Attempts(this::stop, log::failure));
     Attempts advance = Attempts.of(this::advance, log);
     advance.run();
     tasks.every(BETWEEN_READS, advance);
+    tasks.every(BETWEEN_READS, this::reportExpiry);
   }
 
   /** Never blocks. */
@@ -149,7 +156,13 @@ public final class ServerRole {
     if (isStopping) {
       return;
     }
-    lease.advance(priority());
+    try {
+      lease.advance(priority());
+      isRefused = false;
+    } catch (RuntimeException failure) {
+      isRefused = !Failures.isOutage(failure);
+      throw failure;
+    }
     if (lease.isYieldRequested()) {
       isYielding = true;
       try {
@@ -176,6 +189,7 @@ public final class ServerRole {
   }
 
   private synchronized void handOver(Kind kind) {
+    isReportedActive.set(false);
     closeSessions.ifPresent(Runnable::run);
     try {
       if (rounds.writeLock().tryLock(FINISH_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -187,12 +201,21 @@ public final class ServerRole {
     lease.end(kind);
   }
 
+  /** Apart from {@link #advance}, which waits for minutes if the ledger is unreachable. */
+  private void reportExpiry() {
+    if (!lease.isHeld() && isReportedActive.compareAndSet(true, false)) {
+      reported = "standby: the lease has expired without a renewal";
+      log.log(reported, log.event("lease").put("role", "standby"));
+    }
+  }
+
   private void report() {
     boolean isHeld = lease.isHeld();
     Optional<Server> holder = isHeld ? Optional.of(self) : lease.otherHolder();
     if (holder.isEmpty()) {
       return;
     }
+    isReportedActive.set(isHeld);
     String role = isHeld ? "active" : "standby";
     String text = role + ": " + holder.get() + " holds the lease";
     if (!text.equals(reported)) {

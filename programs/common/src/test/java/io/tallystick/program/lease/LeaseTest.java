@@ -1,8 +1,11 @@
 package io.tallystick.program.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tallystick.base.ErrorKind;
 import io.tallystick.base.Seeds;
+import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
 import io.tallystick.options.lease.LeaseNote.Kind;
 import io.tallystick.options.lease.LeaseNote.Server;
@@ -36,6 +39,11 @@ class LeaseTest {
   private long seconds;
   private int started;
 
+  /** That of the next server. */
+  private int folder;
+
+  private boolean refusesWrites;
+
   /** Runs once, just before the next transfer reaches the ledger. */
   private Runnable beforeWrite = () -> {};
 
@@ -46,10 +54,14 @@ class LeaseTest {
 
   private Lease server(int clockSpeed, boolean followsDeadProcess) {
     Instant origin = Instant.EPOCH.plus(Duration.ofDays(++started));
+    boolean isReadOnly = refusesWrites;
     Ledger link =
         new ForwardingLedger(ledger) {
           @Override
           public CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
+            if (isReadOnly) {
+              throw TallystickException.of(ErrorKind.FORBIDDEN, "role_missing", "no submit");
+            }
             Runnable other = beforeWrite;
             beforeWrite = () -> {};
             other.run();
@@ -58,7 +70,7 @@ class LeaseTest {
         };
     return new Lease(
         new LeaseLog(link, LeasedProgram.FX),
-        new Server("host-" + started, 7, started),
+        new Server("host-" + started, 7, started, folder),
         other -> followsDeadProcess,
         () -> origin.plusSeconds(clockSpeed * seconds));
   }
@@ -175,6 +187,41 @@ class LeaseTest {
     assertThat(List.of(first.isHeld(), second.isHeld())).containsExactly(true, false);
     // The renewals were a second late, so the last was after 49 s.
     assertThat(secondsUntilHeld(second, 1)).isEqualTo(49 + 20 - 60);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void aStandbyWithAnotherFolderNeverTakesOver(boolean stopsCleanly) {
+    Lease first = holder();
+    folder++;
+    Lease stray = server();
+    stray.advance(1);
+    run(12, first);
+    if (stopsCleanly) {
+      first.end(Kind.RELEASED);
+    }
+    run(60);
+
+    assertThatThrownBy(() -> stray.advance(1)).hasMessageContaining("another folder");
+    assertThat(stray.isHeld()).isFalse();
+  }
+
+  @Test
+  void aServerThatStartsAfterTheLastHasDiedMayHaveANewFolder() {
+    holder();
+    folder++;
+    assertThat(secondsUntilHeld(server(), 1)).isEqualTo(20);
+  }
+
+  @Test
+  void aStandbyThatCannotWriteKeepsFailingBesideAHealthyHolder() {
+    Lease first = holder();
+    refusesWrites = true;
+    Lease readOnly = server();
+    for (int renewal = 0; renewal < 3; renewal++) {
+      assertThatThrownBy(() -> readOnly.advance(1)).hasMessage("no submit");
+      run(12, first);
+    }
   }
 
   @Test

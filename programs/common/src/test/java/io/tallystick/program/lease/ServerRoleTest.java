@@ -12,10 +12,13 @@ import io.tallystick.program.health.ProgramHealth;
 import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.Writer;
+import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -25,17 +28,20 @@ import org.junit.jupiter.api.io.TempDir;
 class ServerRoleTest {
   private final InMemoryLedger ledger = InMemoryLedger.signed(transfer -> false);
   private final AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
-  private final PrintWriter discarded = new PrintWriter(Writer.nullWriter());
+  private final StringWriter logged = new StringWriter();
+  private final PrintWriter out = new PrintWriter(logged);
   private final ServerLog log =
       new ServerLog(
-          new ProgramContext(discarded, discarded, any -> ledger, now::get, Map.of()),
-          "fx",
-          /* json= */ false);
+          new ProgramContext(out, out, any -> ledger, now::get, Map.of()), "fx", /* json= */ false);
 
-  /** Runs no task, as in a process that is paused. */
+  /** Runs no task by itself, as in a process that is paused. */
   private static final class Paused implements Scheduler {
+    final List<Runnable> tasks = new ArrayList<>();
+
     @Override
-    public void every(Duration pause, Runnable task) {}
+    public void every(Duration pause, Runnable task) {
+      tasks.add(task);
+    }
 
     @Override
     public void onStop(Runnable work) {}
@@ -50,8 +56,8 @@ class ServerRoleTest {
   }
 
   @Test
-  void aFailureEndsWithTheTermOfItsRound(@TempDir Path inbox) throws IOException {
-    ServerRole role = new ServerRole(LeasedProgram.FX, ledger, inbox, now::get, log);
+  void aFailureEndsWithTheTermOfItsRound(@TempDir Path folder) throws IOException {
+    ServerRole role = new ServerRole(LeasedProgram.FX, ledger, folder, now::get, log);
     role.start(new Paused(), new ProgramHealth("fx", log.counts(), now::get), Optional.empty());
     Attempts failing =
         Attempts.part(
@@ -70,5 +76,32 @@ class ServerRoleTest {
             })
         .run();
     assertThat(log.counts().failingTasks()).isZero();
+  }
+
+  @Test
+  void anExpiryIsLoggedOnceWhileTheRenewalWaits(@TempDir Path folder) {
+    Paused scheduler = new Paused();
+    new ServerRole(LeasedProgram.FX, ledger, folder, now::get, log)
+        .start(scheduler, new ProgramHealth("fx", log.counts(), now::get), Optional.empty());
+    Runnable renewal = scheduler.tasks.get(0);
+    Runnable watch = scheduler.tasks.get(1);
+    now.set(now.get().plus(LeaseNote.DURATION));
+
+    watch.run();
+    watch.run();
+    renewal.run();
+    watch.run();
+
+    assertThat(logged.toString().lines().map(line -> line.split(" ", -1)[1]))
+        .containsExactly("active:", "standby:", "active:");
+  }
+
+  @Test
+  void aFolderKeepsItsIdUnderAnotherPath(@TempDir Path parent) throws IOException {
+    int id = FolderId.of(parent.resolve("local"));
+    Files.move(parent.resolve("local"), parent.resolve("shared"));
+
+    assertThat(FolderId.of(parent.resolve("shared"))).isEqualTo(id);
+    assertThat(FolderId.of(parent.resolve("local"))).isNotEqualTo(id);
   }
 }

@@ -60,7 +60,7 @@ import picocli.CommandLine.Mixin;
 final class ServeCommand extends LedgerCommand {
   private static final Duration PAUSE = Duration.ofMillis(500);
 
-  private static final int TASKS = 6;
+  private static final int TASKS = 7;
   private static final Duration BETWEEN_BANK_FILES = Duration.ofSeconds(5);
 
   @Mixin final DeskFolder place = new DeskFolder();
@@ -142,9 +142,7 @@ final class ServeCommand extends LedgerCommand {
     Optional<FixSettings> fixSettings = fix.settings(place);
     log = new ServerLog(context, "fx", isJson());
     health = new ProgramHealth("fx", log.counts(), context.clock());
-    role =
-        new ServerRole(
-            LeasedProgram.FX, connected, place.folder.resolve("in"), context.clock(), log);
+    role = new ServerRole(LeasedProgram.FX, connected, place.folder, context.clock(), log);
     Ledger ledger = role.ledger();
     bank = new DeskBank(new DeskOfFolder(place, context.clock()));
     service = open(ledger);
@@ -190,6 +188,7 @@ final class ServeCommand extends LedgerCommand {
             () -> {
               if (role.isActive()) {
                 sessions.listen(role::confirm);
+                sessions.requireAllOpen();
               } else {
                 sessions.standBy();
               }

@@ -132,6 +132,14 @@ public final class FixGateway implements Closeable {
                 .ifPresent(alarm -> events.alarm(session, alarm.code(), alarm.text())));
   }
 
+  /** Fails while a session waits for another attempt to open, so that monitoring shows it. */
+  public synchronized void requireAllOpen() throws IOException {
+    long closed = desk.rules().fixSessions().stream().filter(retries::hasFailed).count();
+    if (closed > 0) {
+      throw new IOException("FIX sessions that cannot open: " + closed);
+    }
+  }
+
   private void open(FixSession session) {
     try {
       StoreFolder stores = term.orElseThrow().stores;

@@ -155,6 +155,37 @@ class FixGatewayTest implements FixEvents {
   }
 
   @Test
+  void aTakenPortIsAFailureThatLasts(@TempDir Path folder) throws IOException {
+    gateway.requireAllOpen();
+    Path own = certificates.get(0);
+    FixSettings settings =
+        new FixSettings(
+            "TALLYSTICK",
+            "127.0.0.1",
+            List.of(KeyStores.presenting(own.resolve("tls.crt"), own.resolve("tls.key"))),
+            folder);
+    FixSession c = sessions.get(2);
+    FixSession samePort =
+        new FixSession("C", "SECOND-C", c.port(), c.certificate(), FixSession.SideOf.BASE);
+    try (FixGateway second =
+        new FixGateway(
+            settings,
+            Samples.withBics(List.of(samePort)),
+            rules -> {
+              throw new AssertionError("no report arrives");
+            },
+            InstantSource.system(),
+            pauseMs -> {},
+            this)) {
+      second.listen(() -> {});
+      second.listen(() -> {});
+
+      assertThatThrownBy(second::requireAllOpen).hasMessage("FIX sessions that cannot open: 1");
+      assertThat(problems.remove(problems.size() - 1)).startsWith("C: not listening");
+    }
+  }
+
+  @Test
   void banksCaptureAmendCancelAndListTheirOwnTrades() throws InterruptedException {
     assertThat(ack(a, report("FX/26/001", 1, 10, "B") + " 1903=U1 9001=own"))
         .isEqualTo("FX/26/001 F 0 ALLEGED");

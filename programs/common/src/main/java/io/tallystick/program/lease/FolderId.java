@@ -1,0 +1,63 @@
+package io.tallystick.program.lease;
+
+import io.tallystick.base.WholeFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.stream.Stream;
+
+/**
+ * A random number that identifies a program's folder under any path and on any machine. It is the
+ * name of the only file in the subfolder {@code .id}: a rename cannot replace a folder that has a
+ * file, so servers that start together get the same number.
+ */
+final class FolderId {
+  private static final String NAME = ".id";
+  private static final int NONE = 0;
+
+  private FolderId() {}
+
+  /** Creates the folder and its number if they are missing, and may be created. */
+  static int of(Path folder) {
+    Path marker = folder.resolve(NAME);
+    try {
+      if (!Files.isDirectory(marker)) {
+        create(Files.createDirectories(folder), marker);
+      }
+      return read(marker);
+    } catch (IOException unwritable) { // A server needs to write only in the subfolders.
+      return NONE;
+    }
+  }
+
+  private static int read(Path marker) throws IOException {
+    try (Stream<Path> files = Files.list(marker)) {
+      return files
+          .map(file -> file.getFileName().toString())
+          .filter(name -> name.matches("[0-9a-f]{8}"))
+          .findFirst()
+          .map(HexFormat::fromHexDigits)
+          .orElse(NONE);
+    }
+  }
+
+  private static void create(Path folder, Path marker) throws IOException {
+    String number = HexFormat.of().toHexDigits(new SecureRandom().nextInt());
+    Path draft = Files.createDirectory(folder.resolve(NAME + '-' + number));
+    Files.createFile(draft.resolve(number));
+    WholeFile.force(draft);
+    try {
+      Files.move(draft, marker, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException failed) {
+      Files.delete(draft.resolve(number));
+      Files.delete(draft);
+      if (!Files.isDirectory(marker)) {
+        throw failed;
+      }
+    }
+    WholeFile.force(folder);
+  }
+}
