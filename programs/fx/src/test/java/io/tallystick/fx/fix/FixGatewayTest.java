@@ -155,7 +155,7 @@ class FixGatewayTest implements FixEvents {
   }
 
   @Test
-  void aTakenPortIsAFailureThatLasts(@TempDir Path folder) throws IOException {
+  void aTakenPortIsAFailureThatLasts(@TempDir Path folder) throws Exception {
     gateway.requireAllOpen();
     Path own = certificates.get(0);
     FixSettings settings =
