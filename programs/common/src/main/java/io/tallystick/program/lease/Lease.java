@@ -45,7 +45,8 @@ final class Lease {
 
   private final AtomicLong terms = new AtomicLong();
   private Optional<Holder> watched = Optional.empty();
-  private Optional<Holder> firstSeen = Optional.empty();
+  private boolean hasWaited;
+  private boolean hasSeenOwnFolder;
   private boolean hasProbed;
   private Instant watchedSince = Instant.EPOCH;
   private Duration untilProbe = Duration.ZERO;
@@ -84,7 +85,10 @@ final class Lease {
     holder.ifPresent(other -> requireFolderOf(other, priority));
     if (holder.isEmpty() || isFree(holder.get(), priority)) {
       hold(priority);
-    } else if (priority > holder.get().note().priority() && !log.isYieldRequested()) {
+      return;
+    }
+    hasWaited = true;
+    if (priority > holder.get().note().priority() && !log.isYieldRequested()) {
       log.requestYield(new LeaseNote(Kind.REQUEST, priority, self));
     }
   }
@@ -127,15 +131,12 @@ final class Lease {
   }
 
   /**
-   * A server that has seen another at work is its standby, and needs its files. One that starts
-   * after the last has stopped may have a new folder, and so may one that the holder must yield to.
+   * A server that has had to wait for another is its standby, and needs its files. One that starts
+   * when the lease is free may have a new folder, and so may one that the holder must yield to.
    */
   private void requireFolderOf(Holder holder, int priority) {
-    if (firstSeen.isEmpty()) {
-      firstSeen = Optional.of(holder);
-    }
-    boolean isStandby = !firstSeen.get().equals(holder) && priority <= holder.note().priority();
-    if (isStandby && holder.note().server().folder() != self.folder()) {
+    hasSeenOwnFolder |= terms() > 0 || holder.note().server().folder() == self.folder();
+    if (hasWaited && !hasSeenOwnFolder && priority <= holder.note().priority()) {
       throw TallystickException.of(
           ErrorKind.CONFLICT,
           "folder_differs",

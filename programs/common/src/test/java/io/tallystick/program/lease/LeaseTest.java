@@ -196,7 +196,6 @@ class LeaseTest {
     folder++;
     Lease stray = server();
     stray.advance(1);
-    run(12, first);
     if (stopsCleanly) {
       first.end(Kind.RELEASED);
     }
@@ -207,10 +206,23 @@ class LeaseTest {
   }
 
   @Test
-  void aServerThatStartsAfterTheLastHasDiedMayHaveANewFolder() {
+  void aServerThatStartsWhenTheLeaseIsFreeMayHaveANewFolder() {
     holder();
     folder++;
-    assertThat(secondsUntilHeld(server(), 1)).isEqualTo(20);
+    run(20);
+    assertThat(secondsUntilHeld(server(), 1)).isZero();
+  }
+
+  @Test
+  void aServerOfTheFirstFolderReturnsAfterOneWithANewFolderHasStopped() {
+    Lease first = holder();
+    folder++;
+    run(20);
+    Lease stray = holder();
+    run(30, stray, first);
+    stray.end(Kind.RELEASED);
+
+    assertThat(secondsUntilHeld(first, 1)).isZero();
   }
 
   @Test
