@@ -734,6 +734,25 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'tallystick_program_active{job="t",instance="a",program="fx"}', values: 1x5 stale}
+      - {series: 'tallystick_program_active{job="t",instance="b",program="fx"}', values: 0x40}
+      - {series: 'tallystick_program_active{job="t",instance="c",program="cards"}', values: 1x40}
+    alert_rule_test:
+      - alertname: TallystickProgramNotActive
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, program: fx, severity: critical}
+            exp_annotations:
+              summary: No server of the program holds the lease, so nothing is cleared, settled or paid out.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_program_active{job="t",instance="a",program="fx"}', values: 1x5 stale}
+      - {series: 'tallystick_program_active{job="t",instance="b",program="fx"}', values: 0x6 1x34}
+    alert_rule_test:
+      - {alertname: TallystickProgramNotActive, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
       - {series: 'tallystick_program_ready{job="t",instance="a",program="fx"}', values: 0x40}
       - {series: 'tallystick_program_ready{job="t",instance="b",program="fx"}', values: 1 stale}
       - {series: 'up{job="t",instance="b"}', values: 1 0x40}
@@ -890,22 +909,3 @@ tests:
       - {series: 'tallystick_program_alarm_time_seconds{job="t",instance="a",program="fx",code="bank_short"}', values: _x70 4200x20}
     alert_rule_test:
       - {alertname: TallystickProgramAlarm, eval_time: 80m, exp_alerts: []}
-
-  - interval: 1m
-    input_series:
-      - {series: 'tallystick_program_active{job="t",instance="a",program="fx"}', values: 1x5 stale}
-      - {series: 'tallystick_program_active{job="t",instance="b",program="fx"}', values: 0x40}
-      - {series: 'tallystick_program_active{job="t",instance="c",program="cards"}', values: 1x40}
-    alert_rule_test:
-      - alertname: TallystickProgramNotActive
-        eval_time: 30m
-        exp_alerts:
-          - exp_labels: {job: t, program: fx, severity: critical}
-            exp_annotations:
-              summary: No server of the program holds the lease, so nothing is cleared, settled or paid out.
-  - interval: 1m
-    input_series:
-      - {series: 'tallystick_program_active{job="t",instance="a",program="fx"}', values: 1x5 stale}
-      - {series: 'tallystick_program_active{job="t",instance="b",program="fx"}', values: 0x6 1x34}
-    alert_rule_test:
-      - {alertname: TallystickProgramNotActive, eval_time: 30m, exp_alerts: []}
