@@ -6,8 +6,8 @@ import io.tallystick.nostro.event.BankEvents;
 import io.tallystick.program.event.Event;
 import io.tallystick.program.event.EventReader;
 import io.tallystick.program.event.ProgramEvents;
-import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.queue.event.QueueEvents;
 import java.util.List;
 import java.util.Map;
@@ -25,14 +25,14 @@ public final class StoredNotes {
 
   private StoredNotes() {}
 
-  static void check(Ledger ledger) {
+  static void check(InMemoryLedger ledger) {
     Map<Integer, String> unread = unread(ledger);
     Check.NOTES_ARE_EVENTS.that(
         unread.isEmpty(), "no event prints these notes, by code: %s", unread);
   }
 
   /** By code, the first note that no event prints. */
-  public static Map<Integer, String> unread(Ledger ledger) {
+  public static Map<Integer, String> unread(InMemoryLedger ledger) {
     Map<Integer, String> unread = new TreeMap<>();
     ledger.transfers(
         0,
