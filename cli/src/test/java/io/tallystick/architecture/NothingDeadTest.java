@@ -43,10 +43,11 @@ class NothingDeadTest {
   private static final Pattern TYPE = Pattern.compile("\\b[A-Z]\\w*+");
   private static final Pattern QUALIFIED = Pattern.compile("io\\.tallystick\\.[a-z.]*([A-Z]\\w*+)");
 
-  /** Started by the JVM, JMH, Gatling or JUnit rather than by other classes. */
+  /** Started by the JVM, JMH, Gatling, JUnit or Spring rather than by other classes. */
   private static final Pattern STARTED =
       Pattern.compile(
-          "static void main\\(|@Benchmark|extends \\w*Simulation\\b|implements .*ParameterResolver");
+          "static void main\\(|@Benchmark|extends \\w*Simulation\\b|implements .*ParameterResolver"
+              + "|@RestController");
 
   /** Public classes for users of the client, Gatling's simulations, and support for tests. */
   private static final List<String> REACHED_FROM_OUTSIDE =
@@ -79,7 +80,9 @@ class NothingDeadTest {
           "--retry-delay");
 
   private static final Set<String> OF_KUBECTL = Set.of("--cascade");
-  private static final Set<String> OF_SYSTEMCTL = Set.of("--now");
+  private static final Set<String> OF_SYSTEMCTL = Set.of("--now", "--signal");
+  private static final Set<String> OF_USERADD =
+      Set.of("--gid", "--home-dir", "--shell", "--system", "--uid");
   private static final Set<String> OF_SHA256SUM = Set.of("--check", "--ignore-missing");
   private static final Set<String> OF_CI_RUN = Set.of("--keep-going");
 
@@ -218,6 +221,7 @@ class NothingDeadTest {
     unknown.removeAll(OF_STRACE);
     unknown.removeAll(OF_KUBECTL);
     unknown.removeAll(OF_SYSTEMCTL);
+    unknown.removeAll(OF_USERADD);
     unknown.removeAll(OF_SHA256SUM);
     unknown.removeAll(OF_CI_RUN);
     assertThat(unknown).as("pages mention options that do not exist").isEmpty();
