@@ -38,7 +38,6 @@ final class ReleaseScriptTest {
           "engine/api/src/main/resources/io/tallystick/api/openapi.yaml",
           "docs/guides/java-client.md",
           "docs/guides/testkit.md",
-          "examples/wallet/pom.xml",
           "gatling/README.md");
 
   @TempDir Path project;
