@@ -161,11 +161,11 @@ final class Office {
   }
 
   /**
-   * The tasks have threads of their own in production, so any order can occur. Only the first, the
-   * lease's, keeps its place: it stands for all renewals since the last round.
+   * The tasks have threads of their own in production, so any order can occur. Only the lease's two
+   * keep their place at the start: they stand for all renewals since the last round.
    */
   private boolean round(Server server) {
-    Collections.shuffle(server.tasks.subList(1, server.tasks.size()), world.random);
+    Collections.shuffle(server.tasks.subList(2, server.tasks.size()), world.random);
     try {
       server.tasks.forEach(Runnable::run);
       return true;
