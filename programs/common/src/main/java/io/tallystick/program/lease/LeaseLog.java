@@ -1,6 +1,5 @@
 package io.tallystick.program.lease;
 
-import io.tallystick.base.Checks;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
@@ -11,7 +10,6 @@ import io.tallystick.program.event.LeaseRecorded.Series;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Query;
-import io.tallystick.program.ledger.Restore;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.ledger.SharedAccounts;
 import io.tallystick.protocol.TransferResult;
@@ -57,7 +55,9 @@ final class LeaseLog {
 
   private void open() {
     ledger.open(SharedAccounts.anchors());
-    Series current = new Series(program, epoch());
+    Series current = new Series(program, ledger.epoch());
+    lastNumber = 0;
+    holder = Optional.empty();
     ledger
         .latest(Query.of(program.code()).with(current.key()))
         .ifPresent(row -> advance(row.data().data64(), row));
@@ -70,14 +70,13 @@ final class LeaseLog {
         .ifPresent(event -> holder = Optional.of(new Holder(event.content(), row.time())));
   }
 
-  /** Fails with {@code ledger_restored} in a process that ran before the recovery. */
-  private long epoch() {
-    return ledger.lastRestore().map(Restore::epoch).orElse(0L);
-  }
-
   /** Returns whether this call has booked the next number. */
   boolean append(LeaseNote note) {
-    Checks.that(epoch() == series.epoch(), "no server continues its lease after a recovery");
+    if (ledger.epoch() != series.epoch()) {
+      // A recovery may have discarded numbers that were read, so each epoch has its own.
+      open();
+      return false;
+    }
     long number = lastNumber + 1;
     RowResult result = submit(event(note).numbered(series, number));
     if (result.isCreated()) {

@@ -237,6 +237,19 @@ class LeaseTest {
   }
 
   @Test
+  void oneOfTheRunningServersBeginsANewTermAfterARecovery() {
+    Lease first = holder();
+    Lease second = server();
+    run(30, first, second);
+    ledger.recover(ledger.newestNs(), 0);
+
+    run(60, first, second);
+
+    assertThat(List.of(first.isHeld(), second.isHeld())).containsExactly(true, false);
+    assertThat(first.terms()).isEqualTo(2);
+  }
+
+  @Test
   void aRecoveredLedgerHasNoHolder() {
     holder();
     ledger.recover(ledger.newestNs(), 0);
