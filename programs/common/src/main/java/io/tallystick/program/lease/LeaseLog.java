@@ -12,6 +12,7 @@ import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.ledger.SharedAccounts;
+import io.tallystick.protocol.Restores;
 import io.tallystick.protocol.TransferResult;
 import java.time.Instant;
 import java.util.List;
@@ -55,7 +56,7 @@ final class LeaseLog {
 
   private void open() {
     ledger.open(SharedAccounts.anchors());
-    Series current = new Series(program, ledger.epoch());
+    Series current = new Series(program, epoch());
     lastNumber = 0;
     holder = Optional.empty();
     ledger
@@ -70,9 +71,14 @@ final class LeaseLog {
         .ifPresent(event -> holder = Optional.of(new Holder(event.content(), row.time())));
   }
 
+  /** 0 before the first recovery. */
+  private long epoch() {
+    return Restores.lastRestore(ledger.epoch());
+  }
+
   /** Returns whether this call has booked the next number. */
   boolean append(LeaseNote note) {
-    if (ledger.epoch() != series.epoch()) {
+    if (epoch() != series.epoch()) {
       // A recovery may have discarded numbers that were read, so each epoch has its own.
       open();
       return false;
