@@ -37,7 +37,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-12-30T19:48:42Z</project.build.outputTimestamp>
     <scala.binary>2.13</scala.binary>
-    <scala.version>2.13.11</scala.version>
+    <scala.version>2.13.18</scala.version>
     <!-- Akka stays at 2.8.5: the newest release whose licence is Apache-2.0 today. -->
     <akka.version>2.8.5</akka.version>
     <akka.persistence.cassandra.version>1.1.1</akka.persistence.cassandra.version>
@@ -48,11 +48,11 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <!-- Its jars for different platforms have the same paths, so a class path can have only one. -->
     <corretto.crypto.version>2.5.0</corretto.crypto.version>
-    <typesafe.config.version>1.4.2</typesafe.config.version>
+    <typesafe.config.version>1.4.10</typesafe.config.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
-    <kryo.version>5.6.2</kryo.version>
+    <kryo.version>5.7.1</kryo.version>
     <lz4.version>1.14.1</lz4.version>
-    <jackson.version>2.18.12</jackson.version>
+    <jackson.version>2.21.9</jackson.version>
     <anyascii.version>0.3.3</anyascii.version>
     <picocli.version>4.7.7</picocli.version>
     <micrometer.version>1.18.0</micrometer.version>
@@ -65,7 +65,7 @@
     <ortools.version>9.15.6755</ortools.version>
     <strata.version>2.12.60</strata.version>
     <jmh.version>1.37</jmh.version>
-    <junit.version>5.13.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.3</assertj.version>
     <archunit.version>1.4.1</archunit.version>
@@ -89,16 +89,15 @@
     <errorprone.version>2.42.0</errorprone.version>
     <google.java.format.version>1.28.0</google.java.format.version>
     <j8583.version>2.0.0</j8583.version>
-    <netty.version>4.1.141.Final</netty.version>
+    <netty.version>4.2.21.Final</netty.version>
+    <!-- The class path of the child Cassandra: Cassandra 5.0 is built for Netty 4.1, and for an older HdrHistogram. -->
+    <child.netty.version>4.1.141.Final</child.netty.version>
+    <child.hdrhistogram.version>2.1.12</child.hdrhistogram.version>
+    <child.zstd.version>1.5.7-28</child.zstd.version>
     <cyclonedx.version>12.2.0</cyclonedx.version>
     <spotless.version>2.46.1</spotless.version>
-    <!-- What gatling/ runs with: Gatling brings newer JSON, Netty and settings than the engine has. -->
     <gatling.version>3.15.1</gatling.version>
     <gatling.plugin.version>4.21.12</gatling.plugin.version>
-    <gatling.jackson.version>2.21.9</gatling.jackson.version>
-    <gatling.netty.version>4.2.21.Final</gatling.netty.version>
-    <gatling.scala.version>2.13.18</gatling.scala.version>
-    <gatling.config.version>1.4.8</gatling.config.version>
     <!-- Maven builds gatling/ with its parent (.mvn/maven.config), which has no simulation. -->
     <gatling.skip>true</gatling.skip>
     <lint.of.release/>
@@ -121,6 +120,7 @@
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-bom</artifactId><version>${slf4j.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>bom</artifactId><version>${aws-sdk.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-base</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-tables</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-charts</artifactId><version>${project.version}</version></dependency>

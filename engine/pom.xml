@@ -20,10 +20,4 @@
     <module>protocol</module>
     <module>console</module>
   </modules>
-  <!-- Here and not in the parent: Cassandra and Gatling have a Netty of their own. -->
-  <dependencyManagement>
-    <dependencies>
-      <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
-    </dependencies>
-  </dependencyManagement>
 </project>

@@ -5,17 +5,8 @@
   <artifactId>tallystick-gatling</artifactId>
   <name>Tallystick: Gatling simulations</name>
   <properties>
-    <!-- Gatling runs with the versions it was built for; the few modules of ours that are here need no others. -->
-    <jackson.version>${gatling.jackson.version}</jackson.version>
-    <scala.version>${gatling.scala.version}</scala.version>
-    <typesafe.config.version>${gatling.config.version}</typesafe.config.version>
     <gatling.skip>false</gatling.skip>
   </properties>
-  <dependencyManagement>
-    <dependencies>
-      <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${gatling.netty.version}</version><type>pom</type><scope>import</scope></dependency>
-    </dependencies>
-  </dependencyManagement>
   <dependencies>
     <!-- Not gatling-charts-highcharts: its licence is not open. The charts are our own, see io.tallystick.gatling.report. -->
     <dependency>

@@ -15,11 +15,6 @@
     <elections.skip>true</elections.skip>
     <side-by-side.tags>${test.tags}</side-by-side.tags>
   </properties>
-  <dependencyManagement>
-    <dependencies>
-      <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
-    </dependencies>
-  </dependencyManagement>
   <dependencies>
     <!-- For the order of the build: tests run the package. -->
     <dependency>

@@ -5,20 +5,13 @@
   <artifactId>tallystick-cassandra-child</artifactId>
   <packaging>pom</packaging>
   <name>Tallystick: jars of the Cassandra child process, on a class path of their own</name>
-  <!-- Cassandra requires a newer Jackson than the engine has, and an older HdrHistogram. -->
   <properties>
-    <child.jackson.version>2.21.9</child.jackson.version>
-    <child.jackson.annotations.version>2.21</child.jackson.annotations.version>
-    <child.hdrhistogram.version>2.1.12</child.hdrhistogram.version>
+    <netty.version>${child.netty.version}</netty.version>
+    <hdrhistogram.version>${child.hdrhistogram.version}</hdrhistogram.version>
   </properties>
   <dependencyManagement>
     <dependencies>
-      <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
-      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${child.jackson.version}</version></dependency>
-      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${child.jackson.version}</version></dependency>
-      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>${child.jackson.annotations.version}</version></dependency>
-      <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jsr310</artifactId><version>${child.jackson.version}</version></dependency>
-      <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${child.hdrhistogram.version}</version></dependency>
+      <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${child.zstd.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
   <dependencies>

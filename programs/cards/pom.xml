@@ -4,11 +4,6 @@
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick-programs-parent</artifactId><version>0.6.0</version></parent>
   <artifactId>tallystick-cards</artifactId>
   <name>Tallystick: card clearing</name>
-  <dependencyManagement>
-    <dependencies>
-      <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
-    </dependencies>
-  </dependencyManagement>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-base</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-tables</artifactId></dependency>

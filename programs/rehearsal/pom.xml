@@ -4,11 +4,6 @@
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick-programs-parent</artifactId><version>0.6.0</version></parent>
   <artifactId>tallystick-rehearsal</artifactId>
   <name>Tallystick: tests that rehearse cards, desk and queue together</name>
-  <dependencyManagement>
-    <dependencies>
-      <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
-    </dependencies>
-  </dependencyManagement>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cards</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-fx</artifactId><scope>test</scope></dependency>

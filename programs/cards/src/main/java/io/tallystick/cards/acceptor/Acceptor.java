@@ -9,7 +9,8 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.handler.ssl.SslHandler;
@@ -125,7 +126,9 @@ public final class Acceptor implements AutoCloseable {
       InstantSource clock,
       Events events) {
     int count = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-    threads = new NioEventLoopGroup(count, new DaemonThreads("card-links"));
+    threads =
+        new MultiThreadIoEventLoopGroup(
+            count, new DaemonThreads("card-links"), NioIoHandler.newFactory());
     calls = new BatchedCalls(ledger, threads);
     deadlines =
         new Deadlines(

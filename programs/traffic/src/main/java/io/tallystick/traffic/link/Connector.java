@@ -7,7 +7,8 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.tallystick.base.DaemonThreads;
@@ -21,7 +22,8 @@ import javax.net.ssl.SSLParameters;
 
 /** Opens connections that share one thread. Closing it closes them all. */
 public final class Connector implements AutoCloseable {
-  private final EventLoopGroup thread = new NioEventLoopGroup(1, new DaemonThreads("traffic"));
+  private final EventLoopGroup thread =
+      new MultiThreadIoEventLoopGroup(1, new DaemonThreads("traffic"), NioIoHandler.newFactory());
 
   /** The thread on which responses arrive. */
   public ScheduledExecutorService thread() {
