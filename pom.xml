@@ -151,6 +151,9 @@
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-accounts</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-api</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-queries</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-storage</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-recovery</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-protocol</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

@@ -15,6 +15,9 @@
     <module>settlement</module>
     <module>cluster</module>
     <module>transparency</module>
+    <module>queries</module>
+    <module>storage</module>
+    <module>recovery</module>
     <module>node</module>
     <module>simulation</module>
     <module>protocol</module>

@@ -7,6 +7,7 @@
   <properties><test.jvms>2</test.jvms></properties>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-rings</artifactId></dependency>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-queries</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cluster</artifactId></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-cluster-sharding-typed_${scala.binary}</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

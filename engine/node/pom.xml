@@ -3,21 +3,13 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick-engine</artifactId><version>0.6.0</version></parent>
   <artifactId>tallystick-node</artifactId>
-  <name>Tallystick: a node: stores, journal, start and stop</name>
+  <name>Tallystick: wiring, start and stop of a node</name>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-api</artifactId></dependency>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-storage</artifactId></dependency>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-recovery</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cluster-config</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-common</artifactId></dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId>
-      <exclusions>
-        <!-- One upload at a time needs no more than the JDK's HTTP client. -->
-        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache-client</artifactId></exclusion>
-        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
-        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
-      </exclusions>
-    </dependency>
-    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId></dependency>
     <dependency><groupId>software.amazon.cryptools</groupId><artifactId>AmazonCorrettoCryptoProvider</artifactId><classifier>linux-x86_64</classifier></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-ledger</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-accounts</artifactId><type>test-jar</type><scope>test</scope></dependency>

@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick-engine</artifactId><version>0.6.0</version></parent>
   <artifactId>tallystick-rings</artifactId>
-  <name>Tallystick: the Disruptor rings of a node, queries and replay</name>
+  <name>Tallystick: the Disruptor rings of a node</name>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-base</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-protocol</artifactId></dependency>

@@ -9,6 +9,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-rings</artifactId></dependency>
+    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-storage</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-ordering</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

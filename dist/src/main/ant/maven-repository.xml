@@ -60,8 +60,11 @@
     <binary folder="engine/console" id="tallystick-console"/>
     <binary folder="engine/node" id="tallystick-node"/>
     <binary folder="engine/ordering" id="tallystick-ordering"/>
+    <binary folder="engine/queries" id="tallystick-queries"/>
+    <binary folder="engine/recovery" id="tallystick-recovery"/>
     <binary folder="engine/rings" id="tallystick-rings"/>
     <binary folder="engine/settlement" id="tallystick-settlement"/>
+    <binary folder="engine/storage" id="tallystick-storage"/>
     <library folder="gatling" id="tallystick-gatling" pom="target/.flattened-pom.xml"/>
   </target>
 

@@ -40,6 +40,9 @@ class ModulesTest {
   private static final String LEDGER = "io.tallystick.ledger..";
   private static final String SIMULATION = "io.tallystick.simulation..";
   private static final String ORDERING = "io.tallystick.ordering..";
+  private static final String QUERIES = "io.tallystick.query..";
+  private static final String STORAGE = "io.tallystick.storage..";
+  private static final String RECOVERY = "io.tallystick.recovery..";
 
   @Test
   void ledgerIsPureAndKnowsNoOtherModule() {
@@ -96,6 +99,8 @@ class ModulesTest {
                 "io.tallystick.pipeline..",
                 "io.tallystick.api..",
                 "io.tallystick.node..",
+                STORAGE,
+                RECOVERY,
                 "io.tallystick.cli..",
                 "io.tallystick.persistence..");
     rule.check(CLASSES);
@@ -114,6 +119,8 @@ class ModulesTest {
                 "io.tallystick.pipeline..",
                 "io.tallystick.api..",
                 "io.tallystick.node..",
+                STORAGE,
+                RECOVERY,
                 "io.tallystick.cli..",
                 "io.tallystick.persistence..",
                 "akka..");
@@ -147,6 +154,8 @@ class ModulesTest {
                 "io.tallystick.pipeline..",
                 "io.tallystick.api..",
                 "io.tallystick.node..",
+                STORAGE,
+                RECOVERY,
                 "io.tallystick.cli..");
     rule.check(CLASSES);
   }
@@ -160,8 +169,31 @@ class ModulesTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
-                "io.tallystick.api..", "io.tallystick.node..", "io.tallystick.cli..");
+                "io.tallystick.api..",
+                "io.tallystick.node..",
+                QUERIES,
+                STORAGE,
+                RECOVERY,
+                "io.tallystick.cli..");
     rule.check(CLASSES);
+  }
+
+  @Test
+  void storageIsBelowRecoveryAndRecoveryBelowTheNode() {
+    noClasses()
+        .that()
+        .resideInAPackage(STORAGE)
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(RECOVERY, "io.tallystick.node..")
+        .check(CLASSES);
+    noClasses()
+        .that()
+        .resideInAPackage(RECOVERY)
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("io.tallystick.node..")
+        .check(CLASSES);
   }
 
   @Test
@@ -174,6 +206,8 @@ class ModulesTest {
             .dependOnClassesThat()
             .resideInAnyPackage(
                 "io.tallystick.node..",
+                STORAGE,
+                RECOVERY,
                 "io.tallystick.cli..",
                 "io.tallystick.persistence..",
                 ORDERING);
@@ -191,6 +225,7 @@ class ModulesTest {
             .resideInAnyPackage(
                 "io.tallystick.api..",
                 "io.tallystick.node..",
+                RECOVERY,
                 "io.tallystick.cli..",
                 "io.tallystick.config..",
                 "akka..");
@@ -282,6 +317,8 @@ class ModulesTest {
         .resideInAnyPackage(
             "io.tallystick.api..",
             "io.tallystick.node..",
+            STORAGE,
+            RECOVERY,
             "io.tallystick.config..",
             "io.tallystick.options..",
             "akka..",

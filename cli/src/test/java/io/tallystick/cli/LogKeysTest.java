@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.NodeSettings.Publication;
-import io.tallystick.node.publiclog.LogKeys;
 import io.tallystick.options.ExitCode;
 import io.tallystick.protocol.hash.Hash;
+import io.tallystick.storage.publiclog.LogKeys;
 import io.tallystick.toolkit.receipt.WitnessFiles;
 import io.tallystick.transparency.note.CheckpointText;
 import io.tallystick.transparency.note.NoteKey;

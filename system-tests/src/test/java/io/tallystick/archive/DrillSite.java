@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
-import io.tallystick.node.CassandraChoice;
+import io.tallystick.config.CassandraChoice;
 import io.tallystick.node.NodeFixture;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.system.FreePorts;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.config.NodeSettings;
-import io.tallystick.node.archive.S3Packs;
 import io.tallystick.persistence.archive.PackStore;
+import io.tallystick.storage.archive.S3Packs;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

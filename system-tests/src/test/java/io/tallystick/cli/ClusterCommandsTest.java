@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.config.CassandraChoice;
 import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.NodeSettings.Publication;
-import io.tallystick.node.CassandraChoice;
-import io.tallystick.node.publiclog.LogKeys;
 import io.tallystick.options.ExitCode;
+import io.tallystick.storage.publiclog.LogKeys;
 import io.tallystick.system.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;

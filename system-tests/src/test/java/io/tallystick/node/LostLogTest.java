@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.cluster.membership.NodeAddress;
+import io.tallystick.config.CassandraChoice;
+import io.tallystick.config.NodeAddress;
 import io.tallystick.config.NodeConfiguration;
+import io.tallystick.config.NodeOptions;
+import io.tallystick.config.NodePeers;
+import io.tallystick.config.NodeRole;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.launch.LocalNode;
-import io.tallystick.node.store.NodeFolder;
 import io.tallystick.persistence.file.FileTree;
+import io.tallystick.storage.folder.NodeFolder;
 import io.tallystick.system.FreePorts;
 import io.tallystick.system.TestNode;
 import java.nio.file.Path;

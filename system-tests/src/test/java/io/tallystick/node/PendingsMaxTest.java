@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.ledger.LedgerLimits;
-import io.tallystick.node.store.NodeFolder;
+import io.tallystick.storage.folder.NodeFolder;
 import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.net.URI;

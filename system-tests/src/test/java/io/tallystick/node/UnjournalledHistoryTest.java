@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.tallystick.config.CassandraChoice;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.system.TestNode;
 import java.net.URI;

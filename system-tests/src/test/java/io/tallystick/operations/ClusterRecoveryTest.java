@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.config.NodeOptions;
+import io.tallystick.config.NodeRole;
 import io.tallystick.node.NodeExit;
 import io.tallystick.node.NodeFixture;
-import io.tallystick.node.NodeOptions;
-import io.tallystick.node.NodeRole;
 import io.tallystick.node.RunningNode;
 import io.tallystick.node.launch.EmbeddedLauncher;
 import io.tallystick.persistence.file.FileTree;

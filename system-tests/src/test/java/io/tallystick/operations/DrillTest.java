@@ -2,12 +2,12 @@ package io.tallystick.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.config.CassandraChoice;
+import io.tallystick.config.NodeOptions;
+import io.tallystick.config.NodePeers;
+import io.tallystick.config.NodeRole;
 import io.tallystick.config.tls.DevCertificates;
-import io.tallystick.node.CassandraChoice;
 import io.tallystick.node.NodeFixture;
-import io.tallystick.node.NodeOptions;
-import io.tallystick.node.NodePeers;
-import io.tallystick.node.NodeRole;
 import io.tallystick.system.FreePorts;
 import io.tallystick.system.Keyspace;
 import io.tallystick.system.NodeSetup;

@@ -1,6 +1,6 @@
 package io.tallystick.system;
 
-import io.tallystick.node.CassandraChoice;
+import io.tallystick.config.CassandraChoice;
 import io.tallystick.persistence.childprocess.CassandraChild;
 import io.tallystick.persistence.journal.JournalSettings;
 import java.io.IOException;

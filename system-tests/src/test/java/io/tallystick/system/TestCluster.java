@@ -1,9 +1,9 @@
 package io.tallystick.system;
 
-import io.tallystick.cluster.membership.NodeAddress;
-import io.tallystick.node.NodeOptions;
-import io.tallystick.node.NodePeers;
-import io.tallystick.node.NodeRole;
+import io.tallystick.config.NodeAddress;
+import io.tallystick.config.NodeOptions;
+import io.tallystick.config.NodePeers;
+import io.tallystick.config.NodeRole;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package io.tallystick.cli.cluster;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.cluster.membership.NodeAddress;
-import io.tallystick.node.CassandraChoice;
-import io.tallystick.node.NodePeers;
+import io.tallystick.config.CassandraChoice;
+import io.tallystick.config.NodeAddress;
+import io.tallystick.config.NodePeers;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;

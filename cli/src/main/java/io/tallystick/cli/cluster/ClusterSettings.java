@@ -2,7 +2,7 @@ package io.tallystick.cli.cluster;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.NodeConfiguration;
-import io.tallystick.node.publiclog.LogKeyFolder;
+import io.tallystick.storage.publiclog.LogKeyFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.tallystick.cli.cluster;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.node.CassandraChoice;
+import io.tallystick.config.CassandraChoice;
 import io.tallystick.tables.TextTable;
 import io.tallystick.toolkit.format.Quantities;
 import java.io.PrintWriter;

@@ -1,6 +1,6 @@
 package io.tallystick.cli.cluster;
 
-import io.tallystick.node.CassandraChoice;
+import io.tallystick.config.CassandraChoice;
 import java.util.ArrayList;
 import java.util.List;
 

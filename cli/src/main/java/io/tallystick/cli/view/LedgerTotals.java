@@ -3,7 +3,7 @@ package io.tallystick.cli.view;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerInfo;
-import io.tallystick.node.VerifyReport;
+import io.tallystick.recovery.verify.VerifyReport;
 import io.tallystick.tables.TextTable;
 import io.tallystick.toolkit.format.Quantities;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Launcher;
-import io.tallystick.cluster.membership.NodeAddress;
-import io.tallystick.node.CassandraChoice;
+import io.tallystick.config.CassandraChoice;
+import io.tallystick.config.NodeAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;

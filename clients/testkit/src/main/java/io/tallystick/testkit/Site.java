@@ -1,7 +1,7 @@
 package io.tallystick.testkit;
 
 import io.tallystick.api.http.SwitchedPort;
-import io.tallystick.node.NodeOptions;
+import io.tallystick.config.NodeOptions;
 import io.tallystick.node.launch.TemporaryFolder;
 import io.tallystick.persistence.file.FileTree;
 import io.tallystick.protocol.key.KeyFile;

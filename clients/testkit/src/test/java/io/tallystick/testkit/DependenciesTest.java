@@ -21,6 +21,7 @@ class DependenciesTest {
             "io.tallystick.settlement..",
             "io.tallystick.pipeline..",
             "io.tallystick.query..",
+            "io.tallystick.storage..",
             "io.tallystick.account..",
             "io.tallystick.api.endpoint..")
         .check(

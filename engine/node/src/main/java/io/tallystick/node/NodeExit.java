@@ -4,6 +4,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.CassandraJava;
 import io.tallystick.cluster.agreement.Agreement;
+import io.tallystick.storage.journal.OtherHistory;
 import java.util.Set;
 
 /**
@@ -52,22 +53,7 @@ public final class NodeExit {
           "store_failed",
           "ordering_log_failed");
 
-  /** Codes that mean that the journal has a different history; the node must stop settling. */
-  private static final Set<String> OTHER_HISTORY_CODES =
-      Set.of(
-          "history_other_group",
-          "history_newer_epoch",
-          "history_other_restore",
-          "journal_differs",
-          "journal_ahead",
-          "journal_moved",
-          "journal_in_use");
-
   private NodeExit() {}
-
-  public static boolean isOtherHistory(String code) {
-    return OTHER_HISTORY_CODES.contains(code);
-  }
 
   /**
    * The exit code of a refused start: where an operator must investigate, that of a running server
@@ -88,7 +74,7 @@ public final class NodeExit {
   public static int of(Throwable problem) {
     for (Throwable cause = problem; cause != null; cause = cause.getCause()) {
       if (cause instanceof TallystickException known) {
-        if (isOtherHistory(known.code())) {
+        if (OtherHistory.includes(known.code())) {
           return OTHER_HISTORY;
         }
         if (known.code().equals(Agreement.REPLICAS_DIFFER)) {

@@ -1,5 +1,17 @@
 package io.tallystick.node;
 
+import io.tallystick.config.NodeOptions;
+import io.tallystick.recovery.options.RebuildOptions;
+import io.tallystick.recovery.options.RecoverOptions;
+import io.tallystick.recovery.options.RestoreOptions;
+import io.tallystick.recovery.report.RebuildReport;
+import io.tallystick.recovery.report.RecoveryReport;
+import io.tallystick.recovery.report.RestoreReport;
+import io.tallystick.recovery.verify.KnownBatch;
+import io.tallystick.recovery.verify.VerifyOptions;
+import io.tallystick.recovery.verify.VerifyProgress;
+import io.tallystick.recovery.verify.VerifyReport;
+import io.tallystick.storage.lifecycle.StartProgress;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;

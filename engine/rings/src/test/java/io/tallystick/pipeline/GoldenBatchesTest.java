@@ -29,7 +29,7 @@ import io.tallystick.pipeline.commit.SegmentFamilies;
 import io.tallystick.pipeline.commit.SegmentSubtrees;
 import io.tallystick.pipeline.ingress.ProposalsInFlight;
 import io.tallystick.pipeline.thread.FatalFailure;
-import io.tallystick.restore.StoreBatchSource;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -109,12 +109,19 @@ class GoldenBatchesTest {
       try (BatchCursor cursor = store.cursor(1)) {
         for (byte[] expected : sealed) {
           assertThat(cursor.next()).isTrue();
-          assertThat(StoreBatchSource.sealedBatch(cursor).array())
-              .as("height %d", cursor.height())
-              .isEqualTo(expected);
+          assertThat(stored(cursor)).as("height %d", cursor.height()).isEqualTo(expected);
         }
       }
     }
+  }
+
+  private static byte[] stored(BatchCursor cursor) {
+    ByteArrayOutputStream batch = new ByteArrayOutputStream();
+    batch.writeBytes(cursor.header());
+    batch.writeBytes(cursor.hash());
+    batch.write(cursor.records(), 0, cursor.recordsBytes());
+    batch.write(cursor.side(), 0, cursor.sideBytes());
+    return batch.toByteArray();
   }
 
   private static ApplyStage apply(LedgerPast past) {

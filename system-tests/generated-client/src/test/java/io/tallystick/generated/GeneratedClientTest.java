@@ -2,8 +2,8 @@ package io.tallystick.generated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.node.CassandraChoice;
-import io.tallystick.node.NodeOptions;
+import io.tallystick.config.CassandraChoice;
+import io.tallystick.config.NodeOptions;
 import io.tallystick.node.RunningNode;
 import io.tallystick.node.launch.EmbeddedLauncher;
 import java.nio.file.Path;

@@ -11,6 +11,7 @@ import akka.cluster.typed.Down;
 import com.typesafe.config.ConfigFactory;
 import io.tallystick.cluster.membership.RaftView.Follower;
 import io.tallystick.cluster.wire.OwnAddress;
+import io.tallystick.config.NodeAddress;
 import io.tallystick.ordering.transport.AkkaAddresses;
 import io.tallystick.system.FreePorts;
 import java.time.Duration;

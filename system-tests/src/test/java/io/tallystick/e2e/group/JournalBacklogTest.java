@@ -2,7 +2,7 @@ package io.tallystick.e2e.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.node.CassandraChoice;
+import io.tallystick.config.CassandraChoice;
 import io.tallystick.system.FreePorts;
 import io.tallystick.system.TestCluster;
 import io.tallystick.system.TestNode;

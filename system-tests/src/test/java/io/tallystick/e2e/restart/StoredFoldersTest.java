@@ -9,7 +9,7 @@ import static io.tallystick.e2e.restart.StoredChecks.sameAsStored;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.node.CassandraChoice;
+import io.tallystick.config.CassandraChoice;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.system.Ran;
 import io.tallystick.system.StoredFolders;

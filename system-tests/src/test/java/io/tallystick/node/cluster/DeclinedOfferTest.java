@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.NodeFixture;
-import io.tallystick.node.store.LocalStore;
 import io.tallystick.ordering.raft.LogStart;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.pipeline.RecoveredLedger;
+import io.tallystick.storage.folder.LocalStore;
 import io.tallystick.system.TestNode;
 import java.nio.file.Path;
 import java.util.ArrayList;

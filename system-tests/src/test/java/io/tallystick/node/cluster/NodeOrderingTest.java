@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tallystick.batch.BatchLimits;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.NodeFixture;
+import io.tallystick.storage.folder.RaftLogSettings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +20,7 @@ class NodeOrderingTest {
             "ingress { proposals-in-flight-max = 64, proposed-bytes-max = 256 MiB }\n"
                 + "log.cache-bytes = 256 MiB");
     long proposed = (long) settings.ingress().proposalsInFlightMax() * BatchLimits.ENTRY_BYTES_MAX;
-    assertThat(NodeOrdering.single(settings).inFlightBytesMax()).isGreaterThanOrEqualTo(proposed);
+    assertThat(RaftLogSettings.single(settings).inFlightBytesMax())
+        .isGreaterThanOrEqualTo(proposed);
   }
 }

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.ConfigFactory;
-import io.tallystick.cluster.membership.NodeAddress;
+import io.tallystick.config.NodeAddress;
 import io.tallystick.config.NodeConfiguration;
+import io.tallystick.config.NodeOptions;
+import io.tallystick.config.NodePeers;
+import io.tallystick.config.NodeRole;
 import io.tallystick.config.tls.DevCertificates;
 import io.tallystick.node.NodeFixture;
-import io.tallystick.node.NodeOptions;
-import io.tallystick.node.NodePeers;
-import io.tallystick.node.NodeRole;
 import io.tallystick.node.launch.NodeSystem;
 import io.tallystick.system.FreePorts;
 import io.tallystick.system.Launcher;

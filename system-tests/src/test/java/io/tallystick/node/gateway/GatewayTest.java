@@ -1,6 +1,6 @@
 package io.tallystick.node.gateway;
 
-import static io.tallystick.node.store.ReplicaUnderTest.join;
+import static io.tallystick.node.launch.ReplicaUnderTest.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -28,7 +28,7 @@ import io.tallystick.node.directory.ClusterDirectory;
 import io.tallystick.node.directory.DirectorySettings;
 import io.tallystick.node.directory.NodeCard;
 import io.tallystick.node.directory.NodeCard.Role;
-import io.tallystick.node.store.ReplicaUnderTest;
+import io.tallystick.node.launch.ReplicaUnderTest;
 import io.tallystick.settlement.ClockReading;
 import io.tallystick.settlement.DiscardedTransfers;
 import io.tallystick.settlement.Intake;

@@ -1,6 +1,6 @@
 package io.tallystick.node.launch;
 
-import static io.tallystick.node.store.ReplicaUnderTest.join;
+import static io.tallystick.node.launch.ReplicaUnderTest.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,10 +10,9 @@ import io.tallystick.batch.BatchStamps;
 import io.tallystick.batch.BodyFlags;
 import io.tallystick.batch.EntryWriter;
 import io.tallystick.config.NodeConfiguration;
+import io.tallystick.config.NodeOptions;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.NodeFixture;
-import io.tallystick.node.NodeOptions;
-import io.tallystick.node.store.ReplicaUnderTest;
 import io.tallystick.participant.Submitter;
 import io.tallystick.pipeline.Pipelines;
 import io.tallystick.protocol.AccountRequest;

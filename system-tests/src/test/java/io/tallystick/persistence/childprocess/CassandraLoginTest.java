@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.process.CassandraJava;
-import io.tallystick.node.CassandraChoice;
+import io.tallystick.config.CassandraChoice;
 import io.tallystick.node.NodeFixture;
 import io.tallystick.system.SharedCassandra;
 import io.tallystick.system.TestNode;

@@ -1,7 +1,7 @@
 package io.tallystick.cli.cluster.demo;
 
 import io.tallystick.cli.cluster.ClusterView;
-import io.tallystick.node.VerifyReport;
+import io.tallystick.recovery.verify.VerifyReport;
 import io.tallystick.toolkit.format.Quantities;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.tallystick.cli.command.common;
 
 import io.tallystick.base.process.CassandraJava;
-import io.tallystick.node.CassandraChoice;
+import io.tallystick.config.CassandraChoice;
 import java.io.PrintWriter;
 import java.util.Optional;
 import picocli.CommandLine.Option;

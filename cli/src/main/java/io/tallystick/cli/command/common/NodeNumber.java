@@ -1,7 +1,7 @@
 package io.tallystick.cli.command.common;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.node.NodePeers;
+import io.tallystick.config.NodePeers;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 

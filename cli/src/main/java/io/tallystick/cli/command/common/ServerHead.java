@@ -3,7 +3,7 @@ package io.tallystick.cli.command.common;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.batch.BatchHeader;
 import io.tallystick.client.Json;
-import io.tallystick.node.KnownBatch;
+import io.tallystick.recovery.verify.KnownBatch;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.UUID;

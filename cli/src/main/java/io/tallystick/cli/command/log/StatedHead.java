@@ -4,8 +4,8 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.cli.command.common.ServerHead;
 import io.tallystick.cli.console.Remedies;
 import io.tallystick.client.ApiClient;
-import io.tallystick.node.KnownBatch;
 import io.tallystick.options.Failure;
+import io.tallystick.recovery.verify.KnownBatch;
 import java.util.Optional;
 import java.util.UUID;
 

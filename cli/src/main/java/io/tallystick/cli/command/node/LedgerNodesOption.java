@@ -1,8 +1,8 @@
 package io.tallystick.cli.command.node;
 
 import io.tallystick.cli.command.common.CommandOptions;
-import io.tallystick.node.NodeOptions;
-import io.tallystick.node.NodeRole;
+import io.tallystick.config.NodeOptions;
+import io.tallystick.config.NodeRole;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.tallystick.cli.command.common.CassandraOption;
 import io.tallystick.cli.command.common.CommandOptions;
 import io.tallystick.cli.command.common.ConfigOption;
 import io.tallystick.cli.command.common.DataOption;
-import io.tallystick.node.NodeOptions;
+import io.tallystick.config.NodeOptions;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

@@ -2,8 +2,8 @@ package io.tallystick.cli.command.node;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.config.NodeOptions;
 import io.tallystick.node.NodeLauncher;
-import io.tallystick.node.NodeOptions;
 import io.tallystick.node.RunningNode;
 import io.tallystick.options.Console;
 import io.tallystick.toolkit.format.Quantities;

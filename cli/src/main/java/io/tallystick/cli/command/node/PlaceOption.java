@@ -2,10 +2,10 @@ package io.tallystick.cli.command.node;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.cli.command.common.CommandOptions;
-import io.tallystick.cluster.membership.NodeAddress;
-import io.tallystick.node.NodeOptions;
-import io.tallystick.node.NodePeers;
-import io.tallystick.node.NodeRole;
+import io.tallystick.config.NodeAddress;
+import io.tallystick.config.NodeOptions;
+import io.tallystick.config.NodePeers;
+import io.tallystick.config.NodeRole;
 import java.util.Locale;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;

@@ -2,7 +2,7 @@ package io.tallystick.cli.command.node;
 
 import io.tallystick.cli.command.common.CommandOptions;
 import io.tallystick.cli.command.common.NewKeyOption;
-import io.tallystick.node.NodeOptions;
+import io.tallystick.config.NodeOptions;
 import io.tallystick.options.Invocation;
 import io.tallystick.protocol.key.PublicKeyText;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.tallystick.cli.command.recovery;
 
 import io.tallystick.cli.command.common.CommandOptions;
-import io.tallystick.node.EpochConsent;
-import io.tallystick.node.NodeOptions;
-import io.tallystick.node.NodeRole;
+import io.tallystick.config.NodeOptions;
+import io.tallystick.config.NodeRole;
+import io.tallystick.recovery.options.EpochConsent;
 import java.util.HashSet;
 import java.util.Set;
 import picocli.CommandLine.Option;

@@ -3,7 +3,7 @@ package io.tallystick.cli.command.recovery;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
 import io.tallystick.cli.command.common.CommandOptions;
-import io.tallystick.node.RestoreOptions;
+import io.tallystick.recovery.options.RestoreOptions;
 import io.tallystick.toolkit.format.Times;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;

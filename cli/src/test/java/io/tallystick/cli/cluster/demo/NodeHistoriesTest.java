@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.cli.cluster.ClusterView;
 import io.tallystick.cli.cluster.NodeView;
-import io.tallystick.node.VerifyReport;
+import io.tallystick.recovery.verify.VerifyReport;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;

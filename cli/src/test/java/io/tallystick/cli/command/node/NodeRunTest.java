@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.cli.FakeLauncher;
-import io.tallystick.node.CassandraChoice;
-import io.tallystick.node.NodeOptions;
+import io.tallystick.config.CassandraChoice;
+import io.tallystick.config.NodeOptions;
 import io.tallystick.options.Console;
 import java.io.PrintWriter;
 import java.io.StringWriter;

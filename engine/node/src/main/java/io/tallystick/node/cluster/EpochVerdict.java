@@ -1,6 +1,6 @@
 package io.tallystick.node.cluster;
 
-import io.tallystick.node.store.GroupIdentity;
+import io.tallystick.storage.folder.GroupIdentity;
 import java.util.Comparator;
 
 /** How another node's history relates to this node's. Pure. */

@@ -2,8 +2,8 @@ package io.tallystick.node.cluster;
 
 import io.tallystick.base.DaemonThreads;
 import io.tallystick.base.TallystickException;
-import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.persistence.journal.HistoryVerdict;
+import io.tallystick.storage.folder.GroupIdentity;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

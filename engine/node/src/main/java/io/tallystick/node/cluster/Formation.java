@@ -2,8 +2,8 @@ package io.tallystick.node.cluster;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.cluster.membership.NodeAddress;
-import io.tallystick.node.NodeOptions;
+import io.tallystick.config.NodeAddress;
+import io.tallystick.config.NodeOptions;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
 import java.util.ArrayList;

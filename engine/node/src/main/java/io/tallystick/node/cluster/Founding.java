@@ -1,7 +1,7 @@
 package io.tallystick.node.cluster;
 
-import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.ordering.raft.Membership;
+import io.tallystick.storage.folder.GroupIdentity;
 import java.util.Objects;
 
 /**

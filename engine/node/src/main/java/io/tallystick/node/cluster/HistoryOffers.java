@@ -2,8 +2,8 @@ package io.tallystick.node.cluster;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.node.NodeFutures;
-import io.tallystick.node.StartProgress;
+import io.tallystick.storage.lifecycle.NodeFutures;
+import io.tallystick.storage.lifecycle.StartProgress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

@@ -4,9 +4,7 @@ import io.tallystick.base.BuildVersion;
 import io.tallystick.base.DaemonThreads;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.cluster.membership.NodeAddress;
-import io.tallystick.node.NodeOptions;
-import io.tallystick.node.store.FormatsFile;
+import io.tallystick.config.NodeOptions;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.OrderingStatus;
 import io.tallystick.ordering.members.Departures;
@@ -18,6 +16,7 @@ import io.tallystick.ordering.transport.PeerDirectory;
 import io.tallystick.pipeline.Pipelines;
 import io.tallystick.pipeline.ingress.LedgerRoom;
 import io.tallystick.pipeline.ingress.StampClock;
+import io.tallystick.storage.folder.FormatsFile;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -198,7 +197,7 @@ final class MemberAnnouncer implements AutoCloseable {
   }
 
   private CompletionStage<Void> invite(int node, String address) {
-    String place = NodeAddress.parseUsable("address", address).toString();
+    String place = UsableAddress.parse("address", address).toString();
     MemberChecks.address(ordering.membership(), node, place, directory::placeOf, manager::isActive);
     directory.put(node, place);
     manager.invite(node);

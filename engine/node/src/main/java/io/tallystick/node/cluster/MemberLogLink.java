@@ -1,9 +1,9 @@
 package io.tallystick.node.cluster;
 
-import io.tallystick.node.publiclog.LogLink;
 import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
+import io.tallystick.storage.publiclog.LogLink;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 

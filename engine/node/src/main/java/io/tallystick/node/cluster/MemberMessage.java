@@ -1,10 +1,10 @@
 package io.tallystick.node.cluster;
 
 import io.tallystick.base.ErrorKind;
-import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.ordering.members.Announced;
 import io.tallystick.ordering.raft.LogStart;
 import io.tallystick.ordering.raft.ReplicaId;
+import io.tallystick.storage.folder.GroupIdentity;
 import java.util.Optional;
 
 /**

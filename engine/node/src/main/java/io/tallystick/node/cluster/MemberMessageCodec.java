@@ -2,10 +2,10 @@ package io.tallystick.node.cluster;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.ordering.raft.LogStart;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
+import io.tallystick.storage.folder.GroupIdentity;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

@@ -1,16 +1,16 @@
 package io.tallystick.node.cluster;
 
-import io.tallystick.node.store.GroupIdentity;
+import io.tallystick.storage.folder.GroupIdentity;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Those of the responding nodes that are in the newest epoch that any of them has. Pure. */
-public final class NewestEpoch {
+final class NewestEpoch {
   private final List<MemberMessage.IAm> nodes;
 
-  public NewestEpoch(List<MemberMessage.IAm> answers) {
+  NewestEpoch(List<MemberMessage.IAm> answers) {
     long newest = answers.stream().mapToLong(NewestEpoch::epoch).max().orElse(0);
     this.nodes = answers.stream().filter(node -> newest > 0 && epoch(node) == newest).toList();
   }
@@ -24,7 +24,7 @@ public final class NewestEpoch {
   }
 
   /** With the recovery's id, if any node knows it; empty if no node has a history. */
-  public Optional<Founding> founding() {
+  Optional<Founding> founding() {
     return nodes.stream()
         .max(Comparator.comparing(node -> identity(node).recovery().isPresent()))
         .flatMap(MemberMessage.IAm::founding);
@@ -51,7 +51,7 @@ public final class NewestEpoch {
    * @param listed number of nodes in the list of peers; it counts unless a leader reports the
    *     voters
    */
-  public boolean isMajority(int listed) {
+  boolean isMajority(int listed) {
     int voters =
         nodes.stream()
             .filter(MemberMessage.IAm::leads)

@@ -3,28 +3,25 @@ package io.tallystick.node.cluster;
 import akka.actor.typed.ActorSystem;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.NodeSettings;
-import io.tallystick.node.NodeFutures;
-import io.tallystick.node.StartProgress;
-import io.tallystick.node.store.GroupIdentity;
-import io.tallystick.node.store.LocalStore;
-import io.tallystick.node.store.LogFolders;
-import io.tallystick.node.store.LogHealing;
-import io.tallystick.node.store.NodeFolder;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.OrderingNode;
 import io.tallystick.ordering.OrderingSettings;
 import io.tallystick.ordering.RaftTransport;
-import io.tallystick.ordering.log.LogSettings;
 import io.tallystick.ordering.raft.Membership;
-import io.tallystick.ordering.raft.RaftSettings;
 import io.tallystick.ordering.raft.ReplicaId;
+import io.tallystick.storage.folder.GroupIdentity;
+import io.tallystick.storage.folder.LocalStore;
+import io.tallystick.storage.folder.LogFolders;
+import io.tallystick.storage.folder.LogHealing;
+import io.tallystick.storage.folder.NodeFolder;
+import io.tallystick.storage.folder.RaftLogSettings;
+import io.tallystick.storage.lifecycle.NodeFutures;
+import io.tallystick.storage.lifecycle.StartProgress;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Starts this node's replica of the log with the node's settings. */
 public record NodeOrdering(ActorSystem<?> system, NodeSettings settings, NodeFolder folder) {
-  public static final ReplicaId ONLY = new ReplicaId(1, 1);
-
   /** Timeout for reading the log at the start. */
   private static final long OPEN_S_MAX = 600;
 
@@ -34,7 +31,7 @@ public record NodeOrdering(ActorSystem<?> system, NodeSettings settings, NodeFol
    */
   public Ordering alone(GroupIdentity identity, LocalStore store, StartProgress progress) {
     new LogFolders(folder).finishInterrupted();
-    OrderingSettings single = single(settings);
+    OrderingSettings single = RaftLogSettings.single(settings);
     Supplier<Ordering> start =
         () -> opened(OrderingNode.start(system, single, folder.log(), store.settledEntries()));
     try {
@@ -58,7 +55,7 @@ public record NodeOrdering(ActorSystem<?> system, NodeSettings settings, NodeFol
     return opened(
         OrderingNode.start(
             system,
-            with(settings, OrderingSettings.forReplica(settings.group().name(), self, founding)),
+            RaftLogSettings.replica(settings, self, founding),
             folder.log(),
             transport,
             store.settledEntries()));
@@ -72,38 +69,5 @@ public record NodeOrdering(ActorSystem<?> system, NodeSettings settings, NodeFol
       ordering.close();
       throw problem;
     }
-  }
-
-  public static OrderingSettings single(NodeSettings settings) {
-    return with(settings, OrderingSettings.single(settings.group().name()));
-  }
-
-  private static OrderingSettings with(NodeSettings settings, OrderingSettings ordering) {
-    NodeSettings.Log log = settings.log();
-    NodeSettings.Cluster cluster = settings.cluster();
-    LogSettings logDefaults = LogSettings.defaults();
-    RaftSettings raft = RaftSettings.defaults();
-    return ordering
-        .withLog(
-            new LogSettings(
-                (int) log.segmentBytes(),
-                logDefaults.entryBytesMax(),
-                logDefaults.groupBytesMax(),
-                log.cacheBytes()))
-        .withRaft(
-            new RaftSettings(
-                (int) log.heartbeatMs(),
-                (int) log.electionTimeoutMinMs(),
-                (int) log.electionTimeoutMaxMs(),
-                raft.entryBytesMax(),
-                cluster.appendBytesMax(),
-                cluster.followerWindowBytes(),
-                cluster.followerWindowAppends(),
-                raft.waitingReadsMax(),
-                cluster.promotionLagMax()))
-        .withBarrierTimeoutMs(cluster.readBarrierTimeoutMs())
-        .withInFlightBytesMax(
-            // Every batch that can be proposed must fit.
-            Math.max(ordering.inFlightBytesMax(), settings.ingress().proposedBytesMax()));
   }
 }

@@ -8,9 +8,12 @@ import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.cluster.membership.NodeAddress;
-import io.tallystick.node.NodeOptions;
+import io.tallystick.config.NodeAddress;
+import io.tallystick.config.NodeOptions;
 import io.tallystick.ordering.transport.PeerDirectory;
+import io.tallystick.recovery.Peer;
+import io.tallystick.recovery.PeerAnswers;
+import io.tallystick.storage.folder.GroupIdentity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,20 +40,6 @@ public final class PeerProbe {
   private static final long WAIT_AFTER_LEADER_MS = 3_000;
 
   private static final long PAUSE_MS = 200;
-
-  /**
-   * Another node of the list.
-   *
-   * @param answer empty if it is silent
-   * @param isListening whether a process accepts connections at its address
-   * @param state its answer, or the reason for its silence, for the operator
-   */
-  public record Peer(
-      int node,
-      NodeAddress address,
-      Optional<MemberMessage.IAm> answer,
-      boolean isListening,
-      String state) {}
 
   private PeerProbe() {}
 
@@ -81,7 +70,7 @@ public final class PeerProbe {
   }
 
   /** Every other node of the list, with its answer or the reason why there is none. */
-  public static List<Peer> peers(
+  public static PeerAnswers summarize(
       NodeOptions.Place place, Map<Integer, MemberMessage.IAm> answers, PeerReach reach) {
     List<Peer> peers = new ArrayList<>();
     for (int node : others(place).toList()) {
@@ -89,14 +78,22 @@ public final class PeerProbe {
       MemberMessage.IAm answer = answers.get(node);
       if (answer == null) {
         PeerReach.Silence silence = reach.silence(at);
-        peers.add(
-            new Peer(
-                node, at, Optional.empty(), silence.isListening(), "silent: " + silence.reason()));
+        peers.add(new Peer(node, at, false, silence.isListening(), "silent: " + silence.reason()));
       } else {
-        peers.add(new Peer(node, at, Optional.of(answer), true, state(answer)));
+        peers.add(new Peer(node, at, true, true, state(answer)));
       }
     }
-    return peers;
+    return new PeerAnswers(peers, majority(place, answers));
+  }
+
+  private static Optional<GroupIdentity> majority(
+      NodeOptions.Place place, Map<Integer, MemberMessage.IAm> answers) {
+    NewestEpoch running =
+        new NewestEpoch(others(place).filter(answers::containsKey).map(answers::get).toList());
+    if (!running.isMajority(place.peers().addresses().size())) {
+      return Optional.empty();
+    }
+    return Optional.of(running.founding().orElseThrow().identity());
   }
 
   private static String state(MemberMessage.IAm answer) {

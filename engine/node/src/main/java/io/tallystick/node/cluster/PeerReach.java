@@ -1,7 +1,7 @@
 package io.tallystick.node.cluster;
 
 import com.typesafe.config.Config;
-import io.tallystick.cluster.membership.NodeAddress;
+import io.tallystick.config.NodeAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

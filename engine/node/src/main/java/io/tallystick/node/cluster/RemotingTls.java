@@ -4,7 +4,7 @@ import akka.actor.ActorSystem;
 import akka.remote.artery.tcp.SSLEngineProvider;
 import akka.remote.artery.tcp.ssl.PeerSubjectVerifier;
 import com.typesafe.config.Config;
-import io.tallystick.cluster.membership.NodeAddress;
+import io.tallystick.config.NodeAddress;
 import io.tallystick.config.tls.CertificateExpiry;
 import io.tallystick.config.tls.MutualTls;
 import io.tallystick.config.tls.RenewedContext;

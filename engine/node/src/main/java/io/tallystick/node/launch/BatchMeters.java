@@ -4,9 +4,9 @@ import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.tallystick.api.http.Stage;
-import io.tallystick.node.journal.JournalFollower;
 import io.tallystick.pipeline.Pipelines;
 import io.tallystick.settlement.Body;
+import io.tallystick.storage.journal.JournalFollower;
 import java.util.concurrent.TimeUnit;
 
 /** The size of batches, and the stages that no caller waits for. */

@@ -6,45 +6,46 @@ import io.tallystick.api.ApiServer;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.CassandraJava;
+import io.tallystick.config.CassandraChoice;
 import io.tallystick.config.NodeConfiguration;
+import io.tallystick.config.NodeOptions;
+import io.tallystick.config.NodeRole;
 import io.tallystick.config.NodeSettings;
-import io.tallystick.node.CassandraChoice;
-import io.tallystick.node.EpochConsent;
-import io.tallystick.node.KnownBatch;
 import io.tallystick.node.NodeLauncher;
-import io.tallystick.node.NodeOptions;
-import io.tallystick.node.NodeRole;
-import io.tallystick.node.RebuildOptions;
-import io.tallystick.node.RebuildReport;
-import io.tallystick.node.RecoverOptions;
-import io.tallystick.node.RecoveryReport;
-import io.tallystick.node.RestoreOptions;
-import io.tallystick.node.RestoreReport;
 import io.tallystick.node.RunningNode;
-import io.tallystick.node.StartProgress;
-import io.tallystick.node.VerifyOptions;
-import io.tallystick.node.VerifyProgress;
-import io.tallystick.node.VerifyReport;
-import io.tallystick.node.archive.NewArchive;
 import io.tallystick.node.cluster.PeerProbe;
 import io.tallystick.node.cluster.PeerReach;
-import io.tallystick.node.offline.ArchiveVerify;
-import io.tallystick.node.offline.OfflineVerify;
-import io.tallystick.node.recovery.ArchiveRestore;
-import io.tallystick.node.recovery.Drill;
-import io.tallystick.node.recovery.EpochSettings;
-import io.tallystick.node.recovery.NamedRecovery;
-import io.tallystick.node.recovery.Ownership;
-import io.tallystick.node.recovery.Rebuild;
-import io.tallystick.node.recovery.Recovery;
-import io.tallystick.node.recovery.Surroundings;
-import io.tallystick.node.store.FolderAccess;
-import io.tallystick.node.store.GroupIdentity;
-import io.tallystick.node.store.NodeFolder;
 import io.tallystick.persistence.file.DataFolderLock;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.file.NewFiles;
 import io.tallystick.pipeline.WallClock;
+import io.tallystick.recovery.ArchiveRestore;
+import io.tallystick.recovery.Drill;
+import io.tallystick.recovery.EpochSettings;
+import io.tallystick.recovery.NamedRecovery;
+import io.tallystick.recovery.Ownership;
+import io.tallystick.recovery.PeerAnswers;
+import io.tallystick.recovery.Rebuild;
+import io.tallystick.recovery.Recovery;
+import io.tallystick.recovery.Surroundings;
+import io.tallystick.recovery.options.EpochConsent;
+import io.tallystick.recovery.options.RebuildOptions;
+import io.tallystick.recovery.options.RecoverOptions;
+import io.tallystick.recovery.options.RestoreOptions;
+import io.tallystick.recovery.report.RebuildReport;
+import io.tallystick.recovery.report.RecoveryReport;
+import io.tallystick.recovery.report.RestoreReport;
+import io.tallystick.recovery.verify.ArchiveVerify;
+import io.tallystick.recovery.verify.KnownBatch;
+import io.tallystick.recovery.verify.OfflineVerify;
+import io.tallystick.recovery.verify.VerifyOptions;
+import io.tallystick.recovery.verify.VerifyProgress;
+import io.tallystick.recovery.verify.VerifyReport;
+import io.tallystick.storage.archive.NewArchive;
+import io.tallystick.storage.folder.FolderAccess;
+import io.tallystick.storage.folder.GroupIdentity;
+import io.tallystick.storage.folder.NodeFolder;
+import io.tallystick.storage.lifecycle.StartProgress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -299,22 +300,21 @@ public final class EmbeddedLauncher implements NodeLauncher {
         configuration, () -> peers(consent.place(), configuration), wallNanos, progress);
   }
 
-  private static List<PeerProbe.Peer> peers(
-      NodeOptions.Place place, NodeConfiguration configuration) {
+  private static PeerAnswers peers(NodeOptions.Place place, NodeConfiguration configuration) {
     if (place.isAlone()) {
-      return List.of();
+      return PeerAnswers.NONE;
     }
     PeerProbe.requireOwnAddressFree(place);
     PeerReach reach = new PeerReach(NodeSystem.settings(place, configuration));
     Set<Integer> listening = PeerProbe.listening(place);
     if (listening.isEmpty()) {
-      return PeerProbe.peers(place, Map.of(), reach);
+      return PeerProbe.summarize(place, Map.of(), reach);
     }
     NodeSystem.requireTls(place, configuration);
     ActorSystem<Void> system = NodeSystem.start(place, configuration);
     try {
       String group = configuration.settings().group().name();
-      return PeerProbe.peers(place, PeerProbe.ask(system, place, listening, group), reach);
+      return PeerProbe.summarize(place, PeerProbe.ask(system, place, listening, group), reach);
     } finally {
       NodeSystem.stop(system);
     }

@@ -3,30 +3,14 @@ package io.tallystick.node.launch;
 import akka.actor.typed.ActorSystem;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.config.CassandraChoice;
 import io.tallystick.config.NodeConfiguration;
+import io.tallystick.config.NodeOptions;
 import io.tallystick.config.NodeSettings;
-import io.tallystick.node.CassandraChoice;
-import io.tallystick.node.NodeFutures;
-import io.tallystick.node.NodeOptions;
 import io.tallystick.node.RunningNode;
-import io.tallystick.node.StartProgress;
-import io.tallystick.node.Teardown;
-import io.tallystick.node.archive.NodeArchive;
 import io.tallystick.node.cluster.NodeCluster;
 import io.tallystick.node.cluster.NodeMembers;
 import io.tallystick.node.cluster.NodeOrdering;
-import io.tallystick.node.journal.DataFolders;
-import io.tallystick.node.journal.JournalFollower;
-import io.tallystick.node.journal.JournalReach;
-import io.tallystick.node.journal.NodeCassandra;
-import io.tallystick.node.journal.RestoredFolder;
-import io.tallystick.node.journal.WriteBehind;
-import io.tallystick.node.publiclog.LogLink;
-import io.tallystick.node.recovery.Drill;
-import io.tallystick.node.store.CapacityWatch;
-import io.tallystick.node.store.GroupIdentity;
-import io.tallystick.node.store.LocalStore;
-import io.tallystick.node.store.NodeFolder;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.ordering.raft.Role;
@@ -36,7 +20,24 @@ import io.tallystick.pipeline.Pipelines;
 import io.tallystick.pipeline.RecoveredLedger;
 import io.tallystick.pipeline.WallClock;
 import io.tallystick.pipeline.ingress.Admission;
+import io.tallystick.recovery.Drill;
 import io.tallystick.settlement.Intake;
+import io.tallystick.storage.archive.NodeArchive;
+import io.tallystick.storage.folder.CapacityWatch;
+import io.tallystick.storage.folder.GroupIdentity;
+import io.tallystick.storage.folder.LocalStore;
+import io.tallystick.storage.folder.NodeFolder;
+import io.tallystick.storage.folder.RaftLogSettings;
+import io.tallystick.storage.journal.DataFolders;
+import io.tallystick.storage.journal.JournalFollower;
+import io.tallystick.storage.journal.JournalReach;
+import io.tallystick.storage.journal.NodeCassandra;
+import io.tallystick.storage.journal.RestoredFolder;
+import io.tallystick.storage.journal.WriteBehind;
+import io.tallystick.storage.lifecycle.NodeFutures;
+import io.tallystick.storage.lifecycle.StartProgress;
+import io.tallystick.storage.lifecycle.Teardown;
+import io.tallystick.storage.publiclog.LogLink;
 import java.net.URI;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -210,7 +211,7 @@ public final class LocalNode implements RunningNode {
     if (cluster == null) {
       NodeFutures.await(pipelines.leading(), READY_S_MAX, "this node to lead and apply its log");
       return new GroupComponents(
-          NodeOrdering.ONLY,
+          RaftLogSettings.ONLY_REPLICA,
           GroupFormat.alone(),
           () -> true,
           folder.isDrill()

@@ -7,12 +7,12 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tallystick.api.client.ReplicaClient;
 import io.tallystick.api.http.ApiSettings;
 import io.tallystick.config.NodeConfiguration;
+import io.tallystick.config.NodeOptions;
 import io.tallystick.config.NodeSettings;
-import io.tallystick.node.NodeOptions;
 import io.tallystick.node.RunningNode;
-import io.tallystick.node.StartProgress;
 import io.tallystick.node.gateway.Relay;
 import io.tallystick.node.gateway.ServedEdge;
+import io.tallystick.storage.lifecycle.StartProgress;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

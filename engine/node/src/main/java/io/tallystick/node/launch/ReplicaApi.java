@@ -8,18 +8,18 @@ import io.tallystick.account.actor.RingAccountEngine;
 import io.tallystick.account.journal.EntityJournal;
 import io.tallystick.api.ApiServer;
 import io.tallystick.api.endpoint.batch.PublicLog;
+import io.tallystick.config.NodeOptions;
 import io.tallystick.config.NodeSettings;
-import io.tallystick.node.NodeOptions;
-import io.tallystick.node.Teardown;
-import io.tallystick.node.journal.CassandraMeters;
-import io.tallystick.node.journal.PolicyJournal;
-import io.tallystick.node.publiclog.LogMeters;
-import io.tallystick.node.store.DiscardedPayOuts;
-import io.tallystick.node.store.LocalStore;
-import io.tallystick.node.store.NodeFolder;
 import io.tallystick.pipeline.Pipelines;
 import io.tallystick.pipeline.ingress.Admission;
 import io.tallystick.query.EngineQueries;
+import io.tallystick.storage.folder.DiscardedPayOuts;
+import io.tallystick.storage.folder.LocalStore;
+import io.tallystick.storage.folder.NodeFolder;
+import io.tallystick.storage.journal.CassandraMeters;
+import io.tallystick.storage.journal.PolicyJournal;
+import io.tallystick.storage.lifecycle.Teardown;
+import io.tallystick.storage.publiclog.LogMeters;
 import java.net.URI;
 
 /** Starts a replica's queries, meters, account actors and public log, and then its HTTP ports. */

@@ -2,10 +2,10 @@ package io.tallystick.node.launch;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.tallystick.config.NodeConfiguration;
+import io.tallystick.config.NodeOptions;
 import io.tallystick.node.NodeExit;
-import io.tallystick.node.NodeOptions;
 import io.tallystick.node.RunningNode;
-import io.tallystick.node.StartProgress;
+import io.tallystick.storage.lifecycle.StartProgress;
 import java.net.URI;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;

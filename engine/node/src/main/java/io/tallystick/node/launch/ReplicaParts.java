@@ -1,13 +1,13 @@
 package io.tallystick.node.launch;
 
 import akka.actor.typed.ActorSystem;
-import io.tallystick.node.archive.NodeArchive;
-import io.tallystick.node.journal.JournalFollower;
-import io.tallystick.node.journal.NodeCassandra;
-import io.tallystick.node.store.GroupIdentity;
-import io.tallystick.node.store.LocalStore;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.pipeline.Pipelines;
+import io.tallystick.storage.archive.NodeArchive;
+import io.tallystick.storage.folder.GroupIdentity;
+import io.tallystick.storage.folder.LocalStore;
+import io.tallystick.storage.journal.JournalFollower;
+import io.tallystick.storage.journal.NodeCassandra;
 
 /**
  * The parts of a replica that start before its API. They hold the ledger, so nothing that outlives

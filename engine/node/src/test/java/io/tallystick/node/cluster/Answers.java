@@ -1,8 +1,8 @@
 package io.tallystick.node.cluster;
 
-import io.tallystick.node.store.GroupIdentity;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
+import io.tallystick.storage.folder.GroupIdentity;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

@@ -1,6 +1,6 @@
 package io.tallystick.node.launch;
 
-import static io.tallystick.node.store.ReplicaUnderTest.join;
+import static io.tallystick.node.launch.ReplicaUnderTest.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorSystem;
@@ -9,8 +9,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.agreement.StoredBatches;
 import io.tallystick.cluster.wire.WireErrors;
 import io.tallystick.config.NodeConfiguration;
-import io.tallystick.node.NodeOptions;
-import io.tallystick.node.store.ReplicaUnderTest;
+import io.tallystick.config.NodeOptions;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.protocol.AccountFlags;

@@ -1,16 +1,15 @@
 package io.tallystick.node.launch;
 
-import static io.tallystick.node.store.ReplicaUnderTest.join;
+import static io.tallystick.node.launch.ReplicaUnderTest.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorSystem;
 import io.tallystick.cluster.wire.WireErrors;
 import io.tallystick.config.NodeConfiguration;
+import io.tallystick.config.NodeOptions;
 import io.tallystick.config.NodeSettings;
-import io.tallystick.node.NodeOptions;
-import io.tallystick.node.journal.DataFolders;
-import io.tallystick.node.store.NodeFolder;
-import io.tallystick.node.store.ReplicaUnderTest;
+import io.tallystick.storage.folder.NodeFolder;
+import io.tallystick.storage.journal.DataFolders;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;

@@ -1,13 +1,12 @@
 package io.tallystick.node.launch;
 
-import static io.tallystick.node.store.ReplicaUnderTest.join;
+import static io.tallystick.node.launch.ReplicaUnderTest.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorSystem;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.config.NodeConfiguration;
-import io.tallystick.node.NodeOptions;
-import io.tallystick.node.store.ReplicaUnderTest;
+import io.tallystick.config.NodeOptions;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.member.KeyAction;
 import io.tallystick.protocol.member.KeyIds;

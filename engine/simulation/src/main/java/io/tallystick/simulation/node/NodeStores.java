@@ -12,7 +12,7 @@ import io.tallystick.pipeline.RecoveredLedger;
 import io.tallystick.pipeline.commit.BatchLinks;
 import io.tallystick.pipeline.commit.LedgerPast;
 import io.tallystick.pipeline.commit.SettledIds;
-import io.tallystick.restore.SegmentReplay;
+import io.tallystick.storage.replay.SegmentReplay;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.UUID;

@@ -1,11 +1,11 @@
 package io.tallystick.campaign.history;
 
 import io.tallystick.ledger.StoredRecord;
-import io.tallystick.node.store.NodeFolder;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.segment.BatchCursor;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.commit.BatchLinks;
+import io.tallystick.storage.folder.NodeFolder;
 import java.nio.file.Path;
 
 /** Reads the settled order from the segments of a data folder, even while the node runs. */

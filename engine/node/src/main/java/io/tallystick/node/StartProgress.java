@@ -1,8 +1,0 @@
-package io.tallystick.node;
-
-/** Receives descriptions of what a starting node is waiting for. */
-@FunctionalInterface
-public interface StartProgress {
-  /** A short line without a line end, such as {@code "waiting for Cassandra on 127.0.0.1:9142"}. */
-  void step(String text);
-}

@@ -1,5 +1,0 @@
-/**
- * Publishes the log: signs a checkpoint when there are new records, collects the witnesses'
- * signatures, and serves both (docs/reference/public-log.md).
- */
-package io.tallystick.node.publiclog;

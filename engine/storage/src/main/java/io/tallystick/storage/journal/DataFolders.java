@@ -1,0 +1,213 @@
+package io.tallystick.storage.journal;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.childprocess.CassandraChild;
+import io.tallystick.persistence.file.DataFolderLock;
+import io.tallystick.persistence.file.FileAccess;
+import io.tallystick.persistence.file.FileTree;
+import io.tallystick.storage.folder.EpochFiles;
+import io.tallystick.storage.folder.GroupIdentity;
+import io.tallystick.storage.folder.LogFolders;
+import io.tallystick.storage.folder.NodeFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Determines which history a data folder contains, and deletes its contents on request. */
+public final class DataFolders {
+  private DataFolders() {}
+
+  /**
+   * The folder's history; empty if there is none. Does not check whether Cassandra still has the
+   * same one.
+   *
+   * @param groupName required name
+   */
+  public static Optional<GroupIdentity> known(NodeFolder folder, String groupName) {
+    requireNoRecovery(folder);
+    Optional<GroupIdentity> known = GroupIdentity.read(FileAccess.standard(), folder.identity());
+    if (known.isPresent()) {
+      requireCurrent(known.get(), groupName, folder);
+      if (new EpochFiles(folder).isLogRetired(known.get())) {
+        throw TallystickException.of(
+            ErrorKind.UNPROCESSABLE,
+            "rebuild_interrupted",
+            "rebuild --from-survivor was interrupted in " + folder.root() + ". Run it again");
+      }
+    } else if (Files.exists(folder.rebuildMark())) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          "rebuild_interrupted",
+          "A rebuild into "
+              + folder.root()
+              + " was interrupted. Run it again; it restarts from the beginning");
+    } else if (holdsData(folder)) {
+      throw TallystickException.of(
+          ErrorKind.DAMAGED,
+          "group_file_missing",
+          "The file "
+              + folder.identity()
+              + " is missing although there is settled data; run recover");
+    }
+    return known;
+  }
+
+  /** Refuses a folder in which a recovery was interrupted. */
+  private static void requireNoRecovery(NodeFolder folder) {
+    if (Files.exists(folder.recoveryMark())) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          "rebuild_interrupted",
+          "A recovery of "
+              + folder.root()
+              + " was interrupted. Run the same command again, or recover");
+    }
+  }
+
+  /** Refuses the folder of a drill as the source or target of a recovery. */
+  public static void requireNoDrill(NodeFolder folder) {
+    if (folder.isDrill()) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          "drill_folder",
+          folder.root()
+              + " is the folder of a drill. It may contain test payments, so no recovery uses it."
+              + " Name another folder");
+    }
+  }
+
+  /**
+   * Starts a new history; refused if Cassandra already has one for this group name.
+   *
+   * @param cassandra null without Cassandra
+   */
+  public static GroupIdentity create(NodeFolder folder, String groupName, NodeCassandra cassandra) {
+    GroupIdentity created = GroupIdentity.create(groupName, UUID.randomUUID());
+    if (cassandra == null) {
+      created.write(FileAccess.standard(), folder.identity());
+      return created;
+    }
+    cassandra.requireNoHistory(groupName);
+    // Write to the folder first: a node with a history but no row in Cassandra inserts the row
+    // later, whereas a row without a node would block the name.
+    created.write(FileAccess.standard(), folder.identity());
+    try {
+      cassandra.claim(JournalFollower.historyOf(created));
+    } catch (TallystickException overtaken) {
+      if (overtaken.kind() == ErrorKind.DAMAGED) {
+        remove(folder.identity());
+      }
+      throw overtaken;
+    }
+    return created;
+  }
+
+  /** The history of a folder, even if a rebuild from it was interrupted. */
+  public static Optional<GroupIdentity> survivor(NodeFolder folder, String groupName) {
+    Optional<GroupIdentity> identity = GroupIdentity.read(FileAccess.standard(), folder.identity());
+    identity.ifPresent(known -> requireCurrent(known, groupName, folder));
+    return identity;
+  }
+
+  private static void requireCurrent(GroupIdentity identity, String groupName, NodeFolder folder) {
+    new EpochFiles(folder).requireNotFenced(identity);
+    if (!identity.name().equals(groupName)) {
+      throw TallystickException.of(
+          ErrorKind.INVALID,
+          "group_name_differs",
+          "The data folder "
+              + folder.root()
+              + " belongs to the group "
+              + identity.name()
+              + ", but group.name is "
+              + groupName);
+    }
+  }
+
+  private static boolean holdsData(NodeFolder folder) {
+    return Files.exists(folder.segments())
+        || Files.exists(folder.log())
+        || new LogFolders(folder).isUnfinished();
+  }
+
+  /**
+   * Removes the remains of an interrupted rebuild, which are incomplete and contain nothing else.
+   */
+  public static void removeInterruptedRebuild(NodeFolder folder, List<String> notes) {
+    if (Files.exists(folder.rebuildMark()) && !Files.exists(folder.identity())) {
+      removeData(folder);
+      notes.add("Removed the remains of an interrupted rebuild.");
+    }
+  }
+
+  /**
+   * Refuses a folder with settled batches, a log, or files derived from them: an index of other
+   * records would hide used ids, and a leftover checkpoint could be taken for the newest.
+   */
+  public static void requireNoData(NodeFolder folder) {
+    if (holdsData(folder)
+        || Files.exists(folder.identity())
+        || Files.exists(folder.index())
+        || Files.exists(folder.checkpoints())) {
+      throw TallystickException.of(
+          ErrorKind.UNPROCESSABLE,
+          "data_folder_not_empty",
+          "The folder "
+              + folder.root()
+              + " contains a local store. A rebuild requires an empty one: run recover, which sets it aside");
+    }
+  }
+
+  /** Removes everything except the child Cassandra. */
+  public static void removeData(NodeFolder folder) {
+    for (Path part :
+        List.of(
+            folder.identity(),
+            folder.replica(),
+            folder.formats(),
+            folder.departures(),
+            folder.log(),
+            folder.segments(),
+            folder.index(),
+            folder.checkpoints(),
+            folder.columns(),
+            folder.journalPosition(),
+            folder.restored().root(),
+            folder.recoveryMark(),
+            // Deleted last: its presence marks unfinished work, whose files can be discarded after
+            // a crash.
+            folder.rebuildMark())) {
+      remove(part);
+    }
+  }
+
+  /**
+   * Removes all of a node's data, including that of a child Cassandra; refused while a node uses
+   * the folder.
+   */
+  public static void clean(NodeFolder folder) {
+    if (!Files.exists(folder.root())) {
+      return;
+    }
+    try (DataFolderLock lock = DataFolderLock.take(folder.root())) {
+      CassandraChild.removeFolder(folder.cassandra());
+      remove(folder.policies());
+      remove(folder.publicLog());
+      removeData(folder);
+      new LogFolders(folder).leftovers().forEach(DataFolders::remove);
+    }
+  }
+
+  public static void remove(Path path) {
+    try {
+      FileTree.remove(path);
+    } catch (IOException problem) {
+      throw TallystickException.of(
+          ErrorKind.UNAVAILABLE, "clean_failed", "cannot remove " + path + ": " + problem, problem);
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package io.tallystick.storage.journal;
+
+import io.tallystick.config.CassandraChoice;
+import io.tallystick.config.NodeConfiguration;
+import io.tallystick.persistence.childprocess.CassandraChild;
+import io.tallystick.persistence.childprocess.CassandraChildSettings;
+import io.tallystick.persistence.childprocess.RunningChild;
+import io.tallystick.persistence.childprocess.StartProgress;
+import io.tallystick.persistence.journal.JournalSettings;
+import io.tallystick.storage.folder.NodeFolder;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The journal for a command: in an external Cassandra, a running child, or a child started
+ * temporarily.
+ */
+public final class VerifyJournal implements AutoCloseable {
+  private final JournalSettings settings;
+  private final CassandraChild started;
+
+  private VerifyJournal(JournalSettings settings, CassandraChild started) {
+    this.settings = settings;
+    this.started = started;
+  }
+
+  public static VerifyJournal open(
+      CassandraChoice choice,
+      NodeConfiguration configuration,
+      NodeFolder folder,
+      List<String> notes) {
+    Optional<JournalSettings> external = ExternalCassandra.settings(choice, configuration);
+    if (external.isPresent()) {
+      return new VerifyJournal(external.get(), null);
+    }
+    return choice.mode() == CassandraChoice.Mode.CHILD
+        ? ofChild(folder, notes)
+        : new VerifyJournal(null, null);
+  }
+
+  private static VerifyJournal ofChild(NodeFolder folder, List<String> notes) {
+    if (!Files.isDirectory(folder.cassandra())) {
+      notes.add("The folder contains no Cassandra: only the local store was verified.");
+      return new VerifyJournal(null, null);
+    }
+    Optional<InetSocketAddress> running = RunningChild.contactPoint(folder.cassandra());
+    if (running.isPresent()) {
+      return new VerifyJournal(at(running.get()), null);
+    }
+    CassandraChild child =
+        CassandraChild.start(
+            CassandraChildSettings.in(folder.cassandra()).withRestartOnExit(false),
+            StartProgress.SILENT);
+    return new VerifyJournal(at(child.contactPoint()), child);
+  }
+
+  private static JournalSettings at(InetSocketAddress address) {
+    return JournalSettings.at(address, CassandraChild.DATACENTER);
+  }
+
+  public boolean isThere() {
+    return settings != null;
+  }
+
+  public JournalSettings settings() {
+    return settings;
+  }
+
+  @Override
+  public void close() {
+    if (started != null) {
+      started.close();
+    }
+  }
+}

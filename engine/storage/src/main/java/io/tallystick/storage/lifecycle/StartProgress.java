@@ -1,0 +1,8 @@
+package io.tallystick.storage.lifecycle;
+
+/** Receives descriptions of what a starting node is waiting for. */
+@FunctionalInterface
+public interface StartProgress {
+  /** A short line without a line end, such as {@code "waiting for Cassandra on 127.0.0.1:9142"}. */
+  void step(String text);
+}

@@ -1,0 +1,2 @@
+/** Starts and stops the parts of a node: progress, waiting, background work and teardown. */
+package io.tallystick.storage.lifecycle;

@@ -1,0 +1,71 @@
+package io.tallystick.storage.folder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.file.FileAccess;
+import io.tallystick.storage.journal.DataFolders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Remains of an interrupted rebuild are distinguished from a store with data. */
+class InterruptedRebuildTest {
+  @TempDir Path data;
+  private final List<String> notes = new ArrayList<>();
+  private NodeFolder folder;
+
+  @BeforeEach
+  void interrupt() throws IOException {
+    folder = new NodeFolder(data);
+    Files.createDirectories(folder.segments());
+    Files.createFile(folder.rebuildMark());
+  }
+
+  @Test
+  void theNextRebuildBeginsAnew() {
+    DataFolders.removeInterruptedRebuild(folder, notes);
+    DataFolders.requireNoData(folder);
+    assertThat(data).isEmptyDirectory();
+    assertThat(notes).singleElement().asString().contains("interrupted");
+  }
+
+  /** Otherwise used ids would count as new, or the restored ledger would not be the newest. */
+  @Test
+  void noneBeginsBesideWhatWasMadeOfAnotherStore() throws IOException {
+    DataFolders.removeInterruptedRebuild(folder, notes);
+    for (Path left : List.of(folder.index(), folder.checkpoints())) {
+      Files.createDirectory(left);
+      assertThatThrownBy(() -> DataFolders.requireNoData(folder))
+          .isInstanceOfSatisfying(
+              TallystickException.class,
+              e -> assertThat(e.code()).isEqualTo("data_folder_not_empty"));
+      Files.delete(left);
+    }
+  }
+
+  @Test
+  void noNodeStartsOnIt() {
+    assertThatThrownBy(() -> DataFolders.known(folder, "main"))
+        .isInstanceOfSatisfying(
+            TallystickException.class, e -> assertThat(e.code()).isEqualTo("rebuild_interrupted"));
+  }
+
+  @Test
+  void aStoreThatWasCompletedIsNeverTakenForIt() {
+    GroupIdentity.create("main", UUID.randomUUID()).write(FileAccess.standard(), folder.identity());
+    DataFolders.removeInterruptedRebuild(folder, notes);
+    assertThat(folder.segments()).exists();
+    assertThat(notes).isEmpty();
+    assertThat(DataFolders.known(folder, "main")).isPresent();
+    assertThatThrownBy(() -> DataFolders.requireNoData(folder))
+        .hasMessageContaining("contains a local store");
+  }
+}
