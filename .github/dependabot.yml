@@ -7,7 +7,7 @@ updates:
     schedule:
       interval: weekly
     ignore:
-      # Later releases of Akka and its modules are not under Apache-2.0 (THIRD-PARTY.md).
+      # Each release of Akka and its modules becomes Apache-2.0 only on its own change date (THIRD-PARTY.md).
       - dependency-name: com.typesafe.akka:*
       - dependency-name: com.lightbend.akka:*
       # QuickFIX/J 2.3 does not run on MINA 2.2.
