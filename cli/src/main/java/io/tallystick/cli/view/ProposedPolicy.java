@@ -18,8 +18,8 @@ public final class ProposedPolicy {
     if (statement.isOfPolicy() && document instanceof ObjectNode object) {
       ObjectNode proposed = object.putObject("proposed").put("version", statement.policyVersion());
       Json.parseOrNull(GuardDocument.of(statement.policy()))
-          .fields()
-          .forEachRemaining(field -> proposed.set(field.getKey(), field.getValue()));
+          .properties()
+          .forEach(field -> proposed.set(field.getKey(), field.getValue()));
     }
     return document;
   }

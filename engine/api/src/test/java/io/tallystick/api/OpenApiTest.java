@@ -135,8 +135,8 @@ final class OpenApiTest {
     Set<String> documented = new TreeSet<>();
     document
         .get("paths")
-        .fields()
-        .forEachRemaining(
+        .properties()
+        .forEach(
             path ->
                 path.getValue()
                     .fieldNames()
@@ -184,12 +184,12 @@ final class OpenApiTest {
     List<String> without = new ArrayList<>();
     document
         .get("paths")
-        .fields()
-        .forEachRemaining(
+        .properties()
+        .forEach(
             path ->
                 path.getValue()
-                    .fields()
-                    .forEachRemaining(
+                    .properties()
+                    .forEach(
                         method -> {
                           Set<String> statuses = new TreeSet<>();
                           method
@@ -213,10 +213,10 @@ final class OpenApiTest {
   @Test
   void every_documented_answer_is_given_and_has_its_shape() throws Exception {
     List<String> failures = new ArrayList<>();
-    var paths = document.get("paths").fields();
+    var paths = document.get("paths").properties().iterator();
     while (paths.hasNext()) {
       var path = paths.next();
-      var methods = path.getValue().fields();
+      var methods = path.getValue().properties().iterator();
       while (methods.hasNext()) {
         var method = methods.next();
         Set<String> statuses = new TreeSet<>();

@@ -65,9 +65,8 @@ public final class CapacityPage {
       page.append("<table>\n");
       found
           .path("server_threads")
-          .fields()
-          .forEachRemaining(
-              thread -> row(page, thread.getKey(), thread.getValue().asDouble(), "%.2f"));
+          .properties()
+          .forEach(thread -> row(page, thread.getKey(), thread.getValue().asDouble(), "%.2f"));
       page.append("</table>\n");
     }
     return Page.page(

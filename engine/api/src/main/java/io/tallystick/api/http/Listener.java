@@ -56,13 +56,18 @@ public final class Listener {
    */
   public static EventLoopGroup newThreads() {
     int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-    return new NioEventLoopGroup(
-        Math.min(threads, THREADS_MAX), new DefaultThreadFactory("http", true));
+    return newThreads(Math.min(threads, THREADS_MAX), "http");
   }
 
   /** Creates a single thread, for a port with few connections. */
   public static EventLoopGroup newThread(String name) {
-    return new NioEventLoopGroup(1, new DefaultThreadFactory(name, true));
+    return newThreads(1, name);
+  }
+
+  // The test kit also runs under Spring Boot 3.5, whose Netty 4.1 lacks this class's successor.
+  @SuppressWarnings("deprecation")
+  private static EventLoopGroup newThreads(int count, String name) {
+    return new NioEventLoopGroup(count, new DefaultThreadFactory(name, true));
   }
 
   /**
