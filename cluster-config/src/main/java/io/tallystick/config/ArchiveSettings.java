@@ -16,7 +16,7 @@ final class ArchiveSettings {
             + folder
             + "\"; set archive.copy for a copy in S3");
     return new NodeSettings.Archive(
-        given(folder).filter(any -> isFolder).map(name -> Path.of(name).toAbsolutePath()),
+        isFolder ? given(folder).map(name -> Path.of(name).toAbsolutePath()) : Optional.empty(),
         read.durationMs("archive.interval", 100, 3_600_000),
         read.bytes("archive.verify-bytes-per-second", 1 << 10, 1L << 40),
         read.number("archive.verify-requests-per-day", 1_000, 100_000_000),

@@ -5,20 +5,44 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 
-/**
- * The outputs of a command.
- *
- * @param out results
- * @param err progress, notes and errors
- * @param terminal whether a person is watching, so a line can be redrawn in place
- * @param piped whether results go to another process: a failed write then only means that it has
- *     read enough
- */
-public record Console(PrintWriter out, PrintWriter err, boolean terminal, BooleanSupplier piped) {
-  public Console {
+/** The outputs of a command. */
+public final class Console {
+  private final PrintWriter out;
+  private final PrintWriter err;
+  private final boolean terminal;
+  private final BooleanSupplier piped;
+
+  /**
+   * @param out results
+   * @param err progress, notes and errors
+   * @param terminal whether a person is watching, so a line can be redrawn in place
+   * @param piped whether results go to another process: a failed write then only means that it has
+   *     read enough
+   */
+  public Console(PrintWriter out, PrintWriter err, boolean terminal, BooleanSupplier piped) {
     Objects.requireNonNull(out, "out");
     Objects.requireNonNull(err, "err");
     Objects.requireNonNull(piped, "piped");
+    this.out = out;
+    this.err = err;
+    this.terminal = terminal;
+    this.piped = piped;
+  }
+
+  public PrintWriter out() {
+    return out;
+  }
+
+  public PrintWriter err() {
+    return err;
+  }
+
+  public boolean terminal() {
+    return terminal;
+  }
+
+  public BooleanSupplier piped() {
+    return piped;
   }
 
   /** Writes each line of the results at once, as a server's log requires. */

@@ -15,11 +15,19 @@ import java.util.function.LongSupplier;
  * Runs a cluster's Cassandra. Restarts it if it exits, and stops it when this process ends for any
  * reason or when no node has run for some time.
  */
-public record CassandraSupervisor(ClusterFolder folder, Consumer<String> told) {
+public final class CassandraSupervisor {
   /** How long Cassandra keeps running without any node. */
   public static final long WITHOUT_NODES_MS_MAX = 120_000;
 
   private static final long LOOK_MS = 1_000;
+
+  private final ClusterFolder folder;
+  private final Consumer<String> told;
+
+  public CassandraSupervisor(ClusterFolder folder, Consumer<String> told) {
+    this.folder = folder;
+    this.told = told;
+  }
 
   /** Runs until this process is stopped or no node is left. */
   public void run() {

@@ -10,8 +10,18 @@ import java.io.PrintWriter;
 import java.util.Locale;
 
 /** Status of a cluster, as text and JSON. */
-public record ClusterStatusText(ClusterFolder folder, ClusterFile file, ClusterView view) {
+public final class ClusterStatusText {
   private static final int HASH_SHOWN = 12;
+
+  private final ClusterFolder folder;
+  private final ClusterFile file;
+  private final ClusterView view;
+
+  public ClusterStatusText(ClusterFolder folder, ClusterFile file, ClusterView view) {
+    this.folder = folder;
+    this.file = file;
+    this.view = view;
+  }
 
   /** Prints the nodes as a table, followed by any problems. */
   public void print(PrintWriter out) {

@@ -10,11 +10,19 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Watches a cluster's processes and reports when one ends or is restarted. */
-public record ClusterWatch(ClusterControl control, Consumer<String> told) {
+public final class ClusterWatch {
   private static final long LOOK_MS = 500;
 
   /** Exit codes of a node that was asked to stop: its own, or that of a JVM after SIGTERM. */
   private static final Set<Integer> STOPPED = Set.of(0, 128 + 15);
+
+  private final ClusterControl control;
+  private final Consumer<String> told;
+
+  public ClusterWatch(ClusterControl control, Consumer<String> told) {
+    this.control = control;
+    this.told = told;
+  }
 
   /**
    * Returns when no process of the cluster is running.

@@ -8,9 +8,17 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Restarts one node and waits until it has caught up. */
-public record NodeRestart(ClusterControl control, ClusterProbe probe) {
+public final class NodeRestart {
   /** Time for a node to start and catch up. */
   public static final long CATCH_UP_MS_MAX = 600_000;
+
+  private final ClusterControl control;
+  private final ClusterProbe probe;
+
+  public NodeRestart(ClusterControl control, ClusterProbe probe) {
+    this.control = control;
+    this.probe = probe;
+  }
 
   /**
    * Stops the node if it is running, starts it, and waits.

@@ -20,13 +20,26 @@ import java.util.function.LongSupplier;
 /**
  * Demonstrates a running node: declares ledgers, creates accounts, settles transfers, gets a
  * receipt.
- *
- * @param client retries while the node is unavailable
  */
-public record DemoRun(LedgerClient client, DemoPlan plan, Console console, LongSupplier nanoTime) {
+public final class DemoRun {
   private static final long WATCH_MS = 100;
   private static final long JOURNAL_WAIT_MS = 120_000;
   private static final long NANOS_PER_MS = 1_000_000L;
+
+  private final LedgerClient client;
+  private final DemoPlan plan;
+  private final Console console;
+  private final LongSupplier nanoTime;
+
+  /**
+   * @param client retries while the node is unavailable
+   */
+  public DemoRun(LedgerClient client, DemoPlan plan, Console console, LongSupplier nanoTime) {
+    this.client = client;
+    this.plan = plan;
+    this.console = console;
+    this.nanoTime = nanoTime;
+  }
 
   /** Name of the transfer whose receipt is shown. */
   public String receiptId() {

@@ -10,7 +10,14 @@ import io.tallystick.toolkit.format.Quantities;
 import java.util.List;
 
 /** Declares a demonstration's ledgers and creates its accounts. */
-public record DemoSetup(LedgerClient client, Console console) {
+public final class DemoSetup {
+  private final LedgerClient client;
+  private final Console console;
+
+  public DemoSetup(LedgerClient client, Console console) {
+    this.client = client;
+    this.console = console;
+  }
 
   /** Existing ledgers and accounts stay unchanged. */
   public DemoWorkload run(DemoPlan plan) {

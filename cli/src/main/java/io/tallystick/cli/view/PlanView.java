@@ -9,7 +9,13 @@ import io.tallystick.toolkit.split.SplitPlan;
 import java.io.PrintWriter;
 
 /** Shows every payment of a split that is not carried out. */
-public record PlanView(SplitPlan plan) {
+public final class PlanView {
+  private final SplitPlan plan;
+
+  public PlanView(SplitPlan plan) {
+    this.plan = plan;
+  }
+
   public void print(PrintWriter out) {
     TextTable table = TextTable.titled("account", ">amount");
     for (SplitPlan.Part part : plan.parts()) {

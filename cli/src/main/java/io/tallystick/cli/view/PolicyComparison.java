@@ -14,9 +14,17 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** A proposed policy beside the current one, field by field, for the approver. */
-record PolicyComparison(TextTable table, LedgerInfo ledger) {
+final class PolicyComparison {
   private static final String SAME = "same";
   private static final String NOT_THERE = "-";
+
+  private final TextTable table;
+  private final LedgerInfo ledger;
+
+  PolicyComparison(TextTable table, LedgerInfo ledger) {
+    this.table = table;
+    this.ledger = ledger;
+  }
 
   /**
    * All fields of the policy that a statement approves.

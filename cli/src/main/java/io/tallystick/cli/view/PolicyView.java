@@ -11,12 +11,16 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * Shows policies of guarded accounts and waiting requests.
- *
- * @param ledgers supply the decimal places; amounts in other ledgers are shown in minor units
- */
-public record PolicyView(Ledgers ledgers) {
+/** Shows policies of guarded accounts and waiting requests. */
+public final class PolicyView {
+  private final Ledgers ledgers;
+
+  /**
+   * @param ledgers supply the decimal places; amounts in other ledgers are shown in minor units
+   */
+  public PolicyView(Ledgers ledgers) {
+    this.ledgers = ledgers;
+  }
 
   /** Prints an account's policy and waiting requests. */
   public void print(JsonNode document, PrintWriter out) {

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /** Shows the results of simulations. */
-public record SimulationView(SimulationTotals totals, long elapsedNanos) {
+public final class SimulationView {
   private static final long NANOS_PER_MS = 1_000_000L;
 
   /** Progress of the runs; thread-safe. */
@@ -47,6 +47,14 @@ public record SimulationView(SimulationTotals totals, long elapsedNanos) {
           found.get(),
           io.tallystick.toolkit.format.Progress.remaining(done.get(), all, elapsed));
     }
+  }
+
+  private final SimulationTotals totals;
+  private final long elapsedNanos;
+
+  public SimulationView(SimulationTotals totals, long elapsedNanos) {
+    this.totals = totals;
+    this.elapsedNanos = elapsedNanos;
   }
 
   /** A finding, with the command that replays it. */

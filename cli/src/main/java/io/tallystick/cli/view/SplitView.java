@@ -10,9 +10,17 @@ import java.io.PrintWriter;
 import java.util.Locale;
 
 /** Shows the outcome of a split. */
-public record SplitView(SplitPlan plan, SplitOutcome outcome) {
+public final class SplitView {
   /** Of a longer split, the table shows only the shares that were not paid. */
   private static final int PAID_ROWS_MAX = 20;
+
+  private final SplitPlan plan;
+  private final SplitOutcome outcome;
+
+  public SplitView(SplitPlan plan, SplitOutcome outcome) {
+    this.plan = plan;
+    this.outcome = outcome;
+  }
 
   public void print(PrintWriter out) {
     if (!outcome.waitingId().isEmpty()) {

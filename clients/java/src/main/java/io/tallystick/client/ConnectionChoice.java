@@ -67,7 +67,7 @@ public record ConnectionChoice(
     return new ConnectionChoice(
         urls.get(0),
         key,
-        file(typed.certificate, config, "certificate").filter(file -> shows),
+        shows ? file(typed.certificate, config, "certificate") : Optional.empty(),
         file(typed.tls, config, "tls").map(folder -> folder.toAbsolutePath().normalize()),
         urls.subList(1, urls.size()));
   }

@@ -13,16 +13,28 @@ import java.util.function.Predicate;
  * take effect again.
  *
  * @param <T> transfers or accounts
- * @param isLinked whether a row is linked to the next one
- * @param areThere for each row, whether its id has taken effect
- * @param send submits a list and returns the ledger's results
  */
-record RepeatedChains<T>(
-    Predicate<T> isLinked,
-    Function<List<T>, List<Boolean>> areThere,
-    Function<List<T>, List<RowResult>> send) {
+final class RepeatedChains<T> {
   /** Rows per query: the row itself, and one that ends its chain. */
   private static final int QUESTION_ROWS = 2;
+
+  private final Predicate<T> isLinked;
+  private final Function<List<T>, List<Boolean>> areThere;
+  private final Function<List<T>, List<RowResult>> send;
+
+  /**
+   * @param isLinked whether a row is linked to the next one
+   * @param areThere for each row, whether its id has taken effect
+   * @param send submits a list and returns the ledger's results
+   */
+  RepeatedChains(
+      Predicate<T> isLinked,
+      Function<List<T>, List<Boolean>> areThere,
+      Function<List<T>, List<RowResult>> send) {
+    this.isLinked = isLinked;
+    this.areThere = areThere;
+    this.send = send;
+  }
 
   /** The results, with {@code linked_event_failed} replaced where the actual result is known. */
   List<RowResult> told(List<T> rows, List<RowResult> results) {

@@ -20,18 +20,29 @@ import java.util.function.Function;
  *
  * <p>A page ends after its last row or after a fixed number of records, so its cursor reveals
  * nothing about refusals that the caller may not see.
- *
- * @param complete adds names and owners; may block
- * @param recordsMax records that one page reads
  */
-record RefusalScan(
-    RecordSource records,
-    Function<List<HistoryWalk.Step>, List<TransferRow>> complete,
-    int recordsMax) {
+final class RefusalScan {
   /** 22 MiB. */
   static final int RECORDS_MAX = 1 << 17;
 
   private static final int BLOCK_RECORDS = 2_048;
+
+  private final RecordSource records;
+  private final Function<List<HistoryWalk.Step>, List<TransferRow>> complete;
+  private final int recordsMax;
+
+  /**
+   * @param complete adds names and owners; may block
+   * @param recordsMax records that one page reads
+   */
+  RefusalScan(
+      RecordSource records,
+      Function<List<HistoryWalk.Step>, List<TransferRow>> complete,
+      int recordsMax) {
+    this.records = records;
+    this.complete = complete;
+    this.recordsMax = recordsMax;
+  }
 
   RefusalPage page(RefusalFilter filter, TransferPages.Span span) {
     long lowest = Math.max(span.from(), span.below() - recordsMax);

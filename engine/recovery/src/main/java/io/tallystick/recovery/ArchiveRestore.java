@@ -52,7 +52,7 @@ public final class ArchiveRestore {
     KeptHistory kept = NamedRecovery.keep(found, archive);
     kept.warnings().forEach(run::note);
     NewEpoch epoch =
-        run.epoch(found, kept, true, Optional.of(options.consent()).filter(any -> writes));
+        run.epoch(found, kept, true, writes ? Optional.of(options.consent()) : Optional.empty());
     Discards discards = kept.discards();
     BatchHead head = kept.sealed();
     if (writes) {

@@ -98,12 +98,14 @@ final class EpochPlan {
             .archive()
             .folder()
             .map(root -> moves ? Path.of(EpochArchives.place(root.toString(), number)) : root);
-    Optional<String> copy =
-        settings
-            .archive()
-            .copy()
-            .filter(address -> archive.isPresent())
-            .map(address -> moves ? EpochArchives.place(address, number) : address);
+    Optional<String> copy = Optional.empty();
+    if (archive.isPresent()) {
+      copy =
+          settings
+              .archive()
+              .copy()
+              .map(address -> moves ? EpochArchives.place(address, number) : address);
+    }
     Optional<String> origin =
         Optional.of(settings.log().publication().origin())
             .filter(name -> terms.endsOrigin() && !name.isEmpty())

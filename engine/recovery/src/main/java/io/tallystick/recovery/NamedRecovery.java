@@ -105,7 +105,7 @@ public final class NamedRecovery {
 
   Examination examine(Sources sources, RestoreOptions.Until until, boolean readsLogs) {
     sources.addOwn(data);
-    Logs logs = new Logs(Optional.of(data).filter(folder -> readsLogs));
+    Logs logs = new Logs(readsLogs ? Optional.of(data) : Optional.empty());
     open.add("logs", logs);
     if (readsLogs) {
       sources.folders().forEach(folder -> logs.add(folder, configuration.settings()));

@@ -155,7 +155,7 @@ final class NewEpoch {
     RecoveredLedger end =
         fill(
             GroupIdentity.create(groupName, kept.sealed().groupId()),
-            Optional.of(space).filter(any -> isLimited));
+            isLimited ? Optional.of(space) : Optional.empty());
     BatchHead head = end.chain().head();
     // What is discarded here must not count as later than this recovery, whatever the clocks were.
     GroupIdentity.RecoveryStamp stamp =
@@ -306,14 +306,16 @@ final class NewEpoch {
     // A restore may already have the settings of the new origin.
     String configured = Files.exists(data.publicLog()) ? settings.log().publication().origin() : "";
     aside.move(data.publicLog());
-    RestoredLog.write(
+    Optional<String> endedOrigin =
+        RestoredLog.write(
             data.publicLog(),
             aside.folder().publicLog(),
             checkpoints,
             configured,
-            head.recordCount())
-        .filter(origin -> !data.isDrill())
-        .ifPresent(origin -> notes.add("The public log " + origin + " has ended."));
+            head.recordCount());
+    if (endedOrigin.isPresent() && !data.isDrill()) {
+      notes.add("The public log " + endedOrigin.get() + " has ended.");
+    }
   }
 
   private void restorePolicies(Ledger ledger) {

@@ -147,7 +147,7 @@ class RecoveryRulesTest {
 
     Optional<String> rival =
         Repair.rivalHistory(
-            Optional.of(own).filter(any -> hasIdentity), Optional.of(end), history(running));
+            hasIdentity ? Optional.of(own) : Optional.empty(), Optional.of(end), history(running));
 
     if (because == null) {
       assertThat(rival).isEmpty();

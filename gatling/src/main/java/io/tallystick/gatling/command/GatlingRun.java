@@ -13,20 +13,41 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Runs a simulation once with Gatling.
- *
- * @param results where Gatling writes its reports
- * @param folder for files of this command
- */
-record GatlingRun(
-    Class<? extends Simulation> simulation,
-    Path results,
-    Path folder,
-    RunOutput output,
-    Interruption interruption) {
+/** Runs a simulation once with Gatling. */
+final class GatlingRun {
   private static final int DONE = 0;
   private static final int FAILED = 1;
+
+  private final Class<? extends Simulation> simulation;
+  private final Path results;
+  private final Path folder;
+  private final RunOutput output;
+  private final Interruption interruption;
+
+  /**
+   * @param results where Gatling writes its reports
+   * @param folder for files of this command
+   */
+  GatlingRun(
+      Class<? extends Simulation> simulation,
+      Path results,
+      Path folder,
+      RunOutput output,
+      Interruption interruption) {
+    this.simulation = simulation;
+    this.results = results;
+    this.folder = folder;
+    this.output = output;
+    this.interruption = interruption;
+  }
+
+  Class<? extends Simulation> simulation() {
+    return simulation;
+  }
+
+  Path folder() {
+    return folder;
+  }
 
   /**
    * Runs it, prints its figures and the report's location. Returns the exit code.

@@ -12,7 +12,13 @@ import java.util.Map;
 import picocli.CommandLine;
 
 /** Help from the simulations' own names, descriptions and parameters. */
-record Help(PrintWriter out) {
+final class Help {
+  private final PrintWriter out;
+
+  Help(PrintWriter out) {
+    this.out = out;
+  }
+
   /** The command's own help, and every simulation. */
   void print(CommandLine command) {
     command.usage(out);

@@ -24,10 +24,8 @@ import java.util.function.ToIntFunction;
 /**
  * Requests whose response times and refusals are counted. Failures have the ledger's error code,
  * also in Gatling's report.
- *
- * @param timeout of a request if there are several nodes
  */
-record MeasuredRequests(Measurements measurements, Nodes nodes, Duration timeout) {
+final class MeasuredRequests {
   private static final String STATUS = "tallystick.status";
   private static final String ANSWER = "tallystick.answer";
   private static final String RESPONSE_MS = "tallystick.responseMs";
@@ -35,6 +33,19 @@ record MeasuredRequests(Measurements measurements, Nodes nodes, Duration timeout
   private static final String STOPWATCH = "tallystick.stopwatch";
   private static final String NO_ANSWER = "no answer";
   private static final byte[] EMPTY = {};
+
+  private final Measurements measurements;
+  private final Nodes nodes;
+  private final Duration timeout;
+
+  /**
+   * @param timeout of a request if there are several nodes
+   */
+  MeasuredRequests(Measurements measurements, Nodes nodes, Duration timeout) {
+    this.measurements = measurements;
+    this.nodes = nodes;
+    this.timeout = timeout;
+  }
 
   /** A GET request for a path, which may contain Gatling expressions. */
   ChainBuilder get(String name, String path) {

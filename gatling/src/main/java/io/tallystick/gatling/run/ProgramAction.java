@@ -16,12 +16,22 @@ import scala.jdk.javaapi.OptionConverters;
  * A request over a protocol that Gatling lacks. It appears in Gatling's statistics like an HTTP
  * request, and blocks none of Gatling's threads.
  */
-record ProgramAction(
-    Function<io.gatling.javaapi.core.Session, CompletableFuture<Outcome>> send,
-    Measurements measurements,
-    CoreComponents gatling,
-    Action next)
-    implements Action {
+final class ProgramAction implements Action {
+  private final Function<io.gatling.javaapi.core.Session, CompletableFuture<Outcome>> send;
+  private final Measurements measurements;
+  private final CoreComponents gatling;
+  private final Action next;
+
+  ProgramAction(
+      Function<io.gatling.javaapi.core.Session, CompletableFuture<Outcome>> send,
+      Measurements measurements,
+      CoreComponents gatling,
+      Action next) {
+    this.send = send;
+    this.measurements = measurements;
+    this.gatling = gatling;
+    this.next = next;
+  }
 
   @Override
   @SuppressWarnings("FutureReturnValueIgnored") // An outcome includes the failures.

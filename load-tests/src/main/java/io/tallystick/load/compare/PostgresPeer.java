@@ -10,11 +10,8 @@ import java.util.List;
 /**
  * A new PostgreSQL with pgbench, its own load generator: prepared statements, one round trip per
  * transaction.
- *
- * @param folder contains the server's data while it runs
  */
-record PostgresPeer(CompareOptions options, long seed, PostgresPrograms programs, Path folder)
-    implements PeerBench.Measurement {
+final class PostgresPeer implements PeerBench.Measurement {
   /**
    * One connection writes transfers while the other writes accounts. Of one to three connections,
    * this was the fastest with many accounts on two cores.
@@ -27,6 +24,21 @@ record PostgresPeer(CompareOptions options, long seed, PostgresPrograms programs
   private record Load(Workload workload, int repetition, String warmUp, String length) {}
 
   private record Outputs(PgBenchOutput warm, PgBenchOutput measured) {}
+
+  private final CompareOptions options;
+  private final long seed;
+  private final PostgresPrograms programs;
+  private final Path folder;
+
+  /**
+   * @param folder contains the server's data while it runs
+   */
+  PostgresPeer(CompareOptions options, long seed, PostgresPrograms programs, Path folder) {
+    this.options = options;
+    this.seed = seed;
+    this.programs = programs;
+    this.folder = folder;
+  }
 
   @Override
   public PeerRun measure(Workload workload, int repetition) throws IOException {

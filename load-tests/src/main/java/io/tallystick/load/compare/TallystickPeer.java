@@ -28,14 +28,25 @@ import java.util.List;
 /**
  * A node with the settings of {@code ./tallystick start}, or three with those of {@code cluster
  * start}, measured by the load driver.
- *
- * @param folder contains the node's data while it runs, and its output
  */
-record TallystickPeer(CompareOptions options, long seed, Launcher command, Path folder)
-    implements PeerBench.Measurement {
-
+final class TallystickPeer implements PeerBench.Measurement {
   private static final int NODES = 3;
   private static final long SEALED_MS_MAX = 10_000;
+
+  private final CompareOptions options;
+  private final long seed;
+  private final Launcher command;
+  private final Path folder;
+
+  /**
+   * @param folder contains the node's data while it runs, and its output
+   */
+  TallystickPeer(CompareOptions options, long seed, Launcher command, Path folder) {
+    this.options = options;
+    this.seed = seed;
+    this.command = command;
+    this.folder = folder;
+  }
 
   @Override
   public PeerRun measure(Workload workload, int repetition) throws IOException {

@@ -12,11 +12,8 @@ import java.util.List;
  * TigerBeetle with its own {@code benchmark}, which formats a file and starts one replica for each
  * run. It runs for a number of transfers rather than a time, so a first run determines how many fit
  * into the measured seconds.
- *
- * @param folder contains its data file while it runs
  */
-record TigerBeetlePeer(CompareOptions options, long seed, Path program, Path folder)
-    implements PeerBench.Measurement {
+final class TigerBeetlePeer implements PeerBench.Measurement {
   /** Environment variable with the path of the program. */
   static final String VARIABLE = "TIGERBEETLE";
 
@@ -27,6 +24,21 @@ record TigerBeetlePeer(CompareOptions options, long seed, Path program, Path fol
   private static final long FIRST_BATCHED = 1_000_000;
 
   private static final long FIRST_SINGLE = 5_000;
+
+  private final CompareOptions options;
+  private final long seed;
+  private final Path program;
+  private final Path folder;
+
+  /**
+   * @param folder contains its data file while it runs
+   */
+  TigerBeetlePeer(CompareOptions options, long seed, Path program, Path folder) {
+    this.options = options;
+    this.seed = seed;
+    this.program = program;
+    this.folder = folder;
+  }
 
   /** It has no TLS. */
   @Override

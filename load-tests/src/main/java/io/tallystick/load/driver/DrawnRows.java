@@ -5,10 +5,18 @@ import java.util.function.LongSupplier;
 /**
  * Replaces the accounts of another source's rows with a skewed selection. The two accounts of a row
  * still differ.
- *
- * @param accounts draws one of at least two accounts
  */
-record DrawnRows(RowSource rows, LongSupplier accounts) implements RowSource {
+final class DrawnRows implements RowSource {
+  private final RowSource rows;
+  private final LongSupplier accounts;
+
+  /**
+   * @param accounts draws one of at least two accounts
+   */
+  DrawnRows(RowSource rows, LongSupplier accounts) {
+    this.rows = rows;
+    this.accounts = accounts;
+  }
 
   @Override
   public void beginRequest(int count) {

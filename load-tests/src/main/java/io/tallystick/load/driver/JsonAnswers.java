@@ -8,9 +8,15 @@ import java.nio.charset.StandardCharsets;
  * Counts JSON responses by searching for {@code "result":"…"} instead of parsing the document: a
  * single pass that allocates nothing for created rows.
  */
-record JsonAnswers(int rowsExpected) implements AnswerReader {
+final class JsonAnswers implements AnswerReader {
   private static final byte[] LABEL = "\"result\":\"".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] CREATED = "created\"".getBytes(StandardCharsets.US_ASCII);
+
+  private final int rowsExpected;
+
+  JsonAnswers(int rowsExpected) {
+    this.rowsExpected = rowsExpected;
+  }
 
   @Override
   public void count(ResponseParser response, int rows, ResultCounts counts) {

@@ -8,9 +8,15 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /** Checks the ranges and combinations of the load driver's options. */
-record OptionRules(DriverOptions options) {
+final class OptionRules {
   private static final int PORT_MAX = 65_535;
   private static final double RATE_MAX = 1e9;
+
+  private final DriverOptions options;
+
+  OptionRules(DriverOptions options) {
+    this.options = options;
+  }
 
   private static boolean isPort(int port) {
     return port >= 1 && port <= PORT_MAX;

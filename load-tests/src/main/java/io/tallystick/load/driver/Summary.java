@@ -8,8 +8,16 @@ import java.io.PrintWriter;
 import java.util.Locale;
 
 /** Prints a run's figures from the JSON document. */
-record Summary(JsonNode figures, PrintWriter out) {
+final class Summary {
   private static final String NOT_KNOWN = "not known";
+
+  private final JsonNode figures;
+  private final PrintWriter out;
+
+  Summary(JsonNode figures, PrintWriter out) {
+    this.figures = figures;
+    this.out = out;
+  }
 
   void print() {
     line(

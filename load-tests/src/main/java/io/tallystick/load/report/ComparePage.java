@@ -10,13 +10,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/**
- * The page about peers in one run, from the document that programs get.
- *
- * @param figures what {@code --json} prints
- * @param setting command and machine, for people
- */
-public record ComparePage(JsonNode figures, String setting) {
+/** The page about peers in one run, from the document that programs get. */
+public final class ComparePage {
+  private final JsonNode figures;
+  private final String setting;
+
+  /**
+   * @param figures what {@code --json} prints
+   * @param setting command and machine, for people
+   */
+  public ComparePage(JsonNode figures, String setting) {
+    this.figures = figures;
+    this.setting = setting;
+  }
 
   /** The whole page. */
   public String html() {

@@ -118,9 +118,11 @@ public final class KnownArchive {
 
   /** Empty if the pack cannot tell. */
   private Optional<Boolean> has(long number, String link) {
+    if (link.isEmpty()) {
+      return Optional.empty();
+    }
     // Only the digest shows whether another link is damage.
     return linkOf(number)
-        .filter(any -> !link.isEmpty())
         .map(link::equals)
         .filter(isSame -> isSame || WholePack.read(folder, settings, number).isPresent());
   }

@@ -218,7 +218,7 @@ final class ModelBank {
                 "order"));
     book(
         isFirst ? owner(order) : ModelTruth.NETWORK,
-        Optional.of(order).filter(any -> isFirst),
+        isFirst ? Optional.of(order) : Optional.empty(),
         debit);
   }
 

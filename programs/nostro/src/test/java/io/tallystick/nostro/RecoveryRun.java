@@ -161,7 +161,7 @@ final class RecoveryRun implements BankModelTest.Run {
     Obligation one =
         new Obligation(
             new PayOut(member, "EUR", 100_00 + 7L * inOrder.size(), reference),
-            Optional.of(Due.at(books.ledger.newestNs() + 1)).filter(any -> isAutomatic));
+            isAutomatic ? Optional.of(Due.at(books.ledger.newestNs() + 1)) : Optional.empty());
     books.ledger.pass(Duration.ofSeconds(1));
     inOrder.add(one);
     obligations.put(one.payOut().amount(), one);

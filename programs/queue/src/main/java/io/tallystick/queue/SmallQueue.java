@@ -18,13 +18,24 @@ import java.util.function.LongSupplier;
  * Solves a small queue in two ways in parallel. Branch and bound is fast if amounts differ, the
  * solver if many are equal. If a few payments have much of the value, the solver is fastest with
  * one of them fixed, so it proves both halves separately. The first proof ends the search.
- *
- * @param bound upper bound of the value, in minor units
- * @param leftMs remaining time
  */
-record SmallQueue(CpSat solver, long bound, LongSupplier leftMs) {
+final class SmallQueue {
   /** Interval between repeated requests to a solver to stop. */
   private static final long ASK_MS = 2;
+
+  private final CpSat solver;
+  private final long bound;
+  private final LongSupplier leftMs;
+
+  /**
+   * @param bound upper bound of the value, in minor units
+   * @param leftMs remaining time
+   */
+  SmallQueue(CpSat solver, long bound, LongSupplier leftMs) {
+    this.solver = solver;
+    this.bound = bound;
+    this.leftMs = leftMs;
+  }
 
   /** Maximises the value first, then the number of payments, then earlier entries. */
   Found solve(Selection start) {

@@ -3,13 +3,20 @@ package io.tallystick.base;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * Creates daemon threads, which do not keep the process alive.
- *
- * @param name shown in thread dumps and profiles; Linux shows only its first 15 characters
- * @param priority {@link Thread#MIN_PRIORITY} to {@link Thread#MAX_PRIORITY}
- */
-public record DaemonThreads(String name, int priority) implements ThreadFactory {
+/** Creates daemon threads, which do not keep the process alive. */
+public final class DaemonThreads implements ThreadFactory {
+  private final String name;
+  private final int priority;
+
+  /**
+   * @param name shown in thread dumps and profiles; Linux shows only its first 15 characters
+   * @param priority {@link Thread#MIN_PRIORITY} to {@link Thread#MAX_PRIORITY}
+   */
+  public DaemonThreads(String name, int priority) {
+    this.name = name;
+    this.priority = priority;
+  }
+
   public DaemonThreads(String name) {
     this(name, Thread.NORM_PRIORITY);
   }

@@ -7,8 +7,16 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Prints the figures of repeated runs, alone or beside a baseline's. */
-record Comparison(Map<Metric, Spread> spreads, PrintWriter out) {
+final class Comparison {
   private static final int NAME_WIDTH_MIN = 20;
+
+  private final Map<Metric, Spread> spreads;
+  private final PrintWriter out;
+
+  Comparison(Map<Metric, Spread> spreads, PrintWriter out) {
+    this.spreads = spreads;
+    this.out = out;
+  }
 
   void show() {
     String row = nameColumn() + " %14s   %s%n";

@@ -17,7 +17,12 @@ import java.util.stream.Stream;
  * such an id does not exist there, the file came from another server or participant. Then its row
  * is new and gets a plain number as its id, as do the accounts imported with it.
  */
-record MovedIds(LedgerClient ledger) {
+final class MovedIds {
+  private final LedgerClient ledger;
+
+  MovedIds(LedgerClient ledger) {
+    this.ledger = ledger;
+  }
 
   /** The transfers with their ids on this server. */
   List<Transfer> ofTransfers(List<Transfer> rows) {

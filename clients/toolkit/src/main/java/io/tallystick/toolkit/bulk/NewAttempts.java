@@ -22,10 +22,8 @@ import java.util.stream.IntStream;
  * if requested. Posts and voids of such a hold are resent with it and refer to its new id. The id
  * of each attempt is derived from the original id, so each attempt settles at most once, even if
  * another sender repeats it.
- *
- * @param wanted whether to resend transfers; otherwise only earlier attempts are looked up
  */
-record NewAttempts(KnownIds known, Function<List<Transfer>, List<RowResult>> send, boolean wanted) {
+final class NewAttempts {
   /** Maximum number of attempts of one transfer that are looked up. */
   private static final int ATTEMPTS_MAX = 1_000;
 
@@ -33,6 +31,19 @@ record NewAttempts(KnownIds known, Function<List<Transfer>, List<RowResult>> sen
   private static final Set<String> LACK_OF_FUNDS =
       Set.of(TransferResult.EXCEEDS_CREDITS.wireName(), TransferResult.EXCEEDS_DEBITS.wireName());
   private static final String NO_HOLD = TransferResult.PENDING_TRANSFER_NOT_FOUND.wireName();
+
+  private final KnownIds known;
+  private final Function<List<Transfer>, List<RowResult>> send;
+  private final boolean wanted;
+
+  /**
+   * @param wanted whether to resend transfers; otherwise only earlier attempts are looked up
+   */
+  NewAttempts(KnownIds known, Function<List<Transfer>, List<RowResult>> send, boolean wanted) {
+    this.known = known;
+    this.send = send;
+    this.wanted = wanted;
+  }
 
   /**
    * Results of a list's rows after new attempts.

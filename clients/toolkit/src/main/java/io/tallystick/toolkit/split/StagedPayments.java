@@ -16,9 +16,19 @@ import java.util.stream.IntStream;
  * whichever run comes first. Part N is row N, except that the first part is row 0: row 1 is the
  * funding.
  */
-record StagedPayments(SplitLedger ledger, SplitPlan plan, boolean returns) {
+final class StagedPayments {
   /** The result of a payment after its return, and of a return after its payment. */
   private static final String WENT_THE_OTHER_WAY = "exists_with_different_credit_account_id";
+
+  private final SplitLedger ledger;
+  private final SplitPlan plan;
+  private final boolean returns;
+
+  StagedPayments(SplitLedger ledger, SplitPlan plan, boolean returns) {
+    this.ledger = ledger;
+    this.plan = plan;
+    this.returns = returns;
+  }
 
   /** Makes one new attempt for each open part. */
   List<SplitOutcome.Payment> run(IntConsumer progress) {

@@ -69,7 +69,7 @@ public final class PolicyChange {
   public static Optional<Submitter> proposer(Approval change, ApproverKeys keys) {
     if (change.maker().equals(Id.ZERO)) {
       // As for transfers, a key is always required once an operator has one.
-      return Optional.of(Submitter.NOBODY).filter(nobody -> !keys.members().anyOperatorKey());
+      return keys.members().anyOperatorKey() ? Optional.empty() : Optional.of(Submitter.NOBODY);
     }
     return keys.members()
         .key(change.maker())

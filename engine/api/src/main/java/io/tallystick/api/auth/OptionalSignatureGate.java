@@ -11,11 +11,19 @@ import java.util.function.Supplier;
 /**
  * Verifies the signatures that requests have, and admits the other requests as a given submitter.
  * Only for a temporary node on the loopback interface.
- *
- * @param unsigned the submitter of a request without a signature; empty to refuse it
  */
-public record OptionalSignatureGate(Gate signed, Supplier<Optional<Submitter>> unsigned)
-    implements Gate {
+public final class OptionalSignatureGate implements Gate {
+  private final Gate signed;
+  private final Supplier<Optional<Submitter>> unsigned;
+
+  /**
+   * @param unsigned the submitter of a request without a signature; empty to refuse it
+   */
+  public OptionalSignatureGate(Gate signed, Supplier<Optional<Submitter>> unsigned) {
+    this.signed = signed;
+    this.unsigned = unsigned;
+  }
+
   @Override
   public void expect(ApiRequest request) {
     if (assumed(request).isEmpty()) {

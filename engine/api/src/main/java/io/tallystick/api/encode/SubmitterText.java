@@ -4,12 +4,19 @@ import io.tallystick.participant.MemberDirectory;
 import io.tallystick.protocol.member.KeyIds;
 import java.util.function.Predicate;
 
-/**
- * Identifies submitters to the reader of a response: participants by code, keys by id.
- *
- * @param showsKeys whether the reader may see the keys of the participant with this code
- */
-public record SubmitterText(MemberDirectory members, Predicate<String> showsKeys) {
+/** Identifies submitters to the reader of a response: participants by code, keys by id. */
+public final class SubmitterText {
+  private final MemberDirectory members;
+  private final Predicate<String> showsKeys;
+
+  /**
+   * @param showsKeys whether the reader may see the keys of the participant with this code
+   */
+  public SubmitterText(MemberDirectory members, Predicate<String> showsKeys) {
+    this.members = members;
+    this.showsKeys = showsKeys;
+  }
+
   /** The code of the participant with this number. */
   String participant(int number) {
     return members.code(number);

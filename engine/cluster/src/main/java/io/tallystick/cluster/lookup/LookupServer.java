@@ -57,7 +57,19 @@ public final class LookupServer implements AutoCloseable {
             Props.empty()));
   }
 
-  private record Server(ActorRefResolver resolver, String group, long history, Lookups lookups) {
+  private static final class Server {
+    private final ActorRefResolver resolver;
+    private final String group;
+    private final long history;
+    private final Lookups lookups;
+
+    Server(ActorRefResolver resolver, String group, long history, Lookups lookups) {
+      this.resolver = resolver;
+      this.group = group;
+      this.history = history;
+      this.lookups = lookups;
+    }
+
     Behavior<LookupCommand> receive(LookupCommand command) {
       if (command == LookupCommand.Signal.STOP) {
         return Behaviors.stopped();

@@ -21,9 +21,23 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Starts this node's replica of the log with the node's settings. */
-public record NodeOrdering(ActorSystem<?> system, NodeSettings settings, NodeFolder folder) {
+public final class NodeOrdering {
   /** Timeout for reading the log at the start. */
   private static final long OPEN_S_MAX = 600;
+
+  private final ActorSystem<?> system;
+  private final NodeSettings settings;
+  private final NodeFolder folder;
+
+  public NodeOrdering(ActorSystem<?> system, NodeSettings settings, NodeFolder folder) {
+    this.system = system;
+    this.settings = settings;
+    this.folder = folder;
+  }
+
+  ActorSystem<?> system() {
+    return system;
+  }
 
   /**
    * Starts the only replica of a group and waits for its log. A damaged log is repaired from the

@@ -22,13 +22,22 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/**
- * Creates a participant with its first key from within the node. Repeating it has no effect.
- *
- * @param kind names the participant in errors and their codes: {@code operator} or {@code member}
- */
-record Enrolment(Intake intake, Submitter submitter, String kind) {
+/** Creates a participant with its first key from within the node. Repeating it has no effect. */
+final class Enrolment {
   private static final long WAIT_S = 30;
+
+  private final Intake intake;
+  private final Submitter submitter;
+  private final String kind;
+
+  /**
+   * @param kind names the participant in errors and their codes: {@code operator} or {@code member}
+   */
+  Enrolment(Intake intake, Submitter submitter, String kind) {
+    this.intake = intake;
+    this.submitter = submitter;
+    this.kind = kind;
+  }
 
   /**
    * @param roles of both the participant and its key

@@ -19,12 +19,25 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /** Starts the public log of a node by its settings. */
-record NodePublicLog(
-    Publication settings,
-    NodeFolder folder,
-    GroupIdentity identity,
-    boolean isAlone,
-    StartProgress progress) {
+final class NodePublicLog {
+  private final Publication settings;
+  private final NodeFolder folder;
+  private final GroupIdentity identity;
+  private final boolean isAlone;
+  private final StartProgress progress;
+
+  NodePublicLog(
+      Publication settings,
+      NodeFolder folder,
+      GroupIdentity identity,
+      boolean isAlone,
+      StartProgress progress) {
+    this.settings = settings;
+    this.folder = folder;
+    this.identity = identity;
+    this.isAlone = isAlone;
+    this.progress = progress;
+  }
 
   /** Call this with a failure of the journal before the node stops. */
   void journalFailed(Throwable failure) {

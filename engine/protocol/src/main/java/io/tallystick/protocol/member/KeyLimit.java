@@ -161,8 +161,10 @@ public record KeyLimit(
 
   private static Optional<KeyLimit> of(
       Optional<Kind> kind, int code, int debit, int credit, boolean own) {
-    return kind.filter(known -> isCode(code) && isCode(debit) && isCode(credit))
-        .map(known -> new KeyLimit(known, code, debit, credit, own));
+    if (!isCode(code) || !isCode(debit) || !isCode(credit)) {
+      return Optional.empty();
+    }
+    return kind.map(known -> new KeyLimit(known, code, debit, credit, own));
   }
 
   public static byte[] write(List<KeyLimit> limits) {

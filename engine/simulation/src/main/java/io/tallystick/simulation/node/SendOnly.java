@@ -5,7 +5,13 @@ import io.tallystick.ordering.raft.RaftMessage;
 import java.util.function.Consumer;
 
 /** The sending half of a transport; received messages arrive as steps of the node. */
-record SendOnly(Consumer<RaftMessage> network) implements RaftTransport {
+final class SendOnly implements RaftTransport {
+  private final Consumer<RaftMessage> network;
+
+  SendOnly(Consumer<RaftMessage> network) {
+    this.network = network;
+  }
+
   @Override
   public void start(Consumer<RaftMessage> receiver) {}
 

@@ -7,12 +7,34 @@ import io.tallystick.persistence.archive.PackRepair;
 import io.tallystick.persistence.archive.PackWriter;
 
 /** Decides whether the next pack may be written. For the thread that writes packs. */
-record ArchiveGate(
-    PackFolder folder,
-    KnownArchive known,
-    ArchiveOwner owner,
-    PackRepair repair,
-    PackWriter writer) {
+final class ArchiveGate {
+  private final PackFolder folder;
+  private final KnownArchive known;
+  private final ArchiveOwner owner;
+  private final PackRepair repair;
+  private final PackWriter writer;
+
+  ArchiveGate(
+      PackFolder folder,
+      KnownArchive known,
+      ArchiveOwner owner,
+      PackRepair repair,
+      PackWriter writer) {
+    this.folder = folder;
+    this.known = known;
+    this.owner = owner;
+    this.repair = repair;
+    this.writer = writer;
+  }
+
+  ArchiveOwner owner() {
+    return owner;
+  }
+
+  PackWriter writer() {
+    return writer;
+  }
+
   /**
    * Checks that the folder is this node's archive, locked and complete at its end.
    *

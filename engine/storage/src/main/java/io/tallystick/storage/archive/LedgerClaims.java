@@ -9,7 +9,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** Reads the claims of a running node between two batches. */
-record LedgerClaims(Pipelines pipelines) implements Claims {
+final class LedgerClaims implements Claims {
+  private final Pipelines pipelines;
+
+  LedgerClaims(Pipelines pipelines) {
+    this.pipelines = pipelines;
+  }
+
   @Override
   public boolean anyGuarded() {
     return pipelines.anyGuardedAccount();

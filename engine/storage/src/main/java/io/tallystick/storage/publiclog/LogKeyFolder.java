@@ -21,7 +21,7 @@ import java.util.Optional;
  * A folder with a log's keys and the settings file that names them. The file is only appended to,
  * so an operator's changes remain, and its paths are relative, so the folder can be copied.
  */
-public record LogKeyFolder(Path root) {
+public final class LogKeyFolder {
   private static final String ORIGIN = "tallystick.log.origin";
   private static final String KEYS = "tallystick.log.keys";
 
@@ -33,6 +33,12 @@ public record LogKeyFolder(Path root) {
       # Origin and keys of the public log (docs/reference/public-log.md). Include this file in the settings of every
       # ledger node. To retire a key, delete its line and restart the nodes.
       """;
+
+  private final Path root;
+
+  public LogKeyFolder(Path root) {
+    this.root = root;
+  }
 
   /** The file for a node's settings to include. */
   public Path settings() {

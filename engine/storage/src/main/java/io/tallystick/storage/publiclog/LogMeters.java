@@ -7,7 +7,15 @@ import io.tallystick.api.endpoint.batch.PublicLog.WitnessState;
 import java.util.function.ToLongFunction;
 
 /** The meters of the public log and of each of its witnesses. */
-public record LogMeters(MeterRegistry registry, PublicLog log) {
+public final class LogMeters {
+  private final MeterRegistry registry;
+  private final PublicLog log;
+
+  public LogMeters(MeterRegistry registry, PublicLog log) {
+    this.registry = registry;
+    this.log = log;
+  }
+
   /** Registers them. */
   public void bind() {
     Gauge.builder("tallystick.public.log.size", () -> log.status().size())

@@ -80,7 +80,9 @@ final class Advice {
         .or(() -> history.original(advice, byKey).map(CardHistory.Named::authorisation))
         .or(
             () ->
-                history.requestWith(acquirer, advice.authorisationCode()).filter(any -> isOfFuel()))
+                isOfFuel()
+                    ? history.requestWith(acquirer, advice.authorisationCode())
+                    : Optional.empty())
         .filter(one -> !one.isDeclined() && !one.id().equals(id));
   }
 

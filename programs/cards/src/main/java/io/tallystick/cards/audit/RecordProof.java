@@ -40,8 +40,8 @@ public record RecordProof(Settled first, boolean isRetry) {
     }
     if (row.code() == Code.SCHEME_FEE) {
       // Fees follow from the totals of a file, and only the network gains by them.
-      return Optional.of(new RecordProof(row, false))
-          .filter(any -> Accounts.memberOf(row.movement().credit()).equals(MemberName.NETWORK));
+      boolean isToNetwork = Accounts.memberOf(row.movement().credit()).equals(MemberName.NETWORK);
+      return isToNetwork ? Optional.of(new RecordProof(row, false)) : Optional.empty();
     }
     boolean isNumbered =
         at + 1 < chain.size() && chain.get(at + 1).transfer().code() == Code.DISPUTE_STEP;

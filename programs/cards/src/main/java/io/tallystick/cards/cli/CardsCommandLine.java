@@ -17,7 +17,12 @@ import io.tallystick.program.ledger.AccountKind;
 import java.util.List;
 
 /** The commands of {@code ./tallystick cards}, with the spellings of earlier releases. */
-public record CardsCommandLine(ProgramContext context) {
+public final class CardsCommandLine {
+  private final ProgramContext context;
+
+  public CardsCommandLine(ProgramContext context) {
+    this.context = context;
+  }
 
   public static CommandRunner create(ProgramContext context) {
     return new CommandRunner(

@@ -15,7 +15,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Logs statements and automatic pay-outs. */
-record DayLog(ServerLog log) implements WindowReports.Results, AutomaticPayOuts.Results {
+final class DayLog implements WindowReports.Results, AutomaticPayOuts.Results {
+  private final ServerLog log;
+
+  DayLog(ServerLog log) {
+    this.log = log;
+  }
 
   @Override
   public void written(int window, List<Written> statements) {

@@ -36,7 +36,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The latest card messages, and each authorisation from its request to its last dispute. */
-record AuthorisationPages(ClearingDay day) implements ConsolePages.Section {
+final class AuthorisationPages implements ConsolePages.Section {
   private static final int LATEST_ROWS = 200;
 
   /** Events whose names in the command's output would be ambiguous in a list. */
@@ -76,6 +76,12 @@ record AuthorisationPages(ClearingDay day) implements ConsolePages.Section {
   }
 
   private record Step(Instant time, Cell what, Cell amount, Cell detail) {}
+
+  private final ClearingDay day;
+
+  AuthorisationPages(ClearingDay day) {
+    this.day = day;
+  }
 
   @Override
   public PageContent all() {
@@ -234,10 +240,11 @@ record AuthorisationPages(ClearingDay day) implements ConsolePages.Section {
     Settled row = event.transfer();
     String transfer = row.id().equals(PublicId.NONE) ? "" : Address.of(row.id());
     String link =
-        RecordMatched.read(row)
-            .filter(record -> event.name().equals("presentment"))
-            .map(record -> Address.of(Links.SALES, record.arn()))
-            .orElse(transfer);
+        event.name().equals("presentment")
+            ? RecordMatched.read(row)
+                .map(record -> Address.of(Links.SALES, record.arn()))
+                .orElse(transfer)
+            : transfer;
     return new Step(
         row.time(),
         Cell.text(NAMES.getOrDefault(event.name(), Cell.words(event.name()))).to(link),

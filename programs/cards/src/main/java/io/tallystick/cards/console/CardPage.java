@@ -34,12 +34,18 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** A card by its token: its balance, its authorisations, and what was booked on it. */
-record CardPage(ClearingDay day) {
+final class CardPage {
   /** Transfers that are read from each of the card's two accounts. */
   private static final int HISTORY_ROWS = 2_000;
 
   private static final Set<Integer> BOOKINGS =
       Set.of(Code.CARD_STATE, Code.CARD_FUNDING, Code.CHARGE, Code.CREDIT);
+
+  private final ClearingDay day;
+
+  CardPage(ClearingDay day) {
+    this.day = day;
+  }
 
   PageContent read(String token) {
     // The text is never quoted, since it may be a card number.

@@ -32,9 +32,17 @@ import java.util.function.BiPredicate;
 /**
  * The operator's tasks. Each follows from the ledger or a stored notice, so it survives a restart.
  */
-record ClearingTasks(ClearingDay day, ClearingActions actions) {
+final class ClearingTasks {
   /** With more arbitrations, a task leads to their list. */
   private static final int DECISIONS_MAX = 2;
+
+  private final ClearingDay day;
+  private final ClearingActions actions;
+
+  ClearingTasks(ClearingDay day, ClearingActions actions) {
+    this.day = day;
+    this.actions = actions;
+  }
 
   ClearingTasks(ClearingDay day) {
     this(day, new ClearingActions(day));

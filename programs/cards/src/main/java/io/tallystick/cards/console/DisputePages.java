@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Open disputes by deadline. */
-record DisputePages(ClearingDay day) implements ConsolePages.Section {
+final class DisputePages implements ConsolePages.Section {
   private static final List<Period> PERIODS =
       List.of(
           new Period("Today", 0, 0, Tone.BAD),
@@ -25,6 +25,12 @@ record DisputePages(ClearingDay day) implements ConsolePages.Section {
           new Period("Later", 31, Long.MAX_VALUE, Tone.PLAIN));
 
   private record Period(String name, long fromDays, long toDays, Tone tone) {}
+
+  private final ClearingDay day;
+
+  DisputePages(ClearingDay day) {
+    this.day = day;
+  }
 
   @Override
   public PageContent one(String arn) {

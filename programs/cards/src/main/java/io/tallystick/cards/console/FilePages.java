@@ -17,11 +17,17 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /** Accepted files, and their rejected records. */
-record FilePages(ClearingDay day) implements ConsolePages.Section {
+final class FilePages implements ConsolePages.Section {
   /** Result files are read whole, so the list of rejects and the search have a limit. */
   static final int REJECT_DAYS = 7;
 
   private static final int BARS_MAX = 8;
+
+  private final ClearingDay day;
+
+  FilePages(ClearingDay day) {
+    this.day = day;
+  }
 
   @Override
   public PageContent all() {

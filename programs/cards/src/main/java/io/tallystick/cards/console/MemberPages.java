@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Members: positions against caps, and each one's funding, files, statements and disputes. */
-record MemberPages(ClearingDay day) implements ConsolePages.Section {
+final class MemberPages implements ConsolePages.Section {
   private static final int BARS_MAX = 8;
   private static final int ROWS = 10;
 
@@ -29,6 +29,12 @@ record MemberPages(ClearingDay day) implements ConsolePages.Section {
   private static final int WARN_PERCENT = 80;
 
   private static final int BAD_PERCENT = 95;
+
+  private final ClearingDay day;
+
+  MemberPages(ClearingDay day) {
+    this.day = day;
+  }
 
   private List<MemberPosition> read(Collection<Member> members) {
     return MemberPosition.read(day.windows().reads(), day.tables(), members);

@@ -31,7 +31,14 @@ import java.util.List;
 import java.util.Locale;
 
 /** The tasks of members in default or leaving, and of pay-outs that wait. */
-record MemberTasks(ClearingDay day, ClearingActions actions) {
+final class MemberTasks {
+  private final ClearingDay day;
+  private final ClearingActions actions;
+
+  MemberTasks(ClearingDay day, ClearingActions actions) {
+    this.day = day;
+    this.actions = actions;
+  }
 
   /** Suspensions, withheld nets, and the collateral of members that have left. */
   List<Task> all() {

@@ -25,8 +25,14 @@ import java.util.List;
 import java.util.function.Function;
 
 /** A cleared record by its ARN: its money, fees, window and disputes. */
-record SalePage(ClearingDay day) {
+final class SalePage {
   private record Leg(String what, Settled transfer) {}
+
+  private final ClearingDay day;
+
+  SalePage(ClearingDay day) {
+    this.day = day;
+  }
 
   PageContent read(String arn) {
     Sale sale = new DisputeReads(day.ledger()).sale(arn);

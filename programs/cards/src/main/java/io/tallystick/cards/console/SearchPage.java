@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /**
  * Finds what members and cardholders ask about. The text reaches the ledger only if it is no PAN.
  */
-record SearchPage(ClearingDay day, ReferenceSearch references) {
+final class SearchPage {
   private static final String HINT =
       "Search for a member, a window, a file such as ALPHA/1, an ARN, a network id, an RRN, a"
           + " card's token, a payment order's reference or an open item's id. Rejects are found for "
@@ -43,6 +43,14 @@ record SearchPage(ClearingDay day, ReferenceSearch references) {
   /** An RRN has up to 12 letters or digits, at least one of them a digit; a network id has 15. */
   private static final Pattern REFERENCE =
       Pattern.compile("(?=.*[0-9])[0-9A-Za-z]{6,12}|[0-9]{15}");
+
+  private final ClearingDay day;
+  private final ReferenceSearch references;
+
+  SearchPage(ClearingDay day, ReferenceSearch references) {
+    this.day = day;
+    this.references = references;
+  }
 
   PageContent read(String query) {
     PageContent page = new PageContent(SearchText.title(query), day.clock());

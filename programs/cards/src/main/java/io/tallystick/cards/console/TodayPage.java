@@ -18,7 +18,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The first page: the operator's tasks, and the day at a glance. */
-record TodayPage(ClearingDay day, AuthorisationCounts authorisations) {
+final class TodayPage {
+  private final ClearingDay day;
+  private final AuthorisationCounts authorisations;
+
+  TodayPage(ClearingDay day, AuthorisationCounts authorisations) {
+    this.day = day;
+    this.authorisations = authorisations;
+  }
+
   PageContent read() {
     Instant midnight = day.clock().today().atStartOfDay(day.clock().zone()).toInstant();
     List<AcceptedFile> files = day.files().since(midnight);

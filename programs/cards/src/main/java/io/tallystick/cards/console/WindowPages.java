@@ -26,9 +26,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Windows: their list, their time line, and each one's nets and funding. */
-record WindowPages(ClearingDay day) implements ConsolePages.Section {
+final class WindowPages implements ConsolePages.Section {
   private static final int LANES_MAX = 6;
   private static final int BARS_MAX = 12;
+
+  private final ClearingDay day;
+
+  WindowPages(ClearingDay day) {
+    this.day = day;
+  }
 
   @Override
   public PageContent all() {

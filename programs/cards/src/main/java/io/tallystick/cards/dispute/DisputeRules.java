@@ -144,7 +144,9 @@ public final class DisputeRules {
       return concedes ? ended(record, latest) : reasonUnknown(record);
     }
     Optional<LocalDate> ofRow =
-        row.filter(any -> concedes).map(one -> CaseState.day(before.booked()).plusDays(one.days()));
+        concedes
+            ? row.map(one -> CaseState.day(before.booked()).plusDays(one.days()))
+            : Optional.empty();
     return Stream.concat(before.lastDay().stream(), ofRow.stream())
         .min(Comparator.naturalOrder())
         .flatMap(last -> refuseLate(record, last))

@@ -101,7 +101,7 @@ public final class WindowClosing {
       List<RowResult> results = ledger.submit(Ops.chain(List.of(once, mark(window, who)))).join();
       if (results.get(0).isSettled()) {
         netEarlier();
-        return Optional.of(window).filter(any -> results.get(0).isCreated());
+        return results.get(0).isCreated() ? Optional.of(window) : Optional.empty();
       }
       if (reads.mark(window).isEmpty()) {
         throw Answers.refused(results);

@@ -60,8 +60,10 @@ final class FailureAfterBooking extends Exception {
               REPEAT + " A new reference would pay twice.",
               failure));
     }
+    if (!isBooked) {
+      return Optional.empty();
+    }
     return fileFailure(failure)
-        .filter(any -> isBooked)
         .map(
             cause ->
                 new FailureAfterBooking(

@@ -12,12 +12,8 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Set;
 
-/**
- * Reports a program's failure in one line, as its log does.
- *
- * @param program its name, which begins the line
- */
-public record ProgramFailures(String program) implements FailureReport {
+/** Reports a program's failure in one line, as its log does. */
+public final class ProgramFailures implements FailureReport {
   private static final int MIB_SHIFT = 20;
 
   /** Not every repeat is offered: that of {@code window close} may close the next window. */
@@ -27,6 +23,15 @@ public record ProgramFailures(String program) implements FailureReport {
   /** Their messages say as much as the code. */
   private static final Set<String> FILE_CODES =
       Set.of(Failure.FILE_NOT_FOUND, Failure.FILE_NOT_ACCESSIBLE, Failure.IO_FAILED);
+
+  private final String program;
+
+  /**
+   * @param program its name, which begins the line
+   */
+  public ProgramFailures(String program) {
+    this.program = program;
+  }
 
   @Override
   public Failure explain(Throwable thrown) {

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /**
  * Passes a tab's requests about approvals to the ledger, with the tab's own signature and no other.
  */
-record ApprovalForwarding(ApiClient ledger) {
+final class ApprovalForwarding {
   static final String PREFIX = "/v1/";
 
   private static final String CONTROL = "/v1/accounts/" + Ops.CONTROL;
@@ -30,6 +30,12 @@ record ApprovalForwarding(ApiClient ledger) {
 
   /** Below the 15 s after which a page gives up. */
   private static final Duration TIMEOUT = Duration.ofSeconds(12);
+
+  private final ApiClient ledger;
+
+  ApprovalForwarding(ApiClient ledger) {
+    this.ledger = ledger;
+  }
 
   /**
    * Returns the ledger's response.

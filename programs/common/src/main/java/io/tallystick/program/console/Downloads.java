@@ -19,10 +19,8 @@ import java.util.regex.Pattern;
 /**
  * Statements and result files that readers of the pages can save. Members may be able to write to
  * their folders, so links are never followed.
- *
- * @param root has a folder for each member
  */
-public record Downloads(Path root) {
+public final class Downloads {
   private static final long BYTES_MAX = 512L << 20;
   private static final int ROWS = 10;
 
@@ -34,6 +32,15 @@ public record Downloads(Path root) {
       Pattern.compile("[^./\\\\\\p{Cc}][^/\\\\\\p{Cc}]*\\.(csv|xml|result|refused|disputes)");
 
   private record Entry(Cell link, long bytes, Instant written) {}
+
+  private final Path root;
+
+  /**
+   * @param root has a folder for each member
+   */
+  public Downloads(Path root) {
+    this.root = root;
+  }
 
   /** A link that saves a file. */
   public Cell link(String folder, String file) {

@@ -17,7 +17,10 @@ public enum PaymentOutcome {
     if (first.isWaiting()) {
       return Optional.of(WAITING);
     }
-    return Optional.of(first.isCreated() ? DONE : DONE_BEFORE).filter(any -> first.isSettled());
+    if (!first.isSettled()) {
+      return Optional.empty();
+    }
+    return Optional.of(first.isCreated() ? DONE : DONE_BEFORE);
   }
 
   public boolean isWaiting() {

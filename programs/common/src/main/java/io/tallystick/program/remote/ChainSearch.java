@@ -17,8 +17,16 @@ import java.util.function.Consumer;
  * Merges the searches of several ledgers into chains, without a request for any one of them. The
  * rows of a chain have consecutive timestamps, and all but the last are linked.
  */
-record ChainSearch(LedgerClient client, Authorship authorship) {
+final class ChainSearch {
   private record Head(SettledTransfer row, Iterator<SettledTransfer> older) {}
+
+  private final LedgerClient client;
+  private final Authorship authorship;
+
+  ChainSearch(LedgerClient client, Authorship authorship) {
+    this.client = client;
+    this.authorship = authorship;
+  }
 
   /** See {@link Ledger#chains}. */
   void forEach(List<String> ledgers, TransferQuery period, Consumer<List<ChainRow>> each) {

@@ -124,7 +124,7 @@ final class OwnAccounts {
                 row -> row.result().equals(AccountResult.EXISTS_WITH_DIFFERENT_FLAGS.wireName()));
     // Without the restriction the request compares the other flags.
     List<RowResult> results =
-        restricted.filter(any -> !hasOlder).orElseGet(() -> client.createAccounts(rows));
+        restricted.isEmpty() || hasOlder ? client.createAccounts(rows) : restricted.get();
     for (int row = 0; row < rows.size(); row++) {
       if (!results.get(row).isSettled()) {
         throw TallystickException.of(

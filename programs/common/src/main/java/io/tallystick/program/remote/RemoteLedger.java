@@ -187,7 +187,9 @@ public final class RemoteLedger implements Ledger {
     }
     OptionalLong confirmedNs =
         state.isConfirmed() ? OptionalLong.of(state.confirmedNs()) : OptionalLong.empty();
-    return Optional.of(new Restore(state.epoch(), confirmedNs)).filter(any -> state.epoch() > 0);
+    return state.epoch() > 0
+        ? Optional.of(new Restore(state.epoch(), confirmedNs))
+        : Optional.empty();
   }
 
   @Override

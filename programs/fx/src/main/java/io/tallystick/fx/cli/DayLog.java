@@ -17,7 +17,15 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 
 /** Logs the scheduled day. */
-record DayLog(ServerLog log, Amounts amounts) implements DayEvents {
+final class DayLog implements DayEvents {
+  private final ServerLog log;
+  private final Amounts amounts;
+
+  DayLog(ServerLog log, Amounts amounts) {
+    this.log = log;
+    this.amounts = amounts;
+  }
+
   @Override
   public void opened(LocalDate valueDate) {
     log.log("value date " + valueDate + " is open", event("opened", valueDate));

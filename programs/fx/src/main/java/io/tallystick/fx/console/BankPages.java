@@ -28,8 +28,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Member banks, and each one's dues, balances, risk tests and trades. */
-record BankPages(DeskDay day) implements ConsolePages.Section {
+final class BankPages implements ConsolePages.Section {
   private static final int ROWS = 10;
+
+  private final DeskDay day;
+
+  BankPages(DeskDay day) {
+    this.day = day;
+  }
 
   @Override
   public PageContent all() {

@@ -14,7 +14,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The counterparties of a bank's own desk, and the day with each of them. */
-record CounterpartyPages(OwnDay own) implements ConsolePages.Section {
+final class CounterpartyPages implements ConsolePages.Section {
+  private final OwnDay own;
+
+  CounterpartyPages(OwnDay own) {
+    this.own = own;
+  }
+
   @Override
   public PageContent all() {
     return new PageContent("Counterparties", own.clock()).row(table(own.counterparties()));

@@ -32,7 +32,17 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /** The buttons of the next steps after a bank's default. */
-record DefaultActions(DeskDay day, DeskActions actions, Defaulter defaulter) {
+final class DefaultActions {
+  private final DeskDay day;
+  private final DeskActions actions;
+  private final Defaulter defaulter;
+
+  DefaultActions(DeskDay day, DeskActions actions, Defaulter defaulter) {
+    this.day = day;
+    this.actions = actions;
+    this.defaulter = defaulter;
+  }
+
   Task add(Task task, Step step) {
     String label = step.label();
     return switch (step.kind()) {

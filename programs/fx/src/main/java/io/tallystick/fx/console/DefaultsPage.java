@@ -17,7 +17,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Banks in default with the next step for each, loss shares, and what the others can be paid. */
-record DefaultsPage(DeskDay day) {
+final class DefaultsPage {
+  private final DeskDay day;
+
+  DefaultsPage(DeskDay day) {
+    this.day = day;
+  }
+
   PageContent read() {
     List<Task> tasks =
         new ArrayList<>(

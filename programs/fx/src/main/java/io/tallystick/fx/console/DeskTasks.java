@@ -36,12 +36,20 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /** The desk's tasks. Each follows from the ledger, so it survives a restart. */
-record DeskTasks(DeskDay day, DeskActions actions) {
+final class DeskTasks {
   /** With more unmatched trades, their pages have the steps. */
   private static final int UNMATCHED_MAX = 4;
 
   /** Named in the title of a task. */
   private static final int AMOUNTS_MAX = 2;
+
+  private final DeskDay day;
+  private final DeskActions actions;
+
+  DeskTasks(DeskDay day, DeskActions actions) {
+    this.day = day;
+    this.actions = actions;
+  }
 
   DeskTasks(DeskDay day) {
     this(day, new DeskActions(day));

@@ -14,8 +14,14 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Dues and payments by bank and currency, their deadlines, and gross against net. */
-record FundingPages(DeskDay day) {
+final class FundingPages {
   private record Netted(LocalDate date, Saving saving) {}
+
+  private final DeskDay day;
+
+  FundingPages(DeskDay day) {
+    this.day = day;
+  }
 
   PageContent all() {
     List<Netted> netted = new ArrayList<>();

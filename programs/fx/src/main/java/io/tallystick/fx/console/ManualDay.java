@@ -22,12 +22,20 @@ import java.util.function.Predicate;
  * Without the table {@code day}, an operator opens and closes value dates, and pays out. With it,
  * an operator opens only those that the server has missed.
  */
-record ManualDay(DeskDay day, DeskActions actions) {
+final class ManualDay {
   private static final String CAUSE =
       "The table day is not loaded, so the server does not do this.";
 
   /** Further pay-outs are offered as these are made. */
   private static final int PAY_OUTS_MAX = 8;
+
+  private final DeskDay day;
+  private final DeskActions actions;
+
+  ManualDay(DeskDay day, DeskActions actions) {
+    this.day = day;
+    this.actions = actions;
+  }
 
   List<Task> tasks() {
     LocalDate today = day.desk().today();

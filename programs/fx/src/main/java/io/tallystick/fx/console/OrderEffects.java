@@ -21,7 +21,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** An order in a default is approved as a note. This states the money behind it, in sentences. */
-record OrderEffects(DeskDay day) {
+final class OrderEffects {
+  private final DeskDay day;
+
+  OrderEffects(DeskDay day) {
+    this.day = day;
+  }
+
   /** For the second person. */
   List<RequestRemark> remarks(List<WaitingRow> waiting) {
     List<RequestRemark> remarks = new ArrayList<>();

@@ -24,12 +24,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * The figures of a bank's own desk.
- *
- * @param isWanted selects counterparties by their id
- */
-record OwnTables(OwnDay own, Predicate<String> isWanted) {
+/** The figures of a bank's own desk. */
+final class OwnTables {
   private static final int ROWS = 10;
 
   private static final Set<String> OF_CONFIRMATIONS =
@@ -44,6 +40,17 @@ record OwnTables(OwnDay own, Predicate<String> isWanted) {
   private record Payment(NetPosition net, Amount amount, Instant cutOff, String state) {}
 
   record Overdue(Fixing fixing, Leg leg) {}
+
+  private final OwnDay own;
+  private final Predicate<String> isWanted;
+
+  /**
+   * @param isWanted selects counterparties by their id
+   */
+  OwnTables(OwnDay own, Predicate<String> isWanted) {
+    this.own = own;
+    this.isWanted = isWanted;
+  }
 
   List<BilateralTask> unconfirmedTrades() {
     return own.tasks().stream()

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The tasks of a bank's own desk, with their buttons. */
-record OwnTasks(OwnDay own, DeskActions actions) {
+final class OwnTasks {
   /** Of one kind. Further ones share a task, so that a busy day cannot fill the page. */
   private static final int ON_FIRST_PAGE_MAX = 3;
 
@@ -24,6 +24,14 @@ record OwnTasks(OwnDay own, DeskActions actions) {
 
   /** A task whose cut-off is further away is only a notice. */
   private static final Duration SOON = Duration.ofDays(1);
+
+  private final OwnDay own;
+  private final DeskActions actions;
+
+  OwnTasks(OwnDay own, DeskActions actions) {
+    this.own = own;
+    this.actions = actions;
+  }
 
   OwnTasks(OwnDay own) {
     this(own, new DeskActions(own.day()));

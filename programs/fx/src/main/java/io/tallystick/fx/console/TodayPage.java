@@ -11,8 +11,14 @@ import java.time.LocalDate;
 import java.util.EnumSet;
 
 /** The first page: the desk's tasks, and its value date at a glance. */
-record TodayPage(DeskDay day) {
+final class TodayPage {
   private static final int ROWS = 8;
+
+  private final DeskDay day;
+
+  TodayPage(DeskDay day) {
+    this.day = day;
+  }
 
   PageContent read() {
     LocalDate date = day.valueDate();

@@ -26,8 +26,14 @@ import java.util.List;
 import java.util.Optional;
 
 /** One side of a trade: its state and the reason for it, its terms, and both legs. */
-record TradePage(DeskDay day) {
+final class TradePage {
   private record Leg(String payer, String payee, Cell amount, Optional<Settled> transfer) {}
+
+  private final DeskDay day;
+
+  TradePage(DeskDay day) {
+    this.day = day;
+  }
 
   PageContent read(String label) {
     TradeView view = day.find(label).orElseThrow(() -> ConsolePage.notFound("trade " + label));
@@ -115,14 +121,14 @@ record TradePage(DeskDay day) {
                 trade.party(),
                 trade.counterparty(),
                 day.money(trade.paidAmount(), trade.paidCurrency()),
-                own.filter(any -> isSettled).flatMap(id -> leg(id, trade.paidCurrency()))),
+                isSettled ? own.flatMap(id -> leg(id, trade.paidCurrency())) : Optional.empty()),
             new Leg(
                 trade.counterparty(),
                 trade.party(),
                 day.money(view.receives(), trade.receivedCurrency()),
-                view.match()
-                    .filter(any -> isSettled)
-                    .flatMap(id -> leg(id, trade.receivedCurrency()))));
+                isSettled
+                    ? view.match().flatMap(id -> leg(id, trade.receivedCurrency()))
+                    : Optional.empty()));
     Cell state = isSettled ? Cell.badge("paid", Tone.GOOD) : Cell.badge("not paid", Tone.PLAIN);
     return new Table<>("legs", "Legs", legs)
         .text("Payer", leg -> Links.bank(leg.payer()))

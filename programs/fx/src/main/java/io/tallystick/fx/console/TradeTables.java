@@ -31,9 +31,15 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Lists of trades: all, those that wait, and the unmatched beside their likely counterparts. */
-record TradeTables(DeskDay day) {
+final class TradeTables {
   /** Trades that one test of one bank holds. */
   private record Cause(String bank, String test, String currency) {}
+
+  private final DeskDay day;
+
+  TradeTables(DeskDay day) {
+    this.day = day;
+  }
 
   static List<TradeView> newestFirst(TradeBook book) {
     List<TradeView> all = new ArrayList<>(book.trades().toList());

@@ -22,13 +22,28 @@ import java.util.stream.Stream;
  * reports banks that are short. Such a bank keeps the date open; repeat the close once it has paid
  * or is suspended. Closing a closed date returns its failed trades again.
  */
-public record DayClosing(
-    History history,
-    PastTrades past,
-    TradeDesk trades,
-    Settlement settlement,
-    ValueDays days,
-    DefaultProcedure defaults) {
+public final class DayClosing {
+  private final History history;
+  private final PastTrades past;
+  private final TradeDesk trades;
+  private final Settlement settlement;
+  private final ValueDays days;
+  private final DefaultProcedure defaults;
+
+  public DayClosing(
+      History history,
+      PastTrades past,
+      TradeDesk trades,
+      Settlement settlement,
+      ValueDays days,
+      DefaultProcedure defaults) {
+    this.history = history;
+    this.past = past;
+    this.trades = trades;
+    this.settlement = settlement;
+    this.days = days;
+    this.defaults = defaults;
+  }
 
   public DayClose close(LocalDate valueDate, Supplier<Schedule> schedule) {
     if (days.isClosed(valueDate)) {

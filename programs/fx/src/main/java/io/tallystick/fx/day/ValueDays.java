@@ -12,7 +12,15 @@ import java.util.List;
 import java.util.Optional;
 
 /** Opens and closes value dates. Each change is a step on the ledger. */
-public record ValueDays(Turns turns, Steps steps) {
+public final class ValueDays {
+  private final Turns turns;
+  private final Steps steps;
+
+  public ValueDays(Turns turns, Steps steps) {
+    this.turns = turns;
+    this.steps = steps;
+  }
+
   /** Opens a value date for settlement; does nothing if it is open. */
   public void open(LocalDate valueDate, LocalDate today) {
     if (valueDate.isAfter(today)) {

@@ -11,7 +11,13 @@ import java.util.Set;
  * Finds short banks whose pay-in is overdue. It needs no record of a close, so it also covers
  * reversed pay-ins, and dates that an earlier release left open.
  */
-record Arrears(DefaultContext desk) {
+final class Arrears {
+  private final DefaultContext desk;
+
+  Arrears(DefaultContext desk) {
+    this.desk = desk;
+  }
+
   /** Those of the banks that are overdue. Reads nothing unless one of them is short. */
   List<String> among(List<String> banks, Positions positions) {
     List<String> shorts = banks.stream().filter(bank -> desk.isShort(positions, bank)).toList();

@@ -19,7 +19,12 @@ import java.util.List;
 import java.util.Set;
 
 /** What the close of a value date does about loss shares and short banks. Books nothing. */
-record CloseRules(DefaultContext desk) {
+final class CloseRules {
+  private final DefaultContext desk;
+
+  CloseRules(DefaultContext desk) {
+    this.desk = desk;
+  }
 
   /** Collects the loss shares that are due. What a member lacks becomes its debt. */
   Entries collection(LocalDate valueDate) {

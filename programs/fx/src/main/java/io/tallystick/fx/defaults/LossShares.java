@@ -22,8 +22,16 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** Who bears how much of a defaulter's loss, in minor units. Books nothing. */
-record LossShares(DefaultContext desk, PastTrades past) {
+final class LossShares {
   private static final String DOLLAR = "USD";
+
+  private final DefaultContext desk;
+  private final PastTrades past;
+
+  LossShares(DefaultContext desk, PastTrades past) {
+    this.desk = desk;
+    this.past = past;
+  }
 
   /** Suspended banks take no share: theirs would come back as another loss, without end. */
   SortedMap<String, Long> of(String bank, long amount) {

@@ -36,7 +36,14 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Checks an order against the present balances, and derives its transfers. Books nothing. */
-record OrderRules(DefaultContext desk, LossShares shares) {
+final class OrderRules {
+  private final DefaultContext desk;
+  private final LossShares shares;
+
+  OrderRules(DefaultContext desk, LossShares shares) {
+    this.desk = desk;
+    this.shares = shares;
+  }
 
   /** The transfers that carry out an order; throws its refusal. */
   Entries entries(DefaultOrder order) {

@@ -14,8 +14,14 @@ import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /** Reads members' positions at earlier times, which are in nanoseconds since 1970. */
-record PastPositions(DefaultContext desk) {
+final class PastPositions {
   private static final int PAGE_ROWS = 256;
+
+  private final DefaultContext desk;
+
+  PastPositions(DefaultContext desk) {
+    this.desk = desk;
+  }
 
   /** Minor units, as in {@link io.tallystick.fx.position.Positions}. */
   long of(String member, String currency, long atNs) {

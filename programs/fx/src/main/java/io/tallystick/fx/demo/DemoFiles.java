@@ -10,7 +10,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Writes the file of trades that each bank submits. */
-record DemoFiles(Path folder, TradeCells cells) {
+final class DemoFiles {
+  private final Path folder;
+  private final TradeCells cells;
+
+  DemoFiles(Path folder, TradeCells cells) {
+    this.folder = folder;
+    this.cells = cells;
+  }
 
   Path write(String bank, List<Trade> trades) throws IOException {
     Files.createDirectories(folder);

@@ -13,13 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/**
- * Trades of one value date as captured by both banks, with occasional errors on one side.
- *
- * @param random equal seeds give equal trades
- * @param run distinguishes the trade ids of several runs
- */
-record DemoTrades(RandomGenerator random, LocalDate tradeDate, LocalDate valueDate, String run) {
+/** Trades of one value date as captured by both banks, with occasional errors on one side. */
+final class DemoTrades {
   /** One deal in this many has an error: a different amount, date or side, or only one side. */
   private static final int DEALS_FOR_A_SLIP = 1_250;
 
@@ -31,6 +26,22 @@ record DemoTrades(RandomGenerator random, LocalDate tradeDate, LocalDate valueDa
 
   private static final int THOUSANDS_MAX = 4_000;
   private static final int UNITS_OF_A_THOUSAND = 1_000;
+
+  private final RandomGenerator random;
+  private final LocalDate tradeDate;
+  private final LocalDate valueDate;
+  private final String run;
+
+  /**
+   * @param random equal seeds give equal trades
+   * @param run distinguishes the trade ids of several runs
+   */
+  DemoTrades(RandomGenerator random, LocalDate tradeDate, LocalDate valueDate, String run) {
+    this.random = random;
+    this.tradeDate = tradeDate;
+    this.valueDate = valueDate;
+    this.run = run;
+  }
 
   /** Generates trades, two per deal. */
   List<Trade> make(int count) {

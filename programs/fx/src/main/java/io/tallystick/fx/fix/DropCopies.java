@@ -280,7 +280,9 @@ final class DropCopies {
                     .filter(party -> party.first(PartyRole.FIELD).equals(role))
                     .map(party -> party.first(PartyID.FIELD)),
                 leg.all(ContraBroker.FIELD).stream(),
-                leg.all(Issuer.FIELD).stream().filter(any -> !leg.isNothing(PRODUCT_TYPE)),
+                leg.isNothing(PRODUCT_TYPE)
+                    ? Stream.<String>empty()
+                    : leg.all(Issuer.FIELD).stream(),
                 dialect.counterparty().stream())
             .flatMap(names -> names)
             .findFirst()

@@ -13,7 +13,15 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
 /** Trusts one certificate while it is valid, whoever issued it. */
-record PinnedCertificate(String fingerprint, InstantSource clock) implements X509TrustManager {
+final class PinnedCertificate implements X509TrustManager {
+  private final String fingerprint;
+  private final InstantSource clock;
+
+  PinnedCertificate(String fingerprint, InstantSource clock) {
+    this.fingerprint = fingerprint;
+    this.clock = clock;
+  }
+
   /** For connections that present these keys and trust this certificate. */
   SSLContext context(List<KeyManager> keys) throws GeneralSecurityException {
     SSLContext tls = SSLContext.getInstance("TLS");

@@ -205,11 +205,12 @@ final class ReportReader {
     TradeMessage cancellation =
         rows.message(Action.CANCEL, reference, names.replaces, column -> session.member())
             .delivered(delivery(Action.CANCEL, report, report, statedPair(report), isOtherProduct));
+    Optional<Legs> legs = legs(report);
     // The amounts of a whole swap need not be those of either leg.
-    return legs(report)
-        .filter(any -> !SwapLegs.isSwap(report))
-        .map(cancellation::cancelling)
-        .orElse(cancellation);
+    if (legs.isEmpty() || SwapLegs.isSwap(report)) {
+      return cancellation;
+    }
+    return cancellation.cancelling(legs.get());
   }
 
   private TradeMessage swap(

@@ -6,7 +6,15 @@ import quickfix.Log;
 /**
  * Passes on a session's errors, without the messages that they quote, which may hold a password.
  */
-record SessionLog(FixSession config, FixEvents events) implements Log {
+final class SessionLog implements Log {
+  private final FixSession config;
+  private final FixEvents events;
+
+  SessionLog(FixSession config, FixEvents events) {
+    this.config = config;
+    this.events = events;
+  }
+
   @Override
   public void onErrorEvent(String text) {
     String line = text.lines().findFirst().orElse("");

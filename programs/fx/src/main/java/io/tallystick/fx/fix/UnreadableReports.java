@@ -45,10 +45,11 @@ final class UnreadableReports {
   static String screen(Session session, String text) {
     boolean isDropCopy =
         MsgType.EXECUTION_REPORT.equals(MessageUtils.getStringField(text, MsgType.FIELD));
-    return (isDropCopy ? fault(session, text) : Optional.<String>empty())
-        .filter(any -> Connections.sequence(text) > 0 && isIntact(text))
-        .map(fault -> wrapped(session.getSessionID(), text, fault))
-        .orElse(text);
+    Optional<String> fault = isDropCopy ? fault(session, text) : Optional.empty();
+    if (fault.isEmpty() || Connections.sequence(text) <= 0 || !isIntact(text)) {
+      return text;
+    }
+    return wrapped(session.getSessionID(), text, fault.get());
   }
 
   /** Empty unless the report is a wrapper. */
@@ -84,7 +85,7 @@ final class UnreadableReports {
               && header
                   .getUtcTimeStamp(OrigSendingTime.FIELD)
                   .isAfter(header.getUtcTimeStamp(SendingTime.FIELD));
-      return Optional.of("tag 122 is later than tag 52").filter(any -> isResentTooEarly);
+      return isResentTooEarly ? Optional.of("tag 122 is later than tag 52") : Optional.empty();
     } catch (FieldNotFound e) {
       return Optional.of("its header lacks tag " + e.field);
     } catch (InvalidMessage | RuntimeException e) {

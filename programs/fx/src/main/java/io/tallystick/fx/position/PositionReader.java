@@ -10,8 +10,32 @@ import java.time.InstantSource;
 import java.util.function.ToLongFunction;
 
 /** Reads all members' balances, valued at current rates. */
-public record PositionReader(Ledger ledger, DeskTables tables, Scales scales, InstantSource clock) {
+public final class PositionReader {
   private static final long NANOS_PER_SECOND = 1_000_000_000;
+
+  private final Ledger ledger;
+  private final DeskTables tables;
+  private final Scales scales;
+  private final InstantSource clock;
+
+  public PositionReader(Ledger ledger, DeskTables tables, Scales scales, InstantSource clock) {
+    this.ledger = ledger;
+    this.tables = tables;
+    this.scales = scales;
+    this.clock = clock;
+  }
+
+  public Ledger ledger() {
+    return ledger;
+  }
+
+  public DeskTables tables() {
+    return tables;
+  }
+
+  public Scales scales() {
+    return scales;
+  }
 
   /** Current posted balances. A report that also shows trades uses {@link BookPositions}. */
   public Positions posted() {

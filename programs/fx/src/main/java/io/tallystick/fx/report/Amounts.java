@@ -5,8 +5,14 @@ import io.tallystick.program.cli.Money;
 import java.math.BigDecimal;
 
 /** Formats amounts for people, with thousands separators and the ledger's decimal places. */
-public record Amounts(Scales scales) {
+public final class Amounts {
   private static final int CENTS_PLACES = 2;
+
+  private final Scales scales;
+
+  public Amounts(Scales scales) {
+    this.scales = scales;
+  }
 
   /** An amount of a currency. */
   public String of(long minor, String currency) {

@@ -28,7 +28,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The listings of a bank's own desk. Amounts are positive if the bank receives them. */
-public record BilateralView(BilateralDesk desk) {
+public final class BilateralView {
   private static final int TRADES_SHOWN = 4;
 
   /** One currency of a net. */
@@ -36,6 +36,12 @@ public record BilateralView(BilateralDesk desk) {
 
   /** A trade's share of a net. */
   private record Part(String trade, @Minor long amount) {}
+
+  private final BilateralDesk desk;
+
+  public BilateralView(BilateralDesk desk) {
+    this.desk = desk;
+  }
 
   private static List<NetLine> lines(NetPosition net, Scales scales) {
     Map<String, List<Part>> parts = new HashMap<>();

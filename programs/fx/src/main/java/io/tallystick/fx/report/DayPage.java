@@ -29,12 +29,21 @@ import java.util.stream.Stream;
 /**
  * HTML report of a value date: funding by bank, failed trades, funding over the day, gross against
  * net, and which banks wait for others.
- *
- * @param zone of its hours
  */
-public record DayPage(Amounts amounts, ZoneId zone) {
+public final class DayPage {
   private static final double PERCENT_MAX = 100;
   private static final double PERCENT_STEP = 20;
+
+  private final Amounts amounts;
+  private final ZoneId zone;
+
+  /**
+   * @param zone of its hours
+   */
+  public DayPage(Amounts amounts, ZoneId zone) {
+    this.amounts = amounts;
+    this.zone = zone;
+  }
 
   /** Writes the report as an HTML file. */
   public Path write(Path file, DayFigures day, List<LongBalance> keptBack) throws IOException {

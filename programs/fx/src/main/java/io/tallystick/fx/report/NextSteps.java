@@ -11,12 +11,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * What an operator can do next about a bank in default.
- *
- * @param fx turns the words after {@code fx} into the arguments of {@code ./tallystick}
- */
-public record NextSteps(Amounts amounts, Function<String[], List<String>> fx) {
+/** What an operator can do next about a bank in default. */
+public final class NextSteps {
   /**
    * @param label when or why to run it
    * @param words the arguments of {@code ./tallystick}, without placeholders
@@ -34,6 +30,17 @@ public record NextSteps(Amounts amounts, Function<String[], List<String>> fx) {
     FUND_PROVIDER,
     SHARE_LOSS,
     WRITE_OFF
+  }
+
+  private final Amounts amounts;
+  private final Function<String[], List<String>> fx;
+
+  /**
+   * @param fx turns the words after {@code fx} into the arguments of {@code ./tallystick}
+   */
+  public NextSteps(Amounts amounts, Function<String[], List<String>> fx) {
+    this.amounts = amounts;
+    this.fx = fx;
   }
 
   /** Such as "D is suspended, and owes HKD 6,000.00". */

@@ -6,7 +6,13 @@ import io.tallystick.fx.risk.Room;
 import io.tallystick.program.cli.Listing;
 
 /** Formats a bank's three risk tests with the headroom under each limit. */
-public record RiskView(Amounts amounts) {
+public final class RiskView {
+  private final Amounts amounts;
+
+  public RiskView(Amounts amounts) {
+    this.amounts = amounts;
+  }
+
   /** Headroom in minor units, in US cents for the two aggregate tests; negative if a test fails. */
   public Listing<Room> tests(RiskReport report) {
     return Listing.of(report.rooms(), (room, minor) -> text(room))

@@ -9,7 +9,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Formats net positions, dues and savings for people. */
-public record ScheduleView(Amounts amounts) {
+public final class ScheduleView {
+  private final Amounts amounts;
+
+  public ScheduleView(Amounts amounts) {
+    this.amounts = amounts;
+  }
+
   /**
    * One row for each member, currency and value date.
    *

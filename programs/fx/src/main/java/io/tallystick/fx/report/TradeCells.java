@@ -15,9 +15,15 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Formats a trade as cells, in the order of {@link TradeRow#COLUMNS}. */
-public record TradeCells(Scales scales) {
+public final class TradeCells {
   /** Columns that follow those of earlier releases. */
   public static final List<String> ORIGIN_COLUMNS = List.of("action", "replaces", "reference");
+
+  private final Scales scales;
+
+  public TradeCells(Scales scales) {
+    this.scales = scales;
+  }
 
   /** Cells by column. Captured again, they yield the same trade. */
   public Map<String, String> of(Trade trade) {

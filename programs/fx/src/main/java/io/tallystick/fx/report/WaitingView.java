@@ -13,8 +13,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Formats waiting trades with the bank that they wait for and the amount that it has to pay in. */
-public record WaitingView(Amounts amounts) {
+public final class WaitingView {
   private static final int SHOWN = 20;
+
+  private final Amounts amounts;
+
+  public WaitingView(Amounts amounts) {
+    this.amounts = amounts;
+  }
 
   /** Summary of a settlement run in one line. Both sides of a trade count as one. */
   public String text(SettlementRun run) {

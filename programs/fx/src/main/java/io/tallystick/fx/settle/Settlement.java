@@ -97,7 +97,7 @@ public final class Settlement {
                 history.taken(),
                 history.book().size(),
                 run.positions,
-                Optional.of(result).filter(any -> isConclusive)));
+                isConclusive ? Optional.of(result) : Optional.empty()));
     return result;
   }
 

@@ -30,12 +30,23 @@ import java.util.Optional;
  * Puts tables in force and aligns the short limits on the ledger with them. Where limits change,
  * both are subject to approval. With import approval on, one request covers the whole change.
  */
-public record TableLoading(
-    History history, Steps steps, PositionReader balances, SharedTables shared) {
+public final class TableLoading {
   /** Code of a limit below the bank's current short position. */
   public static final String LIMIT_IN_USE = "limit_in_use";
 
   private static final String WHAT = "new limits";
+
+  private final History history;
+  private final Steps steps;
+  private final PositionReader balances;
+  private final SharedTables shared;
+
+  public TableLoading(History history, Steps steps, PositionReader balances, SharedTables shared) {
+    this.history = history;
+    this.steps = steps;
+    this.balances = balances;
+    this.shared = shared;
+  }
 
   /**
    * Applies the differences. Members and currencies with balances or open trades cannot be removed.

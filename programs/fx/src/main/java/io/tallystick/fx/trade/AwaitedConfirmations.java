@@ -62,7 +62,8 @@ public final class AwaitedConfirmations {
     }
 
     Optional<Trade> version(Trade stated) {
-      return Stream.concat(Stream.of(side.trade()), versions.stream().filter(any -> !isStated))
+      Stream<Trade> earlier = isStated ? Stream.empty() : versions.stream();
+      return Stream.concat(Stream.of(side.trade()), earlier)
           .filter(version -> MatchKey.areEqual(version, stated))
           .findFirst();
     }
@@ -153,20 +154,16 @@ public final class AwaitedConfirmations {
     if (book.amendments().reference(message.id()).isPresent()) {
       return TradeMessage.of(Action.DUPLICATE, reference, "", stated);
     }
-    return awaiting(stated)
-        .findFirst()
-        .map(
-            one ->
-                one.version(stated)
-                    .filter(any -> !one.side.change().isRequested())
-                    .map(
-                        same ->
-                            TradeMessage.of(Action.DUPLICATE, reference, same.reference(), stated))
-                    .orElseGet(
-                        () ->
-                            TradeMessage.of(
-                                Action.AMEND, reference, one.side.trade().reference(), stated)))
-        .orElse(message);
+    Optional<Affirmed> awaited = awaiting(stated).findFirst();
+    if (awaited.isEmpty()) {
+      return message;
+    }
+    TradeView side = awaited.get().side;
+    Optional<Trade> same = awaited.get().version(stated);
+    if (same.isPresent() && !side.change().isRequested()) {
+      return TradeMessage.of(Action.DUPLICATE, reference, same.get().reference(), stated);
+    }
+    return TradeMessage.of(Action.AMEND, reference, side.trade().reference(), stated);
   }
 
   /** The affirmed side whose terms a corrected confirmation states. */

@@ -83,6 +83,6 @@ public record Change(
 
   /** The replacement of the bank's earlier request. */
   public Optional<TradeId> withdrawn() {
-    return standing.change().replacement().filter(any -> isRequest);
+    return isRequest ? standing.change().replacement() : Optional.empty();
   }
 }

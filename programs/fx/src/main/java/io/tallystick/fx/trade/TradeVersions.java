@@ -73,10 +73,12 @@ public final class TradeVersions {
 
   /** The version that a replacement named, if the replacement ended without taking its place. */
   public Optional<TradeView> keptInsteadOf(TradeView replacement) {
+    if (!replacement.state().isEnd()) {
+      return Optional.empty();
+    }
     return replacement
         .trade()
         .replaces()
-        .filter(any -> replacement.state().isEnd())
         .flatMap(trades)
         .filter(old -> !old.change().successor().equals(Optional.of(replacement.id())));
   }

@@ -33,7 +33,9 @@ final class SimulatedGateway {
   }
 
   void restart(boolean withSnapshot) {
-    desk.filter(any -> withSnapshot).ifPresent(Desk::save);
+    if (withSnapshot) {
+      desk.ifPresent(Desk::save);
+    }
     desk = Optional.empty();
   }
 

@@ -140,7 +140,9 @@ class VenueSessionTest extends ApplicationAdapter implements FixEvents {
         Optional.empty(),
         Optional.empty(),
         new FixSession.Link(
-            isFix5, Optional.of("127.0.0.1").filter(any -> deskConnects), Optional.of("A-DROP")));
+            isFix5,
+            deskConnects ? Optional.of("127.0.0.1") : Optional.empty(),
+            Optional.of("A-DROP")));
   }
 
   private static SessionID venueId(FixSession row) {

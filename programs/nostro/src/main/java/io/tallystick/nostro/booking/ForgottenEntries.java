@@ -152,7 +152,7 @@ final class ForgottenEntries {
         isDebit
             ? !trace.names().isEmpty() || !trace.references().isEmpty()
             : !known.isEmpty() || payOuts.traces().reverts(trace);
-    return Optional.of(trace).filter(any -> isTrace);
+    return isTrace ? Optional.of(trace) : Optional.empty();
   }
 
   private Optional<Restore> update() {

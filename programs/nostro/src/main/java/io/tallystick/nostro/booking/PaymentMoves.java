@@ -15,7 +15,15 @@ import java.time.LocalDate;
  * Adds the rows that move a booked payment to a batch. Each {@code number} identifies the entry of
  * the load that a refusal is attributed to.
  */
-record PaymentMoves(EntryBatch batch, MoneyRows moneyRows) {
+final class PaymentMoves {
+  private final EntryBatch batch;
+  private final MoneyRows moneyRows;
+
+  PaymentMoves(EntryBatch batch, MoneyRows moneyRows) {
+    this.batch = batch;
+    this.moneyRows = moneyRows;
+  }
+
   /** Stands for the entry's number where a payment moves without an entry of this load. */
   static long number(BankPayment payment) {
     return Hashes.of(payment.key()) | Long.MIN_VALUE;

@@ -19,7 +19,22 @@ import java.util.Set;
 import java.util.function.IntFunction;
 
 /** Books statements of one nostro account, or records why one is not booked. */
-record StatementBook(EntryBatch batch, EntryBook entries) {
+final class StatementBook {
+  private final EntryBatch batch;
+  private final EntryBook entries;
+
+  StatementBook(EntryBatch batch, EntryBook entries) {
+    this.batch = batch;
+    this.entries = entries;
+  }
+
+  EntryBatch batch() {
+    return batch;
+  }
+
+  EntryBook entries() {
+    return entries;
+  }
 
   /**
    * Books what is new in a statement.

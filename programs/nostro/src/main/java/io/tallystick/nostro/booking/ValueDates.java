@@ -12,18 +12,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Moves credits into and out of the forward account as their value dates change or begin.
- *
- * @param suspended by entry number, the ledger's refusals that send an entry into suspense
- * @param today in the account's time zone
- */
-record ValueDates(
-    EntryBatch batch,
-    PaymentMoves moves,
-    EntryClassifier classifier,
-    Map<Long, String> suspended,
-    LocalDate today) {
+/** Moves credits into and out of the forward account as their value dates change or begin. */
+final class ValueDates {
+  private final EntryBatch batch;
+  private final PaymentMoves moves;
+  private final EntryClassifier classifier;
+  private final Map<Long, String> suspended;
+  private final LocalDate today;
+
+  /**
+   * @param suspended by entry number, the ledger's refusals that send an entry into suspense
+   * @param today in the account's time zone
+   */
+  ValueDates(
+      EntryBatch batch,
+      PaymentMoves moves,
+      EntryClassifier classifier,
+      Map<Long, String> suspended,
+      LocalDate today) {
+    this.batch = batch;
+    this.moves = moves;
+    this.classifier = classifier;
+    this.suspended = suspended;
+    this.today = today;
+  }
+
   /**
    * The payments whose value date a statement's line corrects. Money that has reached its place is
    * taken back only for a later value date than its first notice had.

@@ -9,12 +9,18 @@ import io.tallystick.program.cli.ProgramContext;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 
-/**
- * {@code bank}: statements in, payment orders out, and the reconciliation of both.
- *
- * @param program evaluated only if one of these commands is needed
- */
-public record BankCommands(ProgramContext context, Supplier<BankProgram> program) {
+/** {@code bank}: statements in, payment orders out, and the reconciliation of both. */
+public final class BankCommands {
+  private final ProgramContext context;
+  private final Supplier<BankProgram> program;
+
+  /**
+   * @param program evaluated only if one of these commands is needed
+   */
+  public BankCommands(ProgramContext context, Supplier<BankProgram> program) {
+    this.context = context;
+    this.program = program;
+  }
 
   /**
    * Creates the noun.

@@ -10,8 +10,14 @@ import io.tallystick.program.cli.ServerLog;
 import java.nio.file.Path;
 
 /** Logs events of settlement banks. */
-public record BankLog(ServerLog log) implements BankDesk.Results {
+public final class BankLog implements BankDesk.Results {
   private static final String EVENT = "bank";
+
+  private final ServerLog log;
+
+  public BankLog(ServerLog log) {
+    this.log = log;
+  }
 
   @Override
   public void loaded(String file, LoadedFile result) {

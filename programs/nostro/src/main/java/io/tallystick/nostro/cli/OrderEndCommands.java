@@ -73,10 +73,12 @@ final class OrderEndCommands {
         return Optional.of(
             report(found.get().terms().key(), decision.apply(decisions, found.get()), done));
       }
+      Optional<String> ended = payOuts.decisions().ended(order, ending);
       // A reference alone may also be that of another member's order.
-      Optional<String> ended =
-          payOuts.decisions().ended(order, ending).filter(key -> !isOnLedger(money));
-      return ended.map(key -> report(key, PaymentOutcome.DONE_BEFORE, done));
+      if (ended.isEmpty() || isOnLedger(money)) {
+        return Optional.empty();
+      }
+      return Optional.of(report(ended.get(), PaymentOutcome.DONE_BEFORE, done));
     }
 
     private boolean isOnLedger(MemberMoney money) {

@@ -16,11 +16,17 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /** Tasks at settlement banks: open items, members' debts and unanswered orders. */
-public record BankTasks(NostroAccounts accounts) {
+public final class BankTasks {
   /** With more items, an account has one task for all of them, and its own page has the steps. */
   private static final int ITEMS_MAX = 2;
 
   private static final int ITEMS_OF_OWN_PAGE_MAX = 25;
+
+  private final NostroAccounts accounts;
+
+  public BankTasks(NostroAccounts accounts) {
+    this.accounts = accounts;
+  }
 
   /**
    * The tasks of all accounts.

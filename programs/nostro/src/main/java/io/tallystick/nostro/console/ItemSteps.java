@@ -16,10 +16,20 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The decisions that can end an open item. Only those that its commands accept are offered. */
-record ItemSteps(NostroAccounts accounts, Nostro nostro, OpenItem item) {
+final class ItemSteps {
   private static final String NETWORK = "NETWORK";
   private static final Field CORRECTED =
       Field.flag("--corrected", "The member's account was corrected manually", false);
+
+  private final NostroAccounts accounts;
+  private final Nostro nostro;
+  private final OpenItem item;
+
+  ItemSteps(NostroAccounts accounts, Nostro nostro, OpenItem item) {
+    this.accounts = accounts;
+    this.nostro = nostro;
+    this.item = item;
+  }
 
   Task addTo(Task task) {
     return switch (item.kind()) {

@@ -18,8 +18,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Ends payment orders that the bank's messages leave open. */
-record OrderSteps(NostroAccounts accounts) {
+final class OrderSteps {
   private static final int TASKS_MAX = 10;
+
+  private final NostroAccounts accounts;
+
+  OrderSteps(NostroAccounts accounts) {
+    this.accounts = accounts;
+  }
 
   /** The tasks of the oldest orders that the bank has not answered, or that were not approved. */
   List<Task> tasks(List<OrderLine> newestFirst) {

@@ -28,13 +28,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Each nostro account: the bank's balance against the books, open items and payment orders.
- *
- * @param memberPage name of the program's page of members
- */
-public record TreasuryPages(NostroAccounts accounts, PageClock clock, String memberPage)
-    implements ConsolePages.Section {
+/** Each nostro account: the bank's balance against the books, open items and payment orders. */
+public final class TreasuryPages implements ConsolePages.Section {
   public static final String NAME = "treasury";
 
   private static final List<Age> AGES =
@@ -53,6 +48,19 @@ public record TreasuryPages(NostroAccounts accounts, PageClock clock, String mem
       long manualPayIns) {}
 
   private record Difference(String side, Reconciliation.Line line) {}
+
+  private final NostroAccounts accounts;
+  private final PageClock clock;
+  private final String memberPage;
+
+  /**
+   * @param memberPage name of the program's page of members
+   */
+  public TreasuryPages(NostroAccounts accounts, PageClock clock, String memberPage) {
+    this.accounts = accounts;
+    this.clock = clock;
+    this.memberPage = memberPage;
+  }
 
   private Account read(Nostro nostro) {
     return new Account(

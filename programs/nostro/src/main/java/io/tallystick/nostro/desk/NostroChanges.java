@@ -33,15 +33,24 @@ import java.util.stream.Stream;
  * Guards changes of the tables {@code nostros} and {@code settlement-instructions}. The first
  * decides whether pay-outs need a second person, and an account's name identifies what was booked
  * on it. The second decides where a member's money goes.
- *
- * @param scales decimal places of a currency
  */
-public record NostroChanges(MemberMoney money, ToIntFunction<String> scales) {
+public final class NostroChanges {
   /** A chain that waits for approval has at most 256 rows. */
   private static final int NOTES_MAX = 250;
 
   /** Their evidence must fit into the same chain. */
   private static final int PAYEES_SHOWN_MAX = 100;
+
+  private final MemberMoney money;
+  private final ToIntFunction<String> scales;
+
+  /**
+   * @param scales decimal places of a currency
+   */
+  public NostroChanges(MemberMoney money, ToIntFunction<String> scales) {
+    this.money = money;
+    this.scales = scales;
+  }
 
   /**
    * Checks a change. Requests nothing.

@@ -18,12 +18,22 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/**
- * Works out what {@code bank item match} means for an item and whatever else it names.
- *
- * @param network gives the place of charges
- */
-record ItemMatch(OpenItems items, Standing standing, Finding item, Supplier<Placement> network) {
+/** Works out what {@code bank item match} means for an item and whatever else it names. */
+final class ItemMatch {
+  private final OpenItems items;
+  private final Standing standing;
+  private final Finding item;
+  private final Supplier<Placement> network;
+
+  /**
+   * @param network gives the place of charges
+   */
+  ItemMatch(OpenItems items, Standing standing, Finding item, Supplier<Placement> network) {
+    this.items = items;
+    this.standing = standing;
+    this.item = item;
+    this.network = network;
+  }
 
   /** Checks the match and returns what adds its rows. */
   Consumer<ItemRows> with(List<String> names) {

@@ -30,9 +30,21 @@ import java.util.stream.Collectors;
  * Requests the approval of decisions on open items. A decision is checked before the ledger sees
  * it, and its ids follow from its content, so a mistyped command uses nothing up.
  */
-record ItemRequests(BankLedger bank, String who) {
+final class ItemRequests {
   /** A chain that waits for approval has at most so many rows. */
   private static final int ROWS_MAX = 256;
+
+  private final BankLedger bank;
+  private final String who;
+
+  ItemRequests(BankLedger bank, String who) {
+    this.bank = bank;
+    this.who = who;
+  }
+
+  String who() {
+    return who;
+  }
 
   /**
    * Requests a decision.

@@ -29,11 +29,23 @@ import java.util.function.ToIntFunction;
  * Loads a bank's file. It is read and checked whole, so that an incorrect statement refuses it
  * before anything is booked. Loading a file again changes nothing, and completes an interrupted
  * load.
- *
- * @param scales decimal places of a currency
  */
-public record BankFileLoading(
-    MemberMoney money, BankTables tables, ToIntFunction<String> scales, InstantSource clock) {
+public final class BankFileLoading {
+  private final MemberMoney money;
+  private final BankTables tables;
+  private final ToIntFunction<String> scales;
+  private final InstantSource clock;
+
+  /**
+   * @param scales decimal places of a currency
+   */
+  public BankFileLoading(
+      MemberMoney money, BankTables tables, ToIntFunction<String> scales, InstantSource clock) {
+    this.money = money;
+    this.tables = tables;
+    this.scales = scales;
+    this.clock = clock;
+  }
 
   public LoadedFile load(Path file) throws IOException {
     try {

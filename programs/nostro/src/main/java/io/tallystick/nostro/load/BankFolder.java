@@ -27,8 +27,7 @@ import java.util.Set;
  * The folder {@code bank} of a server: received files stay in {@code in} until they are loaded,
  * then move to {@code done} or, with a file stating the reason, to {@code refused}.
  */
-public record BankFolder(
-    Path folder, BankFileLoading loading, QuietFiles quiet, BankFolder.Results results) {
+public final class BankFolder {
   private static final String REASON = ".reason.txt";
 
   /** Leaves room for the suffix within the 255 bytes of a file's name. */
@@ -44,6 +43,19 @@ public record BankFolder(
     void loaded(String file, LoadedFile result);
 
     void refused(String file, TallystickException reason);
+  }
+
+  private final Path folder;
+  private final BankFileLoading loading;
+  private final QuietFiles quiet;
+  private final BankFolder.Results results;
+
+  public BankFolder(
+      Path folder, BankFileLoading loading, QuietFiles quiet, BankFolder.Results results) {
+    this.folder = folder;
+    this.loading = loading;
+    this.quiet = quiet;
+    this.results = results;
   }
 
   /** The folder of orders for the bank. */

@@ -44,7 +44,8 @@ public record Placement(
 
   /** Defers it to a value date, unless that is empty or the place holds no money. */
   public Placement from(Optional<LocalDate> date) {
-    return new Placement(place, subject, remark, isAlarm, date.filter(any -> place.holdsMoney()));
+    return new Placement(
+        place, subject, remark, isAlarm, place.holdsMoney() ? date : Optional.empty());
   }
 
   public Placement atOnce() {

@@ -164,7 +164,7 @@ final class MtCodeWords {
             stated.account().isEmpty() ? account.orElse("") : stated.account(),
             first(role + "BIC", "BIC").orElse(""),
             name.orElse(stated.name()));
-    String address = first(role + "ADDR", "ADDR").filter(any -> !party.name().isEmpty()).orElse("");
+    String address = party.name().isEmpty() ? "" : first(role + "ADDR", "ADDR").orElse("");
     return stated.bic().isEmpty()
         ? party.with(new PostalAddress(MtInformation.plain(address), "", "", ""))
         : new Counterparty(party.account(), stated.bic(), party.name(), party.agent());

@@ -44,7 +44,7 @@ final class MtEntries {
         valueDate.flatMap(date -> line.entryDate().flatMap(day -> MessageDates.near(day, date))),
         valueDate,
         // Stored entries without a type are known by their position, not by this reference.
-        line.bankReference().filter(any -> line.hasType()).orElse(""),
+        line.hasType() ? line.bankReference().orElse("") : "",
         uetr.orElse(""),
         References.of(references),
         MtParty.completed(information.counterparty(), line, information.text()),

@@ -195,10 +195,11 @@ final class PacsReader {
     if (header.isAnswered) {
       return;
     }
-    Amount amount =
-        amount(header, "TtlRtrdIntrBkSttlmAmt")
-            .filter(total -> groups.size() == 1)
-            .orElseThrow(() -> source.malformed("a return has no amount (TtlRtrdIntrBkSttlmAmt)"));
+    Optional<Amount> total = amount(header, "TtlRtrdIntrBkSttlmAmt");
+    if (total.isEmpty() || groups.size() != 1) {
+      throw source.malformed("a return has no amount (TtlRtrdIntrBkSttlmAmt)");
+    }
+    Amount amount = total.get();
     String id = header.get("MsgId").orElse("");
     String reason = group.firstReason().orElse("");
     OrderReturn money =

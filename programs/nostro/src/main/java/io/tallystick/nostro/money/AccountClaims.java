@@ -20,8 +20,14 @@ import java.util.Set;
  * would credit the same statement. Neither reads the other's transfers, so a claim is a balance of
  * 1 in an account named after the bank account. Programs of two participants see none of this.
  */
-public record AccountClaims(MemberMoney money) {
+public final class AccountClaims {
   private static final int NAME_DIGITS = 16;
+
+  private final MemberMoney money;
+
+  public AccountClaims(MemberMoney money) {
+    this.money = money;
+  }
 
   /** Refuses a new row whose bank account the other program uses. */
   public void refuseShared(List<Nostro> before, List<Nostro> after) {

@@ -22,7 +22,12 @@ import java.util.List;
  * Ends orders that the bank's messages leave open. A second person approves each decision. It takes
  * the order's next step, so it fails if the bank reports something before the approval.
  */
-public record OrderDecisions(MemberMoney money) {
+public final class OrderDecisions {
+  private final MemberMoney money;
+
+  public OrderDecisions(MemberMoney money) {
+    this.money = money;
+  }
 
   /** States that the bank will not pay an order that it has not debited, and refunds it. */
   public PaymentOutcome reject(Placed order, String who) {

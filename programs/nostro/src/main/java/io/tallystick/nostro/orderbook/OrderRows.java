@@ -33,7 +33,12 @@ import java.util.Optional;
  * The transfers of orders. The steps of an order are numbered from 1, and each id takes effect
  * once: of two programs that change an order at the same time, one fails and decides again.
  */
-record OrderRows(MemberMoney money) {
+final class OrderRows {
+  private final MemberMoney money;
+
+  OrderRows(MemberMoney money) {
+    this.money = money;
+  }
 
   Id digest(PaymentOrder order) {
     return OrderNote.digest(order);

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * Finds the orders that a message may mean. An order's name and UETR identify it. Its reference
  * counts only together with the amount, since several members may have used it.
  */
-record OrderSearch(OrderBook book) {
+final class OrderSearch {
   /** A word of the length of an order's name or UETR. */
   private static final Pattern NAME_IN_TEXT =
       Pattern.compile("(?<![0-9A-Za-z])([0-9A-Z]{16}|[-0-9A-Fa-f]{36})(?![0-9A-Za-z])");
@@ -38,6 +38,16 @@ record OrderSearch(OrderBook book) {
    * @param isNamed whether by their names rather than by reference and amount
    */
   record Found(List<Placed> orders, boolean isNamed) {}
+
+  private final OrderBook book;
+
+  OrderSearch(OrderBook book) {
+    this.book = book;
+  }
+
+  OrderBook book() {
+    return book;
+  }
 
   Found ofEntry(Nostro nostro, BankEntry entry) {
 

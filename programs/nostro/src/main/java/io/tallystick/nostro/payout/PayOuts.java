@@ -106,7 +106,7 @@ public final class PayOuts {
 
     /** Explains a repeat that wrote no file. */
     private Optional<String> remark() {
-      return progress.filter(any -> file.isEmpty()).map(Paid::whyUnwritten);
+      return file.isEmpty() ? progress.map(Paid::whyUnwritten) : Optional.empty();
     }
 
     private static String whyUnwritten(OrderProgress known) {

@@ -24,8 +24,7 @@ import java.util.Map;
  * bank's balance and the manual pay-ins that the bank has yet to report, less credits in suspense,
  * credits of later value dates and orders under way.
  */
-public record NostroFunds(MemberMoney money) {
-
+public final class NostroFunds {
   /**
    * @param held minor units, including {@code suspense}
    * @param suspense credits that may be a stranger's; unidentified debits do not offset them
@@ -37,6 +36,12 @@ public record NostroFunds(MemberMoney money) {
     long doubtfulBeside(long credit) {
       return Math.min(typed, Math.max(0, suspense - credit));
     }
+  }
+
+  private final MemberMoney money;
+
+  public NostroFunds(MemberMoney money) {
+    this.money = money;
   }
 
   /** Minor units that pay-outs can draw on now; negative if the account is overdrawn. */

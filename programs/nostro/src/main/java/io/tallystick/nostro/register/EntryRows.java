@@ -35,7 +35,12 @@ import java.util.List;
  * ledger's copy of the bank account and its counterpart, which have no limits, so none is refused
  * for lack of money.
  */
-public record EntryRows(NostroAccount account) {
+public final class EntryRows {
+  private final NostroAccount account;
+
+  public EntryRows(NostroAccount account) {
+    this.account = account;
+  }
 
   /**
    * Begins every chain of a load. Of two programs that have read the same books, one fails here.

@@ -128,7 +128,7 @@ public final class FormerEntries {
         isLine(row) ? Source.STATEMENT : Source.NOTICE,
         row.movement().credit().equals(account.bank()) ? amount : -amount,
         Report.UNDATED,
-        Report.day(entry.valueDate().or(() -> reported.filter(day -> isLine(row)))),
+        Report.day(entry.valueDate().or(() -> isLine(row) ? reported : Optional.empty())),
         Report.day(reported),
         new ReferenceSet(
             Hashes.of(entry.wording().bankReference()),

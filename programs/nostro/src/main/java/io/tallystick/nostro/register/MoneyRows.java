@@ -16,8 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The transfers that take a payment's money from one place to another. */
-public record MoneyRows(NostroAccount account, Debts debts, Guard guard) {
-
+public final class MoneyRows {
   /** Sees every payment that reaches a member, now or on its value date. */
   public interface Guard {
     /**
@@ -26,6 +25,16 @@ public record MoneyRows(NostroAccount account, Debts debts, Guard guard) {
      * @param row the id of one of the credit's rows
      */
     public List<Posting> credit(String member, long amount, Id row);
+  }
+
+  private final NostroAccount account;
+  private final Debts debts;
+  private final Guard guard;
+
+  public MoneyRows(NostroAccount account, Debts debts, Guard guard) {
+    this.account = account;
+    this.debts = debts;
+    this.guard = guard;
   }
 
   /** The money of a payment that had no place before. */

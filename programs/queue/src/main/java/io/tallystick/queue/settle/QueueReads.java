@@ -20,9 +20,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Reads the queue from the ledger. */
-record QueueReads(Ledger ledger) {
+final class QueueReads {
   /** Code of an unknown payment. */
   static final String NOT_FOUND = "payment_not_found";
+
+  private final Ledger ledger;
+
+  QueueReads(Ledger ledger) {
+    this.ledger = ledger;
+  }
 
   /** All waiting payments, and some that have ended. */
   Book book() {

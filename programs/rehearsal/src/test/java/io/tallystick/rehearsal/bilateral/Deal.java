@@ -47,7 +47,7 @@ final class Deal {
 
   /** Empty unless it is live. */
   Optional<Terms> truth(String bank) {
-    return Optional.of(seenBy(bank)).filter(any -> isLive);
+    return isLive ? Optional.of(seenBy(bank)) : Optional.empty();
   }
 
   /** The id under which a bank has captured it last as a new trade. */

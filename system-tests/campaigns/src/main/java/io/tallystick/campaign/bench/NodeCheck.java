@@ -16,11 +16,17 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /** Checks of a whole node. Each failure is a finding. */
-public record NodeCheck(Findings findings) {
+public final class NodeCheck {
   private static final long CATCH_UP_MS_MAX = 300_000;
   private static final long VERIFY_MS_MAX = 600_000;
   private static final long POLL_MS = 50;
   private static final int MESSAGE_CHARS_MAX = 300;
+
+  private final Findings findings;
+
+  public NodeCheck(Findings findings) {
+    this.findings = findings;
+  }
 
   /** The node must stop on SIGTERM. */
   public void stop(NodeProcess node) {

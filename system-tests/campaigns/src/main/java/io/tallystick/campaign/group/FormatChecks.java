@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Checks that what a new format adds waits for the last node's upgrade, and works afterwards. */
-record FormatChecks(GroupPlan plan, Findings findings) {
+final class FormatChecks {
   private static final long FINISHED_MS_MAX = 60_000;
   private static final String PARTICIPANTS = "/v1/participants";
   private static final String ACCOUNTS = "/v1/accounts";
@@ -30,6 +30,14 @@ record FormatChecks(GroupPlan plan, Findings findings) {
   private static final List<KeyLimit> CONFINED = List.of(KeyLimit.parse("transfer:1:1:1:own"));
   private static final int OK = 200;
   private static final int UNAVAILABLE = 503;
+
+  private final GroupPlan plan;
+  private final Findings findings;
+
+  FormatChecks(GroupPlan plan, Findings findings) {
+    this.plan = plan;
+    this.findings = findings;
+  }
 
   /** Not the Java client, which would hide the HTTP statuses that are checked here. */
   private JsonClient operator(int node) {

@@ -7,10 +7,18 @@ import io.tallystick.protocol.Id;
 import java.util.Map;
 
 /** Compares the balances that the server reports with those of the replay, and their totals. */
-record BalanceCheck(ApiClient client, Findings findings) {
+final class BalanceCheck {
   private static final String[] FIELDS = {
     "debits_pending", "debits_posted", "credits_pending", "credits_posted"
   };
+
+  private final ApiClient client;
+  private final Findings findings;
+
+  BalanceCheck(ApiClient client, Findings findings) {
+    this.client = client;
+    this.findings = findings;
+  }
 
   /** Checks every account and the ledger's totals. No request may be in flight. */
   void check(NaiveReplay model, String ledger) {

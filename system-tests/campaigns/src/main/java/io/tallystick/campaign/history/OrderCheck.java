@@ -9,8 +9,16 @@ import java.util.List;
  * Checks real-time order: a body that was sent after the response to another body must be settled
  * after that body.
  */
-record OrderCheck(ClientMemory memory, Findings findings) {
+final class OrderCheck {
   private record Span(long body, long sentNanos, long answeredNanos, long first, long last) {}
+
+  private final ClientMemory memory;
+  private final Findings findings;
+
+  OrderCheck(ClientMemory memory, Findings findings) {
+    this.memory = memory;
+    this.findings = findings;
+  }
 
   /** Checks the bodies that were read last. Their responses must have been checked before. */
   void check() {

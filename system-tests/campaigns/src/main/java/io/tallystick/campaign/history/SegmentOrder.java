@@ -9,7 +9,12 @@ import io.tallystick.storage.folder.NodeFolder;
 import java.nio.file.Path;
 
 /** Reads the settled order from the segments of a data folder, even while the node runs. */
-record SegmentOrder(Path data) {
+final class SegmentOrder {
+  private final Path data;
+
+  SegmentOrder(Path data) {
+    this.data = data;
+  }
 
   /** Passes on all records above a height. Returns the height of the last stored batch. */
   long read(long afterHeight, ReplayCheck records) {

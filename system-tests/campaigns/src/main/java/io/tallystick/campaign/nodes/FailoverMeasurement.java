@@ -22,8 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Repeatedly kills the leader of a group under load. */
-record FailoverMeasurement(
-    NodesOptions options, GroupPlan plan, long seed, Launcher command, Consumer<FailoverRun> told) {
+final class FailoverMeasurement {
   private static final int CLIENTS = 8;
   private static final long SETTLED_MS_MAX = 60_000;
   private static final long BACK_MS_MAX = 180_000;
@@ -36,6 +35,25 @@ record FailoverMeasurement(
 
   private static final int BEFORE_MS_MAX = 7_000;
   private static final int WARM_UP_MS = 5_000;
+
+  private final NodesOptions options;
+  private final GroupPlan plan;
+  private final long seed;
+  private final Launcher command;
+  private final Consumer<FailoverRun> told;
+
+  FailoverMeasurement(
+      NodesOptions options,
+      GroupPlan plan,
+      long seed,
+      Launcher command,
+      Consumer<FailoverRun> told) {
+    this.options = options;
+    this.plan = plan;
+    this.seed = seed;
+    this.command = command;
+    this.told = told;
+  }
 
   FailoverResult measure() throws IOException {
     Findings findings = new Findings();

@@ -35,8 +35,7 @@ import java.util.stream.IntStream;
 /**
  * Kills nodes that host guarded accounts under load, alternating between the leader and a follower.
  */
-record GuardedFailover(
-    NodesOptions options, GroupPlan group, long seed, Launcher command, Consumer<GuardedRun> told) {
+final class GuardedFailover {
   private static final long SETTLED_MS_MAX = 60_000;
   private static final long BACK_MS_MAX = 180_000;
 
@@ -65,6 +64,25 @@ record GuardedFailover(
 
   /** Debits that the policy of a measured account allows. */
   private static final long MEASURED_MAX = 100_000_000;
+
+  private final NodesOptions options;
+  private final GroupPlan group;
+  private final long seed;
+  private final Launcher command;
+  private final Consumer<GuardedRun> told;
+
+  GuardedFailover(
+      NodesOptions options,
+      GroupPlan group,
+      long seed,
+      Launcher command,
+      Consumer<GuardedRun> told) {
+    this.options = options;
+    this.group = group;
+    this.seed = seed;
+    this.command = command;
+    this.told = told;
+  }
 
   GuardedResult measure() throws IOException {
     Findings findings = new Findings();

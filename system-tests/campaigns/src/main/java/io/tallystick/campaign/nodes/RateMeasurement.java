@@ -20,12 +20,25 @@ import java.util.Objects;
  * Starts a group with its own Cassandra on a new folder, runs the load driver against the leader,
  * reads the CPU time of every process, and removes the folder. A single node is run like each node
  * of a group: same JVM options, same settings, and a separate Cassandra process.
- *
- * @param folder contains each group's data while it runs
  */
-record RateMeasurement(NodesOptions options, long seed, Launcher command, Path folder) {
+final class RateMeasurement {
   private static final long LEVEL_MS_MAX = 60_000;
   private static final int DRAIN_SECONDS = 60;
+
+  private final NodesOptions options;
+  private final long seed;
+  private final Launcher command;
+  private final Path folder;
+
+  /**
+   * @param folder contains each group's data while it runs
+   */
+  RateMeasurement(NodesOptions options, long seed, Launcher command, Path folder) {
+    this.options = options;
+    this.seed = seed;
+    this.command = command;
+    this.folder = folder;
+  }
 
   RateRun measure(int nodes, int repetition) throws IOException {
     Path here = folder.resolve("rate-" + nodes + "-" + repetition);

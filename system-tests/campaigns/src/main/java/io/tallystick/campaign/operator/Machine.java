@@ -107,12 +107,9 @@ final class Machine {
     if (!runs()) {
       return "node " + node + " exited with " + exitCode().orElseThrow();
     }
-    return "node "
-        + node
-        + history()
-            .filter(any -> servedAfter(sinceMs))
-            .map(one -> " serves " + one)
-            .orElse(" waits");
+    var history = history();
+    boolean serves = history.isPresent() && servedAfter(sinceMs);
+    return "node " + node + (serves ? " serves " + history.get() : " waits");
   }
 
   boolean runs() {

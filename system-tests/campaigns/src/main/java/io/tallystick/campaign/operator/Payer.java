@@ -70,7 +70,7 @@ final class Payer implements Runnable {
 
   /** The history in which the node runs; empty until it has served, and after its end. */
   Optional<History> history() {
-    return Optional.ofNullable(history).filter(known -> process.alive());
+    return process.alive() ? Optional.ofNullable(history) : Optional.empty();
   }
 
   /** Whether a payment that was sent after this time has been acknowledged and read back. */

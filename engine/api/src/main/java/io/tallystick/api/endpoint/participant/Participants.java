@@ -24,6 +24,7 @@ import io.tallystick.settlement.Queries;
 import io.tallystick.settlement.Views.ListedMember;
 import io.tallystick.settlement.Views.MemberRow;
 import io.tallystick.settlement.Views.Page;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -143,7 +144,7 @@ public final class Participants {
         ReadContext.consistency(p),
         at ->
             at.participant(code)
-                .thenApply(found -> found.filter(row -> visibility.ofParticipant(code))),
+                .thenApply(found -> visibility.ofParticipant(code) ? found : Optional.empty()),
         "participant_not_found",
         writer);
   }

@@ -18,9 +18,15 @@ import java.util.List;
 import java.util.Optional;
 
 /** Records counterparties' MT370. A repeat has no effect. */
-public record IncomingAdvices(BilateralDesk desk) {
+public final class IncomingAdvices {
   /** Of one counterparty, in memory. */
   private static final int ADVICES_MAX = 10_000;
+
+  private final BilateralDesk desk;
+
+  public IncomingAdvices(BilateralDesk desk) {
+    this.desk = desk;
+  }
 
   /**
    * The advice as an event, from our point of view. Records nothing.

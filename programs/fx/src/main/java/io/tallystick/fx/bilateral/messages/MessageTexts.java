@@ -50,8 +50,9 @@ final class MessageTexts {
     long atNs = row.timestampNs();
     if (row.code() == Code.TRADE || row.code() == Code.REPLACEMENT) {
       TradeId id = TradeCaptured.of(row).trade().id();
-      return Optional.<Supplier<Message>>of(() -> confirmation(id, atNs))
-          .filter(any -> id.bank().equals(ownBank));
+      return id.bank().equals(ownBank)
+          ? Optional.of(() -> confirmation(id, atNs))
+          : Optional.empty();
     }
     if (row.code() == Code.REFERENCE) {
       TradeReference reference = ReferenceAdded.of(row).reference();

@@ -28,9 +28,28 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Books the entries of nostro accounts to counterparties, and the bank's own funding. */
-public record CounterpartyMoney(Ledger ledger, BankBooks books, DeskTables tables)
-    implements MemberMoney {
+public final class CounterpartyMoney implements MemberMoney {
   private static final Ids IDS = new Ids();
+
+  private final Ledger ledger;
+  private final BankBooks books;
+  private final DeskTables tables;
+
+  public CounterpartyMoney(Ledger ledger, BankBooks books, DeskTables tables) {
+    this.ledger = ledger;
+    this.books = books;
+    this.tables = tables;
+  }
+
+  @Override
+  public Ledger ledger() {
+    return ledger;
+  }
+
+  @Override
+  public BankBooks books() {
+    return books;
+  }
 
   @Override
   public String program() {

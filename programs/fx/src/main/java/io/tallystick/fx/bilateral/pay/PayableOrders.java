@@ -40,8 +40,19 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** The open payables as the pay-out runner sees them. Confined to the desk's thread. */
-public record PayableOrders(BilateralDesk desk, BankBooks books)
-    implements BankProgram, PayOutSchedule {
+public final class PayableOrders implements BankProgram, PayOutSchedule {
+  private final BilateralDesk desk;
+  private final BankBooks books;
+
+  public PayableOrders(BilateralDesk desk, BankBooks books) {
+    this.desk = desk;
+    this.books = books;
+  }
+
+  public BilateralDesk desk() {
+    return desk;
+  }
+
   @Override
   public MemberMoney money(Ledger ledger) {
     return new CounterpartyMoney(ledger, books, desk.timetable().tables());

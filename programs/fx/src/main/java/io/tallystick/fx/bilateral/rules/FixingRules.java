@@ -28,14 +28,8 @@ import java.util.stream.Stream;
  * Finds what is left to fix: the difference between our confirmed trades and the fixings that are
  * not void. A confirmed trade belongs in them once, and one whose cancellation is confirmed not at
  * all.
- *
- * @param versions finds any version of our trades, also one that has left the book
  */
-public record FixingRules(
-    TradeBook trades,
-    BilateralBook book,
-    Function<TradeId, TradeView> versions,
-    Timetable timetable) {
+public final class FixingRules {
   /** The ids of this many trades fit into one chain. The rest makes a further fixing. */
   static final int TRADES_MAX = 25_000;
 
@@ -50,6 +44,33 @@ public record FixingRules(
       LocalDate valueDate,
       Instant dueAt,
       boolean isSettledHere) {}
+
+  private final TradeBook trades;
+  private final BilateralBook book;
+  private final Function<TradeId, TradeView> versions;
+  private final Timetable timetable;
+
+  /**
+   * @param versions finds any version of our trades, also one that has left the book
+   */
+  public FixingRules(
+      TradeBook trades,
+      BilateralBook book,
+      Function<TradeId, TradeView> versions,
+      Timetable timetable) {
+    this.trades = trades;
+    this.book = book;
+    this.versions = versions;
+    this.timetable = timetable;
+  }
+
+  BilateralBook book() {
+    return book;
+  }
+
+  Timetable timetable() {
+    return timetable;
+  }
 
   /** All that is not fixed, whether it is due or not, earliest first. */
   public List<Draft> drafts() {

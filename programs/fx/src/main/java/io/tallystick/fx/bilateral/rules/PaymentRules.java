@@ -11,7 +11,15 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** Decides whether an open payable may be ordered. */
-public record PaymentRules(FixingRules fixings, Instant now) {
+public final class PaymentRules {
+  private final FixingRules fixings;
+  private final Instant now;
+
+  public PaymentRules(FixingRules fixings, Instant now) {
+    this.fixings = fixings;
+    this.now = now;
+  }
+
   /** Why its order cannot be requested. The risk is checked later, when the order is booked. */
   public Optional<Wait> beforeRequest(Fixing fixing, Leg payable) {
     String counterparty = fixing.name().counterparty();
