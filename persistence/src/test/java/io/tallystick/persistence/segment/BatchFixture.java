@@ -54,16 +54,22 @@ final class BatchFixture {
 
   /** Appends the next batch, whose size depends on its height, and returns it. */
   static Batch append(SealedBatchStore store) {
+    return append(store, 0);
+  }
+
+  /** Each variant has another header, size and content at the same height. */
+  static Batch append(SealedBatchStore store, int variant) {
     long height = store.lastHeight() + 1;
-    Random random = new Random(height * 31);
+    Random random = new Random(height * 31 + variant);
     int count = (int) (height * 7 % 11) - 1;
-    count = Math.max(0, count);
+    count = Math.max(0, count) + variant;
     byte[] records = new byte[count * RECORD_BYTES];
     random.nextBytes(records);
     byte[] side = new byte[random.nextInt(4) == 0 ? 0 : random.nextInt(80)];
     random.nextBytes(side);
     byte[] header = Arrays.copyOf(store.lastHash(), HEADER_BYTES);
     header[32] = (byte) height;
+    header[33] = (byte) variant;
     byte[] hash = hash(header);
     int roots = random.nextInt(3);
     byte[] rootBytes = new byte[roots * 8];

@@ -118,6 +118,7 @@ class SealedBatchStoreTest {
 
   @Test
   void cuttingCutsEveryFamilyToTheSameBatchAndLowersTheForcedHeight() {
+    BatchFixture.Batch appended;
     try (SealedBatchStore store = BatchFixture.open(folder.path(), 1)) {
       List<BatchFixture.Batch> batches = append(store, 12);
       long[] extras = store.extraCountsAt(5);
@@ -128,26 +129,17 @@ class SealedBatchStoreTest {
       assertThat(store.recordCount()).isEqualTo(batches.get(5).first());
       assertThat(new long[] {store.extra(0).count(), store.extra(1).count()}).isEqualTo(extras);
       assertSame(store.readBatch(5), batches.get(4));
-      assertSame(new StoredBatchOf(BatchFixture.append(store)).stored(), batches.get(5));
+      appended = BatchFixture.append(store, 1);
+      assertThat(appended.first()).isEqualTo(batches.get(5).first());
+      assertThat(appended.records()).isNotEqualTo(batches.get(5).records());
+      assertSame(store.readBatch(6), appended);
     }
     try (SealedBatchStore store = BatchFixture.open(folder.path(), 1)) {
       assertThat(store.lastHeight()).isEqualTo(6);
+      assertSame(store.readBatch(6), appended);
       store.truncateTo(0);
       assertThat(store.lastHeight()).isZero();
       assertThat(store.recordCount()).isZero();
-    }
-  }
-
-  private record StoredBatchOf(BatchFixture.Batch batch) {
-    StoredBatch stored() {
-      return new StoredBatch(
-          batch.height(),
-          batch.header(),
-          batch.hash(),
-          batch.first(),
-          batch.count(),
-          batch.records(),
-          batch.side());
     }
   }
 
