@@ -9,7 +9,7 @@ import java.util.TreeSet;
  * and a placeholder both match, the route added first wins.
  */
 public final class Router {
-  private final List<Route> routes = new ArrayList<>();
+  private final List<ParsedRoute> routes = new ArrayList<>();
 
   /**
    * A route.
@@ -31,11 +31,12 @@ public final class Router {
         String method, String template, boolean takesBody, boolean open, Endpoint endpoint) {
       this(method, template, takesBody, open, false, endpoint);
     }
-
-    private String[] parts() {
-      return template.substring(1).split("/", -1);
-    }
   }
+
+  /**
+   * @param parts the segments of the route's template
+   */
+  private record ParsedRoute(Route route, List<String> parts) {}
 
   /**
    * Result of routing.
@@ -63,45 +64,45 @@ public final class Router {
   static final String ID = "id";
 
   public Router get(String template, Endpoint endpoint) {
-    routes.add(new Route("GET", template, false, false, endpoint));
-    return this;
+    return add(new Route("GET", template, false, false, endpoint));
   }
 
   /** Adds a GET without credentials; its endpoint must not require a submitter. */
   public Router open(String template, Endpoint endpoint) {
-    routes.add(new Route("GET", template, false, true, endpoint));
-    return this;
+    return add(new Route("GET", template, false, true, endpoint));
   }
 
   /** Adds a GET whose last placeholder matches the rest of the path. */
   public Router getRest(String template, boolean open, Endpoint endpoint) {
-    routes.add(new Route("GET", template, false, open, true, endpoint));
-    return this;
+    return add(new Route("GET", template, false, open, true, endpoint));
   }
 
   /** Adds a POST, whose endpoint reads the body. */
   public Router post(String template, Endpoint endpoint) {
-    routes.add(new Route("POST", template, true, false, endpoint));
-    return this;
+    return add(new Route("POST", template, true, false, endpoint));
   }
 
   /** Adds a DELETE, which has no body. */
   public Router delete(String template, Endpoint endpoint) {
-    routes.add(new Route("DELETE", template, false, false, endpoint));
+    return add(new Route("DELETE", template, false, false, endpoint));
+  }
+
+  private Router add(Route route) {
+    routes.add(new ParsedRoute(route, List.of(route.template.substring(1).split("/", -1))));
     return this;
   }
 
   /** All routes in the order in which they were added. */
   public List<Route> routes() {
-    return List.copyOf(routes);
+    return routes.stream().map(ParsedRoute::route).toList();
   }
 
   Match find(String method, List<String> segments) {
     TreeSet<String> allowed = new TreeSet<>();
-    for (Route route : routes) {
+    for (ParsedRoute parsed : routes) {
+      Route route = parsed.route;
       List<String> values =
-          values(
-              route.parts(), route.takesRest ? joined(segments, route.parts().length) : segments);
+          values(parsed.parts, route.takesRest ? joined(segments, parsed.parts.size()) : segments);
       if (values != null) {
         if (route.method.equals(method)) {
           return new Match(route, values, List.of());
@@ -122,18 +123,18 @@ public final class Router {
     return joined;
   }
 
-  private static List<String> values(String[] parts, List<String> segments) {
-    if (parts.length != segments.size()) {
+  private static List<String> values(List<String> parts, List<String> segments) {
+    if (parts.size() != segments.size()) {
       return null;
     }
     List<String> values = new ArrayList<>(2);
-    for (int i = 0; i < parts.length; i++) {
-      if (parts[i].startsWith("{")) {
+    for (int i = 0; i < parts.size(); i++) {
+      if (parts.get(i).startsWith("{")) {
         if (segments.get(i).isEmpty()) {
           return null;
         }
         values.add(segments.get(i));
-      } else if (!parts[i].equals(segments.get(i))) {
+      } else if (!parts.get(i).equals(segments.get(i))) {
         return null;
       }
     }
