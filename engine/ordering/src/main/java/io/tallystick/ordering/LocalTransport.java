@@ -2,12 +2,11 @@ package io.tallystick.ordering;
 
 import io.tallystick.base.Checks;
 import io.tallystick.ordering.raft.RaftMessage;
-import java.util.function.Consumer;
 
 /** The transport of a single replica, which never sends anything. */
 final class LocalTransport implements RaftTransport {
   @Override
-  public void start(Consumer<RaftMessage> receiver) {}
+  public void start(RaftReceiver receiver) {}
 
   @Override
   public void send(RaftMessage message) {

@@ -3,7 +3,6 @@ package io.tallystick.ordering;
 import io.tallystick.ordering.raft.RaftMessage;
 import io.tallystick.ordering.raft.RaftSettings;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Carries messages between replicas. It may lose, delay, duplicate and reorder them, but not change
@@ -11,8 +10,8 @@ import java.util.function.Consumer;
  * heartbeats never wait behind payload.
  */
 public interface RaftTransport extends AutoCloseable {
-  /** Starts receiving. The receiver may be called by any thread and returns immediately. */
-  void start(Consumer<RaftMessage> receiver);
+  /** Starts receiving. */
+  void start(RaftReceiver receiver);
 
   /**
    * Sends to {@code message.to()} and returns immediately; the message may be lost. Called by one

@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** A leader with a slower disk than the other replicas, which commit without it. */
@@ -126,7 +125,7 @@ class ChangesOnASlowDiskTest {
 
   private static final class Silence implements RaftTransport {
     @Override
-    public void start(Consumer<RaftMessage> receiver) {}
+    public void start(RaftReceiver receiver) {}
 
     @Override
     public void send(RaftMessage message) {}

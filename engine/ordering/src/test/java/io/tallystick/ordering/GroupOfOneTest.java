@@ -24,7 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -54,7 +53,7 @@ class GroupOfOneTest {
   /** Loses every message. */
   private static final class Unreachable implements RaftTransport {
     @Override
-    public void start(Consumer<RaftMessage> receiver) {}
+    public void start(RaftReceiver receiver) {}
 
     @Override
     public void send(RaftMessage message) {}

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,7 +38,7 @@ class ThreeReplicasTest {
       new RaftSettings(100, 3_000, 4_000, 8 << 10, 8 << 10, 16 << 10, 8, 64, 100);
 
   private final ActorTestKit kit = ActorTestKit.create();
-  private final Map<ReplicaId, Consumer<RaftMessage>> receivers = new ConcurrentHashMap<>();
+  private final Map<ReplicaId, RaftReceiver> receivers = new ConcurrentHashMap<>();
   private final Map<ReplicaId, SimulatedFiles> disks = new ConcurrentHashMap<>();
   private final Map<ReplicaId, Ordering> replicas = new ConcurrentHashMap<>();
 
@@ -51,15 +50,15 @@ class ThreeReplicasTest {
     }
 
     @Override
-    public void start(Consumer<RaftMessage> receiver) {
+    public void start(RaftReceiver receiver) {
       receivers.put(self, receiver);
     }
 
     @Override
     public void send(RaftMessage message) {
-      Consumer<RaftMessage> receiver = receivers.get(message.to());
+      RaftReceiver receiver = receivers.get(message.to());
       if (receiver != null) {
-        receiver.accept(message);
+        receiver.receive(message);
       }
     }
 

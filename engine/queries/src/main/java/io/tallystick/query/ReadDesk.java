@@ -3,6 +3,7 @@ package io.tallystick.query;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.pipeline.Pipelines;
+import io.tallystick.pipeline.commit.ApplyThreadRead;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +35,7 @@ record ReadDesk(Pipelines pipelines, ReadThreads threads, boolean behindBarrier)
   }
 
   /** Reads the ledger between two batches. */
-  <T> CompletionStage<T> onApplyThread(Supplier<T> read) {
+  <T> CompletionStage<T> onApplyThread(ApplyThreadRead<T> read) {
     return applied().thenCompose(ignored -> pipelines.read(read));
   }
 

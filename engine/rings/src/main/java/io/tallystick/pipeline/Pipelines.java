@@ -8,6 +8,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchHeader;
 import io.tallystick.ledger.LedgerReads;
 import io.tallystick.participant.MemberDirectory;
+import io.tallystick.pipeline.commit.ApplyThreadRead;
 import io.tallystick.pipeline.commit.BatchMeter;
 import io.tallystick.pipeline.commit.CommitFeeder;
 import io.tallystick.pipeline.commit.CommitRing;
@@ -36,7 +37,6 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /**
  * The two pipelines of a node with their threads: from bodies to proposals, and from settled
@@ -273,7 +273,7 @@ public final class Pipelines implements AutoCloseable {
   }
 
   /** Runs a short read on the apply thread, between two batches. */
-  public <T> CompletionStage<T> read(Supplier<T> read) {
+  public <T> CompletionStage<T> read(ApplyThreadRead<T> read) {
     return stages.reads.submit(read);
   }
 

@@ -8,6 +8,9 @@ import io.tallystick.account.AccountAnswer;
 import io.tallystick.account.AccountCommand;
 import io.tallystick.account.AccountEngine;
 import io.tallystick.account.FutureReply;
+import io.tallystick.account.GuardedActors;
+import io.tallystick.account.OrdinaryActors;
+import io.tallystick.account.ReplyFactory;
 import io.tallystick.account.RequestState;
 import io.tallystick.account.WaitingCursor;
 import io.tallystick.account.chain.Chain;
@@ -29,8 +32,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiConsumer;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -45,8 +46,8 @@ public final class NodeAccounts implements Accounts {
   private final EntityJournal journal;
   private final TransferIntake transfers;
   private final ChainIntake chains;
-  private final BiConsumer<Id, AccountCommand.Sent> guards;
-  private final Supplier<FutureReply> replies;
+  private final GuardedActors guards;
+  private final ReplyFactory replies;
 
   private NodeAccounts(
       AccountEngine engine,
@@ -90,7 +91,7 @@ public final class NodeAccounts implements Accounts {
   }
 
   /** Starts the parent of ordinary accounts' actors that are not sharded. */
-  public static BiConsumer<Id, AccountCommand.Submit> localActors(
+  public static OrdinaryActors localActors(
       ActorSystem<?> system,
       AccountEngine engine,
       AccountSettings settings,
@@ -183,8 +184,8 @@ public final class NodeAccounts implements Accounts {
     }
     CompletionStage<RequestState> all = CompletableFuture.completedStage(RequestState.NONE);
     for (Id account : guarded) {
-      FutureReply reply = replies.get();
-      guards.accept(account, new AccountCommand.Inquire(rows, reply));
+      FutureReply reply = replies.create();
+      guards.deliver(account, new AccountCommand.Inquire(rows, reply));
       all =
           all.thenCombine(
               reply.answer(), (others, one) -> others.and(RequestState.read(one.document())));
@@ -212,23 +213,23 @@ public final class NodeAccounts implements Accounts {
     if (!policy.keyNames().isEmpty() && !engine.allows(GroupFormat.SALTED)) {
       return CompletableFuture.failedFuture(Body.upgradeUnfinished("policies with key_names"));
     }
-    FutureReply reply = replies.get();
-    guards.accept(account, new AccountCommand.SetPolicy(policy, ifVersion, maker, reply));
+    FutureReply reply = replies.create();
+    guards.deliver(account, new AccountCommand.SetPolicy(policy, ifVersion, maker, reply));
     return reply.answer();
   }
 
   @Override
   public CompletionStage<AccountAnswer> show(Id account) {
-    FutureReply reply = replies.get();
-    guards.accept(account, new AccountCommand.Show(reply));
+    FutureReply reply = replies.create();
+    guards.deliver(account, new AccountCommand.Show(reply));
     return reply.answer();
   }
 
   @Override
   public CompletionStage<AccountAnswer> waiting(
       Id account, WaitingCursor after, int limit, Id approver) {
-    FutureReply reply = replies.get();
-    guards.accept(account, new AccountCommand.ShowWaiting(after, limit, approver, reply));
+    FutureReply reply = replies.create();
+    guards.deliver(account, new AccountCommand.ShowWaiting(after, limit, approver, reply));
     return reply.answer();
   }
 
@@ -237,8 +238,8 @@ public final class NodeAccounts implements Accounts {
     if (!engine.allows(GroupFormat.SALTED)) {
       return CompletableFuture.failedFuture(Body.upgradeUnfinished("lists of past requests"));
     }
-    FutureReply reply = replies.get();
-    guards.accept(account, new AccountCommand.ShowPast(before, limit, reply));
+    FutureReply reply = replies.create();
+    guards.deliver(account, new AccountCommand.ShowPast(before, limit, reply));
     return reply.answer();
   }
 
@@ -257,8 +258,8 @@ public final class NodeAccounts implements Accounts {
 
   @Override
   public CompletionStage<AccountAnswer> approve(Id account, Id what, Id key, byte[] signature) {
-    FutureReply reply = replies.get();
-    guards.accept(account, new AccountCommand.Approve(what, key, signature, reply));
+    FutureReply reply = replies.create();
+    guards.deliver(account, new AccountCommand.Approve(what, key, signature, reply));
     return reply.answer();
   }
 
@@ -271,8 +272,8 @@ public final class NodeAccounts implements Accounts {
     if (!reason.isEmpty() && !engine.allows(GroupFormat.SALTED)) {
       return CompletableFuture.failedFuture(Body.upgradeUnfinished("declines with a reason"));
     }
-    FutureReply reply = replies.get();
-    guards.accept(account, new AccountCommand.Decline(what, key, signature, reason, reply));
+    FutureReply reply = replies.create();
+    guards.deliver(account, new AccountCommand.Decline(what, key, signature, reason, reply));
     return reply.answer();
   }
 }

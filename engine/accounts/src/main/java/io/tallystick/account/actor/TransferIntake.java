@@ -130,13 +130,13 @@ final class TransferIntake {
       transfer.sendTo(engine);
     } else if (debtor.guarded()) {
       stats.guard();
-      FutureReply reply = actors.replies().get();
+      FutureReply reply = actors.replies().create();
       reply.passTo(transfer.reply());
       actors
           .guarded()
-          .accept(account, new Submit(transfer.body(), transfer.deadlineNanos(), reply));
+          .deliver(account, new Submit(transfer.body(), transfer.deadlineNanos(), reply));
     } else {
-      actors.ordinary().accept(account, transfer);
+      actors.ordinary().deliver(account, transfer);
     }
   }
 }

@@ -2,9 +2,9 @@ package io.tallystick.account.chain;
 
 import akka.actor.typed.ActorRef;
 import io.tallystick.account.AccountAnswer;
-import io.tallystick.account.AccountCommand;
 import io.tallystick.account.AccountEngine;
 import io.tallystick.account.FutureReply;
+import io.tallystick.account.GuardedActors;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferResult;
 import io.tallystick.protocol.policy.ChainSubject;
@@ -12,7 +12,6 @@ import io.tallystick.settlement.Body;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -22,16 +21,13 @@ import java.util.function.Supplier;
 public final class ChainIntake {
   private final AccountEngine engine;
   private final ActorRef<ChainSubmitter.Message> submitter;
-  private final BiConsumer<Id, AccountCommand.Sent> actors;
+  private final GuardedActors actors;
 
   /**
    * @param submitter the node's {@link ChainSubmitter}
-   * @param actors router to the actors of guarded accounts
    */
   public ChainIntake(
-      AccountEngine engine,
-      ActorRef<ChainSubmitter.Message> submitter,
-      BiConsumer<Id, AccountCommand.Sent> actors) {
+      AccountEngine engine, ActorRef<ChainSubmitter.Message> submitter, GuardedActors actors) {
     this.engine = engine;
     this.submitter = submitter;
     this.actors = actors;
@@ -56,7 +52,7 @@ public final class ChainIntake {
                         (answer, problem) ->
                             ChainEnd.of(what, answer, problem)
                                 .ifPresent(
-                                    end -> guarded.forEach(one -> actors.accept(one, end)))));
+                                    end -> guarded.forEach(one -> actors.deliver(one, end)))));
   }
 
   /**

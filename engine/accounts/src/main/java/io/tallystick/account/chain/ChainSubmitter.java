@@ -15,6 +15,8 @@ import io.tallystick.account.AccountCommand.Conclusion;
 import io.tallystick.account.AccountEngine;
 import io.tallystick.account.AccountReply;
 import io.tallystick.account.FutureReply;
+import io.tallystick.account.GuardedActors;
+import io.tallystick.account.ReplyFactory;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.wire.WireErrors;
@@ -29,8 +31,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiConsumer;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -91,8 +91,8 @@ public final class ChainSubmitter extends AbstractBehavior<ChainSubmitter.Messag
   private record Open(GrantRound round, long deadlineNanos, boolean asks, AccountReply reply) {}
 
   private final AccountEngine engine;
-  private final BiConsumer<Id, AccountCommand.Sent> actors;
-  private final Supplier<FutureReply> replies;
+  private final GuardedActors actors;
+  private final ReplyFactory replies;
   private final int openMax;
   private final ChainWaits waits;
   private final TimerScheduler<Message> timers;
@@ -103,8 +103,8 @@ public final class ChainSubmitter extends AbstractBehavior<ChainSubmitter.Messag
       ActorContext<Message> context,
       TimerScheduler<Message> timers,
       AccountEngine engine,
-      BiConsumer<Id, AccountCommand.Sent> actors,
-      Supplier<FutureReply> replies,
+      GuardedActors actors,
+      ReplyFactory replies,
       int openMax) {
     super(context);
     this.timers = timers;
@@ -118,15 +118,10 @@ public final class ChainSubmitter extends AbstractBehavior<ChainSubmitter.Messag
   /**
    * Creates the actor.
    *
-   * @param actors router to the actors of guarded accounts
-   * @param replies creates replies that can be used from other nodes
    * @param openMax maximum number of chains in progress; further ones get 429
    */
   public static Behavior<Message> create(
-      AccountEngine engine,
-      BiConsumer<Id, AccountCommand.Sent> actors,
-      Supplier<FutureReply> replies,
-      int openMax) {
+      AccountEngine engine, GuardedActors actors, ReplyFactory replies, int openMax) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
@@ -161,12 +156,12 @@ public final class ChainSubmitter extends AbstractBehavior<ChainSubmitter.Messag
     timers.startSingleTimer(id, new Late(id), left.compareTo(LEAST) < 0 ? LEAST : left);
     ActorRef<Message> self = getContext().getSelf();
     for (Id account : round.debtors()) {
-      FutureReply reply = replies.get();
+      FutureReply reply = replies.create();
       reply
           .answer()
           .whenComplete((answer, problem) -> self.tell(new Answered(id, account, answer, problem)));
       if (!reply.answer().isDone()) {
-        actors.accept(
+        actors.deliver(
             account,
             new AccountCommand.GrantRows(
                 id, round.whole(), round.shown(account), submit.deadlineNanos, reply));
@@ -182,7 +177,7 @@ public final class ChainSubmitter extends AbstractBehavior<ChainSubmitter.Messag
       if (chain == null && answer != null && answer.granted() != null) {
         // Each actor responds once per round, and a published round had all responses, so this one
         // was abandoned.
-        actors.accept(answered.account, nothing(answered.round));
+        actors.deliver(answered.account, nothing(answered.round));
       }
       return this;
     }
@@ -292,7 +287,7 @@ public final class ChainSubmitter extends AbstractBehavior<ChainSubmitter.Messag
     for (Id account : chain.round.debtors()) {
       long[] timestamps = all ? chain.round.timestamps(account, outcome) : new long[0];
       Conclusion how = chain.round.conclusion(account, outcome);
-      actors.accept(account, new Conclude(id, how, timestamps));
+      actors.deliver(account, new Conclude(id, how, timestamps));
     }
     if (GrantRound.holds(outcome, TransferResult.AUTHORISATION_STALE)) {
       chain.reply.failed(ChainProblems.unavailable("another actor has taken over one of them"));
@@ -341,7 +336,7 @@ public final class ChainSubmitter extends AbstractBehavior<ChainSubmitter.Messag
   }
 
   private void conclude(Id id, GrantRound round, Conclusion how) {
-    round.debtors().forEach(account -> actors.accept(account, new Conclude(id, how, new long[0])));
+    round.debtors().forEach(account -> actors.deliver(account, new Conclude(id, how, new long[0])));
   }
 
   private static Conclude nothing(Id round) {

@@ -1,9 +1,10 @@
 package io.tallystick.account.chain;
 
 import io.tallystick.account.AccountAnswer;
-import io.tallystick.account.AccountCommand;
 import io.tallystick.account.AccountCommand.LetWait;
 import io.tallystick.account.FutureReply;
+import io.tallystick.account.GuardedActors;
+import io.tallystick.account.ReplyFactory;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
@@ -17,8 +18,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
-import java.util.function.Supplier;
 
 /**
  * Registers chains at the accounts whose policies require approvals. No grants are held meanwhile,
@@ -34,10 +33,10 @@ final class ChainWaits {
    */
   private static final int ANNOTATION_BYTES_MAX = 128 << 10;
 
-  private final BiConsumer<Id, AccountCommand.Sent> actors;
-  private final Supplier<FutureReply> replies;
+  private final GuardedActors actors;
+  private final ReplyFactory replies;
 
-  ChainWaits(BiConsumer<Id, AccountCommand.Sent> actors, Supplier<FutureReply> replies) {
+  ChainWaits(GuardedActors actors, ReplyFactory replies) {
     this.actors = actors;
     this.replies = replies;
   }
@@ -56,11 +55,11 @@ final class ChainWaits {
     }
     Map<Id, CompletableFuture<AccountAnswer>> asked = new LinkedHashMap<>();
     for (Id account : round.notAsked().keySet()) {
-      FutureReply reply = replies.get();
+      FutureReply reply = replies.create();
       asked.put(account, reply.answer());
       if (!reply.answer().isDone()) {
         int makerKey = chain.submitter().key();
-        actors.accept(
+        actors.deliver(
             account,
             new LetWait(chain.records(), annotations, maker, makerKey, deadlineNanos, reply));
       }

@@ -6,17 +6,25 @@ import io.tallystick.account.AccountReply;
 import io.tallystick.base.TallystickException;
 import io.tallystick.settlement.Outcome;
 import io.tallystick.settlement.ReturnPath;
-import java.util.function.Consumer;
 
 /**
  * The reply to a command from another node, which is sent back there.
  *
- * @param send sends the response from this node
  * @param returnPath null if the leader cannot respond to that node directly
  */
 record ReturnedReply(
-    ActorRef<RemoteAnswer> home, long sequence, Consumer<RemoteAnswer> send, ReturnPath returnPath)
+    ActorRef<RemoteAnswer> home, long sequence, Sender sender, ReturnPath returnPath)
     implements AccountReply, Addressed {
+  /** The way back to the node from which the command came. */
+  @FunctionalInterface
+  interface Sender {
+    /**
+     * Called once, on the thread that has the result. That may be the apply thread, so it must not
+     * block. The response may be lost.
+     */
+    void send(RemoteAnswer answer);
+  }
+
   /** Sends the response as a message of its own. */
   ReturnedReply(ActorRef<RemoteAnswer> home, long sequence) {
     this(home, sequence, home::tell, null);
@@ -24,21 +32,21 @@ record ReturnedReply(
 
   @Override
   public void settled(Outcome outcome) {
-    send.accept(new RemoteAnswer(sequence, AccountAnswer.settled(outcome), null));
+    sender.send(new RemoteAnswer(sequence, AccountAnswer.settled(outcome), null));
   }
 
   @Override
   public void document(boolean waits, byte[] json) {
-    send.accept(new RemoteAnswer(sequence, AccountAnswer.document(waits, json), null));
+    sender.send(new RemoteAnswer(sequence, AccountAnswer.document(waits, json), null));
   }
 
   @Override
   public void granted(AccountAnswer.Granted granted) {
-    send.accept(new RemoteAnswer(sequence, AccountAnswer.granted(granted), null));
+    sender.send(new RemoteAnswer(sequence, AccountAnswer.granted(granted), null));
   }
 
   @Override
   public void failed(TallystickException problem) {
-    send.accept(new RemoteAnswer(sequence, null, problem));
+    sender.send(new RemoteAnswer(sequence, null, problem));
   }
 }

@@ -26,7 +26,6 @@ import io.tallystick.settlement.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 
 /** Handles the commands of a guarded account's actor. Confined to the actor's thread. */
 final class GuardCommandHandler {
@@ -373,13 +372,13 @@ final class GuardCommandHandler {
   }
 
   /** Submits a body with a grant; its outcome is recorded before the caller is notified. */
-  void grant(Body body, long deadlineNanos, BiConsumer<Outcome, Throwable> then) {
+  void grant(Body body, long deadlineNanos, GrantListener listener) {
     if (incarnation == 0) {
-      then.accept(null, GuardedAccount.policyUnavailable("its actor has no authority", null));
+      listener.ended(null, GuardedAccount.policyUnavailable("its actor has no authority", null));
       return;
     }
     if (use.outstanding() >= settings.grantedMax()) {
-      then.accept(null, tooManyGranted());
+      listener.ended(null, tooManyGranted());
       return;
     }
     long grant = count(TransferRequest.amount(body.records(), 0));
@@ -391,12 +390,12 @@ final class GuardCommandHandler {
         engine.submit(granted, deadlineNanos),
         outcome -> {
           singles--;
-          then.accept(outcome, noted(grant, outcome));
+          listener.ended(outcome, noted(grant, outcome));
         },
         problem -> {
           singles--;
           noted(grant, problem);
-          then.accept(null, problem);
+          listener.ended(null, problem);
         });
   }
 

@@ -7,6 +7,7 @@ import akka.actor.typed.ActorRef;
 import io.tallystick.account.AccountAnswer;
 import io.tallystick.account.AccountCommand;
 import io.tallystick.account.FutureReply;
+import io.tallystick.account.GuardedActors;
 import io.tallystick.account.TestLedger;
 import io.tallystick.account.guard.ApprovedChains;
 import io.tallystick.account.guard.GuardSettings;
@@ -25,7 +26,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -62,7 +62,7 @@ final class ChainNode {
                         kit.spawn(
                             GuardedAccount.create(
                                 account, node, journal, later, settings, self -> {}))));
-    BiConsumer<Id, AccountCommand.Sent> way =
+    GuardedActors way =
         (account, message) -> {
           if (!lost.test(message)) {
             actors.get(account).tell(message);

@@ -18,10 +18,10 @@ final class CatchUp {
 
   private static final Waits IDLE = new Waits(null, null);
 
-  private final Supplier<CompletionStage<Long>> barrier;
+  private final ReadBarrier barrier;
   private final AtomicReference<Waits> waits = new AtomicReference<>(IDLE);
 
-  CatchUp(Supplier<CompletionStage<Long>> barrier) {
+  CatchUp(ReadBarrier barrier) {
     this.barrier = barrier;
   }
 
@@ -70,7 +70,7 @@ final class CatchUp {
   private void run(CompletableFuture<Void> wait) {
     CompletionStage<Long> asked;
     try {
-      asked = barrier.get();
+      asked = barrier.reach();
     } catch (RuntimeException e) {
       asked = CompletableFuture.failedFuture(e);
     }

@@ -11,7 +11,6 @@ import io.tallystick.participant.certificate.ClientCertificate;
 import io.tallystick.participant.signature.RequestVerifier;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 
 /**
  * Authenticates requests by the client certificate of their connection. Requests with a signature
@@ -27,10 +26,8 @@ public final class CertificateGate implements Gate {
 
   /**
    * @param signed authenticates requests with a signature
-   * @param barrier waits until this node has applied everything settled so far
    */
-  public CertificateGate(
-      Gate signed, CertificateVerifier verifier, Supplier<CompletionStage<Long>> barrier) {
+  public CertificateGate(Gate signed, CertificateVerifier verifier, ReadBarrier barrier) {
     this.signed = signed;
     this.verifier = verifier;
     this.catchUp = new CatchUp(barrier);

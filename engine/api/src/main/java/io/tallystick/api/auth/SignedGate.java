@@ -12,7 +12,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 
 /**
  * Authenticates signed requests (RFC 9421). Separate threads verify the signatures, so connections
@@ -31,15 +30,11 @@ public final class SignedGate implements Gate {
   private final AtomicInteger waiting = new AtomicInteger();
 
   /**
-   * @param barrier waits until this node has applied everything settled so far
    * @param threads verify the signatures
    * @param waitingMax maximum number of signatures waiting or being verified; further ones get 429
    */
   public SignedGate(
-      RequestVerifier verifier,
-      Supplier<CompletionStage<Long>> barrier,
-      Executor threads,
-      int waitingMax) {
+      RequestVerifier verifier, ReadBarrier barrier, Executor threads, int waitingMax) {
     this.verifier = verifier;
     this.catchUp = new CatchUp(barrier);
     this.threads = threads;

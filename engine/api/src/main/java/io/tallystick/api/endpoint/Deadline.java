@@ -7,6 +7,7 @@ import io.tallystick.base.TallystickException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 public final class Deadline {
@@ -43,5 +44,10 @@ public final class Deadline {
   public static TallystickException readTimedOut() {
     return TallystickException.retry(
         ErrorKind.UNAVAILABLE, "read_timed_out", "The read timed out.", 1_000);
+  }
+
+  /** The time until the deadline, in whole milliseconds; negative once it has passed. */
+  public static Duration remaining(long deadlineNanos) {
+    return Duration.ofMillis(TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime()));
   }
 }

@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -241,20 +240,29 @@ public final class ForwardedIntake implements AutoCloseable {
     }
   }
 
+  /** The way back to the {@link Forwarder} of one node, for responses of ordinary size. */
+  @FunctionalInterface
+  private interface ResponseSender {
+    /**
+     * Called at most once for a forwarded body: on the apply thread if the body settled, and
+     * otherwise on the thread that refused it. Must not block. A lost response is not sent again.
+     */
+    void send(ForwardMessage response, Wait wait);
+  }
+
   /** Sends responses to one node. */
-  private record Answerer(
-      BiConsumer<ForwardMessage, Wait> ordinary, ActorRef<ForwardMessage> large) {
+  private record Answerer(ResponseSender ordinary, ActorRef<ForwardMessage> large) {
     void answer(Answer answer) {
       if (OutcomeCodec.bytesMax(answer.outcome()) <= ForwardSettings.ORDINARY_BYTES_MAX) {
         // No caller waits for an answer that was passed on: it only ends the sender's wait.
-        ordinary.accept(answer, answer.passedOn() ? Wait.NEXT_MESSAGE : Wait.NONE);
+        ordinary.send(answer, answer.passedOn() ? Wait.NEXT_MESSAGE : Wait.NONE);
       } else {
         large.tell(answer);
       }
     }
 
     void refuse(ForwardMessage forward, TallystickException reason) {
-      ordinary.accept(
+      ordinary.send(
           new ForwardMessage.Refusal(forward.sender(), forward.sequence(), reason), Wait.NONE);
     }
   }

@@ -2,7 +2,6 @@ package io.tallystick.cluster.outbox;
 
 import akka.actor.typed.ActorRef;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /**
@@ -15,26 +14,30 @@ public final class Bundler<T> {
   /** Maximum size of a bundle, well within the smallest frame. A larger item travels alone. */
   public static final int BYTES_MAX = 32 << 10;
 
+  /** Turns the items that waited together into messages for the receiver. */
+  @FunctionalInterface
+  public interface Packer<T, M> {
+    /**
+     * Called once for each bundle, which is never empty, on the thread that sends the outbox's
+     * round. Must not block.
+     */
+    List<M> pack(List<T> items);
+  }
+
   private final Outbox outbox;
+  private final ActorRef<Object> receiver;
   private final ToIntFunction<T> bytes;
-  private final Function<List<T>, List<Parcel>> pack;
+  private final Packer<T, ?> packer;
 
   /**
    * @param bytes the maximum size of an item
-   * @param pack creates the messages for a bundle of items, which is never empty; must not block
    */
   public <M> Bundler(
-      Outbox outbox,
-      ActorRef<M> receiver,
-      ToIntFunction<T> bytes,
-      Function<List<T>, List<M>> pack) {
+      Outbox outbox, ActorRef<M> receiver, ToIntFunction<T> bytes, Packer<T, M> packer) {
     this.outbox = outbox;
+    this.receiver = receiver.unsafeUpcast();
     this.bytes = bytes;
-    this.pack =
-        items ->
-            pack.apply(items).stream()
-                .map(message -> new Parcel(receiver.unsafeUpcast(), message))
-                .toList();
+    this.packer = packer;
   }
 
   public void add(T item, Wait wait) {
@@ -42,6 +45,6 @@ public final class Bundler<T> {
   }
 
   List<Parcel> pack(List<T> items) {
-    return pack.apply(items);
+    return packer.pack(items).stream().map(message -> new Parcel(receiver, message)).toList();
   }
 }

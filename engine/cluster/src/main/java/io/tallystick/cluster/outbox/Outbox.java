@@ -2,7 +2,6 @@ package io.tallystick.cluster.outbox;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /**
  * What waits for one lane to one peer. Once an item is due, all of them leave, in order. An idle
@@ -22,9 +21,19 @@ public final class Outbox {
     void schedule(Runnable task, long delayNanos);
   }
 
+  /** Hands messages to Akka's remoting. */
+  @FunctionalInterface
+  interface Sender {
+    /**
+     * Called once for each group of messages that fits one frame, in their order, on a thread of
+     * the {@link Scheduler}. Must not block. Lost messages are not sent again.
+     */
+    void send(List<Parcel> parcels);
+  }
+
   private final Scheduler scheduler;
   private final RoundPace pace;
-  private final Consumer<List<Parcel>> send;
+  private final Sender sender;
 
   /** Held while sending, so that rounds do not overtake each other. */
   private final Object sending = new Object();
@@ -42,13 +51,10 @@ public final class Outbox {
 
   private long timerNanos;
 
-  /**
-   * @param send receives the messages that fit one frame; must not block
-   */
-  Outbox(Scheduler scheduler, RoundPace pace, Consumer<List<Parcel>> send) {
+  Outbox(Scheduler scheduler, RoundPace pace, Sender sender) {
     this.scheduler = scheduler;
     this.pace = pace;
-    this.send = send;
+    this.sender = sender;
     this.sentNanos = scheduler.nanoTime() - RoundPace.INTERVAL_NANOS_MAX;
   }
 
@@ -122,7 +128,7 @@ public final class Outbox {
 
   private void send() {
     synchronized (sending) {
-      take().packets().forEach(send);
+      take().packets().forEach(sender::send);
     }
   }
 

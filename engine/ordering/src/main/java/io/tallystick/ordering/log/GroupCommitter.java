@@ -9,23 +9,34 @@ import java.util.function.LongConsumer;
  * Ends after reporting the first failure.
  */
 public final class GroupCommitter implements LogWriter, AutoCloseable {
+  /** Lets the replica count its own disk towards a majority. */
+  @FunctionalInterface
+  public interface DurabilityListener {
+    /**
+     * Called on the committer's thread after each fsync that made further writes durable, so a
+     * number never repeats. The next write waits for it to return.
+     *
+     * @param sequence every write up to this number is durable
+     */
+    void durable(long sequence);
+  }
+
   private final LogStore store;
   private final LongConsumer onForced;
-  private final LongConsumer onDurable;
+  private final DurabilityListener onDurable;
   private final Consumer<Throwable> onFailure;
   private final Thread thread;
   private volatile boolean closing;
 
   /**
    * @param onForced receives the duration of each fsync in nanoseconds
-   * @param onDurable receives the sequence number up to which everything is durable
    * @param onFailure called once if a write or fsync fails
    */
   public GroupCommitter(
       LogStore store,
       String threadName,
       LongConsumer onForced,
-      LongConsumer onDurable,
+      DurabilityListener onDurable,
       Consumer<Throwable> onFailure) {
     this.store = store;
     this.onForced = onForced;
@@ -56,7 +67,7 @@ public final class GroupCommitter implements LogWriter, AutoCloseable {
           onForced.accept(System.nanoTime() - start);
           if (durable > reported) {
             reported = durable;
-            onDurable.accept(durable);
+            onDurable.durable(durable);
           }
         } else if (closing) {
           return;

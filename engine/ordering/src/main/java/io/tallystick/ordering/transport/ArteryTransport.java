@@ -9,6 +9,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
+import io.tallystick.ordering.RaftReceiver;
 import io.tallystick.ordering.RaftTransport;
 import io.tallystick.ordering.raft.RaftMessage;
 import io.tallystick.ordering.raft.RaftSettings;
@@ -23,7 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -101,19 +101,18 @@ public final class ArteryTransport implements RaftTransport {
   }
 
   @Override
-  public void start(Consumer<RaftMessage> receiver) {
+  public void start(RaftReceiver receiver) {
     receivers.add(receive(receiver, controlActor(group)));
     receivers.add(receive(receiver, appendActor(group)));
   }
 
-  private Receiver receive(Consumer<RaftMessage> receiver, String name) {
+  private Receiver receive(RaftReceiver receiver, String name) {
     CompletableFuture<Void> ended = new CompletableFuture<>();
     return new Receiver(
         system.systemActorOf(behavior(receiver, ended), name, SendersThread.dispatcher()), ended);
   }
 
-  private Behavior<RaftEnvelope> behavior(
-      Consumer<RaftMessage> receiver, CompletableFuture<Void> ended) {
+  private Behavior<RaftEnvelope> behavior(RaftReceiver receiver, CompletableFuture<Void> ended) {
     Set<ReplicaId> strangers = new HashSet<>();
     return Behaviors.receive(RaftEnvelope.class)
         .onMessage(
@@ -121,7 +120,7 @@ public final class ArteryTransport implements RaftTransport {
             envelope -> {
               if (envelope.history() == history) {
                 sender.received(envelope.message());
-                receiver.accept(envelope.message());
+                receiver.receive(envelope.message());
               } else if (strangers.add(envelope.message().from())) {
                 LOG.warn(
                     "dropping messages from {}: they belong to another history of group {}",

@@ -6,7 +6,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 
 /**
  * Reads waiting for the apply thread, which serves a limited number between two batches, so that
@@ -15,10 +14,10 @@ import java.util.function.Supplier;
 public final class ReadQueue {
   private static final long RETRY_AFTER_MS = 1_000;
 
-  private record Waiting<T>(Supplier<T> read, CompletableFuture<T> reply) {
+  private record Waiting<T>(ApplyThreadRead<T> read, CompletableFuture<T> reply) {
     void serve() {
       try {
-        reply.complete(read.get());
+        reply.complete(read.read());
       } catch (RuntimeException problem) {
         reply.completeExceptionally(problem);
       }
@@ -42,7 +41,7 @@ public final class ReadQueue {
   }
 
   /** Runs a read on the apply thread; it must be short. */
-  public <T> CompletionStage<T> submit(Supplier<T> read) {
+  public <T> CompletionStage<T> submit(ApplyThreadRead<T> read) {
     CompletableFuture<T> reply = new CompletableFuture<>();
     if (size.incrementAndGet() > waitingMax) {
       size.decrementAndGet();

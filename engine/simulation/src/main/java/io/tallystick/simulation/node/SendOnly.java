@@ -1,5 +1,6 @@
 package io.tallystick.simulation.node;
 
+import io.tallystick.ordering.RaftReceiver;
 import io.tallystick.ordering.RaftTransport;
 import io.tallystick.ordering.raft.RaftMessage;
 import java.util.function.Consumer;
@@ -13,7 +14,7 @@ final class SendOnly implements RaftTransport {
   }
 
   @Override
-  public void start(Consumer<RaftMessage> receiver) {}
+  public void start(RaftReceiver receiver) {}
 
   @Override
   public void send(RaftMessage message) {

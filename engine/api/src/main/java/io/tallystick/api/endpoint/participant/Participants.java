@@ -7,7 +7,8 @@ import io.tallystick.api.endpoint.EdgeContext;
 import io.tallystick.api.endpoint.LedgerCodes;
 import io.tallystick.api.endpoint.ReadContext;
 import io.tallystick.api.endpoint.Visibility;
-import io.tallystick.api.endpoint.submission.Submissions;
+import io.tallystick.api.endpoint.submission.RowSubmissions;
+import io.tallystick.api.endpoint.submission.WaitingResponder;
 import io.tallystick.api.endpoint.submission.Writes;
 import io.tallystick.api.format.Json;
 import io.tallystick.api.http.Answer;
@@ -34,14 +35,15 @@ public final class Participants {
 
   private final EdgeContext context;
   private final ApiSettings settings;
-  private final Submissions submissions;
+  private final RowSubmissions submissions;
   private final ReadContext asked;
   private final OfficerCheck officers;
 
   public Participants(EdgeContext context, Queries queries) {
     this.context = context;
     this.settings = context.settings();
-    this.submissions = new Submissions(context, queries::participant);
+    this.submissions =
+        new RowSubmissions(context, queries::participant, WaitingResponder.AS_WRITTEN);
     this.asked = new ReadContext(context, queries);
     this.officers = new OfficerCheck(queries::participant, context.edge().aside());
   }

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /**
@@ -37,9 +36,9 @@ final class LostOutcome {
    * The response for a body with an unknown outcome.
    *
    * @param ids the rows' ids as written, or null if only the records contain them
-   * @param encode builds the response that a timely outcome would have had
+   * @param encoder builds the response that a timely outcome would have had
    */
-  CompletionStage<Answer> resolve(Body body, List<String> ids, Function<Outcome, Answer> encode) {
+  CompletionStage<Answer> resolve(Body body, List<String> ids, OutcomeEncoder encoder) {
     return AsyncLoop.ask(body.rows(), row -> fates.of(body, row))
         .handle(
             (found, failure) -> {
@@ -47,7 +46,7 @@ final class LostOutcome {
                 return unknown(body, ids);
               }
               boolean all = found.stream().allMatch(Optional::isPresent);
-              return all ? encode.apply(outcome(found)) : unknown(body, ids, found);
+              return all ? encoder.encode(outcome(found)) : unknown(body, ids, found);
             });
   }
 

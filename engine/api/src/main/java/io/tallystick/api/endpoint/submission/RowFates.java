@@ -18,22 +18,17 @@ import io.tallystick.settlement.BodyKind;
 import io.tallystick.settlement.Lookups;
 import io.tallystick.settlement.Outcome;
 import io.tallystick.settlement.Views.AccountRow;
-import io.tallystick.settlement.Views.MemberRow;
 import io.tallystick.settlement.Views.TransferRow;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 
 /** Looks up the outcomes of single rows, as results of a retry. */
 final class RowFates {
   private final Lookups lookups;
-  private final Function<String, CompletionStage<Optional<MemberRow>>> members;
+  private final MemberLookup members;
 
-  /**
-   * @param members finds a participant by its code
-   */
-  RowFates(Lookups lookups, Function<String, CompletionStage<Optional<MemberRow>>> members) {
+  RowFates(Lookups lookups, MemberLookup members) {
     this.lookups = lookups;
     this.members = members;
   }
@@ -87,7 +82,7 @@ final class RowFates {
                                   stored.timestamp())));
       case PARTICIPANTS ->
           members
-              .apply(ParticipantRequest.code(request, at))
+              .find(ParticipantRequest.code(request, at))
               .thenApply(
                   found ->
                       found
@@ -99,7 +94,7 @@ final class RowFates {
       case CLAIMS -> CompletableFuture.completedFuture(Optional.empty());
       case KEYS ->
           members
-              .apply(KeyRequest.code(request, at))
+              .find(KeyRequest.code(request, at))
               .thenApply(
                   found ->
                       found

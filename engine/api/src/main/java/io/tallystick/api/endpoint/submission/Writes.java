@@ -29,7 +29,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** The POST endpoints for ledgers, accounts and transfers. */
 public final class Writes {
@@ -49,11 +48,34 @@ public final class Writes {
     CompletionStage<Answer> pass(ApiRequest request, byte[] body);
   }
 
+  /** Parses the JSON body of one endpoint. */
+  @FunctionalInterface
+  private interface BodyDecoder {
+    /**
+     * Called once, on the thread that has admitted the body, after the check of the sender's roles.
+     * An exception refuses the whole request.
+     */
+    DecodedRows decode(byte[] body);
+  }
+
+  /** Finds the outcome of a body that a gateway has passed {@link Elsewhere elsewhere}. */
+  @FunctionalInterface
+  private interface Fallback {
+    /**
+     * Called at most once, on the thread that reports the unknown outcome. Must not block.
+     *
+     * @return null if no lookup is possible
+     */
+    CompletionStage<Answer> lookUp();
+  }
+
   private final Accounts accounts;
   private final Bodies bodies;
   private final Lookups lookups;
   private final ApiSettings settings;
   private final Submissions submissions;
+  private final RowSubmissions rowSubmissions;
+  private final OutcomeLookup outcomes;
   private final Optional<Elsewhere> elsewhere;
 
   public Writes(EdgeContext context, Queries queries) {
@@ -62,16 +84,18 @@ public final class Writes {
 
   /** Sends single and linked transfers to a node that has account actors. */
   public Writes(EdgeContext context, Elsewhere elsewhere) {
-    this(context, Optional.of(elsewhere), Submissions::asWritten);
+    this(context, Optional.of(elsewhere), WaitingResponder.AS_WRITTEN);
   }
 
-  private Writes(EdgeContext context, Optional<Elsewhere> elsewhere, Submissions.Waits waits) {
+  private Writes(EdgeContext context, Optional<Elsewhere> elsewhere, WaitingResponder waiting) {
     this.elsewhere = elsewhere;
     this.accounts = context.accounts();
     this.bodies = context.bodies();
     this.lookups = context.lookups();
     this.settings = context.settings();
-    this.submissions = new Submissions(context, waits);
+    this.submissions = new Submissions(context, MemberLookup.NONE, waiting);
+    this.rowSubmissions = new RowSubmissions(context, MemberLookup.NONE, waiting);
+    this.outcomes = new OutcomeLookup(context, MemberLookup.NONE);
   }
 
   /** {@code POST /v1/transfers}, JSON or binary. */
@@ -116,14 +140,13 @@ public final class Writes {
     return ofAccounts(request, body -> RowDecoder.restrictions(body, scope(request)));
   }
 
-  private CompletionStage<Answer> ofAccounts(
-      ApiRequest request, Function<byte[], DecodedRows> decode) {
+  private CompletionStage<Answer> ofAccounts(ApiRequest request, BodyDecoder decoder) {
     return plain(
         request,
         Roles.SUBMIT | Roles.ADMIN,
         body -> {
           request.requireUnlimitedKey();
-          return decode.apply(body);
+          return decoder.decode(body);
         });
   }
 
@@ -133,36 +156,31 @@ public final class Writes {
   }
 
   /** Submits rows that have only the JSON form, and no parameters. */
-  private CompletionStage<Answer> plain(
-      ApiRequest request, int roles, Function<byte[], DecodedRows> decode) {
+  private CompletionStage<Answer> plain(ApiRequest request, int roles, BodyDecoder decoder) {
     long deadlineNanos = request.deadlineNanos(settings.timeouts());
     ContentKind.of(request, false);
     request.parameters();
-    return json(request, roles, deadlineNanos, false, decode);
+    return json(request, roles, deadlineNanos, false, decoder);
   }
 
   private CompletionStage<Answer> json(
-      ApiRequest request,
-      int roles,
-      long deadlineNanos,
-      boolean balances,
-      Function<byte[], DecodedRows> decode) {
+      ApiRequest request, int roles, long deadlineNanos, boolean balances, BodyDecoder decoder) {
     return bodies
         .collect(request, settings.limits().jsonBodyBytesMax())
         .thenCompose(
             body -> {
               request.require(roles);
-              DecodedRows rows = readable(decode.apply(body));
+              DecodedRows rows = readable(decoder.decode(body));
               if (elsewhere.isPresent() && needsReplica(rows)) {
                 return pass(request, body, rows, balances);
               }
-              Function<Outcome, Answer> encode = outcome -> jsonAnswer(rows, outcome);
-              return submissions.submit(
+              OutcomeEncoder encoder = outcome -> jsonAnswer(rows, outcome);
+              return rowSubmissions.submit(
                   rows,
                   request.submitter(),
                   balances,
                   deadlineNanos,
-                  rows.kind() == BodyKind.TRANSFERS ? timed(request, encode) : encode);
+                  rows.kind() == BodyKind.TRANSFERS ? timed(request, encoder) : encoder);
             });
   }
 
@@ -207,19 +225,18 @@ public final class Writes {
   }
 
   private CompletionStage<Answer> submit(ApiRequest request, Body records, long deadlineNanos) {
-    Function<Outcome, Answer> encode = timed(request, binaryAnswer(request));
+    OutcomeEncoder encoder = timed(request, binaryAnswer(request));
     return BinaryResults.isDetailed(request.header("Accept"))
-        ? submissions.submitDetailed(records, deadlineNanos, encode)
-        : submissions.submit(records, null, deadlineNanos, encode);
+        ? submissions.submitDetailed(records, deadlineNanos, encoder)
+        : submissions.submit(records, null, deadlineNanos, encoder);
   }
 
   /** Notes that the request's transfers are submitted now, and later the times of their stages. */
-  private static Function<Outcome, Answer> timed(
-      ApiRequest request, Function<Outcome, Answer> encode) {
+  private static OutcomeEncoder timed(ApiRequest request, OutcomeEncoder encoder) {
     request.times().submitted(System.nanoTime());
     return outcome -> {
       request.times().settled(outcome.times());
-      return encode.apply(outcome);
+      return encoder.encode(outcome);
     };
   }
 
@@ -236,7 +253,7 @@ public final class Writes {
   }
 
   private CompletionStage<Answer> lookUp(ApiRequest request, Body body) {
-    return submissions.lookUp(body, null, binaryAnswer(request));
+    return outcomes.lookUp(body, null, binaryAnswer(request));
   }
 
   private CompletionStage<Answer> pass(
@@ -246,32 +263,27 @@ public final class Writes {
         body,
         () ->
             rows.unknownLedgers().isEmpty()
-                ? submissions.lookUp(
+                ? outcomes.lookUp(
                     rows.toBody(balances, request.submitter()),
                     rows.ids(),
                     outcome -> jsonAnswer(rows, outcome))
                 : null);
   }
 
-  /**
-   * Forwards a body, and looks up an unknown outcome.
-   *
-   * @param lookUp null if no lookup is possible
-   */
-  private CompletionStage<Answer> pass(
-      ApiRequest request, byte[] body, Supplier<CompletionStage<Answer>> lookUp) {
+  /** Forwards a body, and looks up an unknown outcome. */
+  private CompletionStage<Answer> pass(ApiRequest request, byte[] body, Fallback fallback) {
     return elsewhere
         .get()
         .pass(request, body)
         .exceptionallyCompose(
             failure -> {
               CompletionStage<Answer> found =
-                  Problem.isOutcomeUnknown(failure) ? lookUp.get() : null;
+                  Problem.isOutcomeUnknown(failure) ? fallback.lookUp() : null;
               return found == null ? CompletableFuture.failedStage(failure) : found;
             });
   }
 
-  private static Function<Outcome, Answer> binaryAnswer(ApiRequest request) {
+  private static OutcomeEncoder binaryAnswer(ApiRequest request) {
     String accept = request.header("Accept");
     Function<Outcome, Response> response =
         BinaryResults.isDetailed(accept)

@@ -7,6 +7,8 @@ import io.tallystick.api.endpoint.AmbiguousPath;
 import io.tallystick.api.endpoint.EdgeContext;
 import io.tallystick.api.endpoint.ReadContext;
 import io.tallystick.api.endpoint.Visibility;
+import io.tallystick.api.endpoint.submission.MemberLookup;
+import io.tallystick.api.endpoint.submission.OutcomeLookup;
 import io.tallystick.api.endpoint.submission.Submissions;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.Answers;
@@ -48,6 +50,7 @@ public final class Reversals {
   private final EdgeContext context;
   private final Queries queries;
   private final Submissions submissions;
+  private final OutcomeLookup outcomes;
   private final RowStates states;
 
   /**
@@ -71,7 +74,9 @@ public final class Reversals {
     this.reads = reads;
     this.context = reads.edge();
     this.queries = reads.queries();
-    this.submissions = new Submissions(context, new AccountDocuments(context, queries)::answer);
+    this.submissions =
+        new Submissions(context, MemberLookup.NONE, new AccountDocuments(context, queries)::answer);
+    this.outcomes = new OutcomeLookup(context, MemberLookup.NONE);
     this.states = new RowStates(reads);
   }
 
@@ -92,7 +97,7 @@ public final class Reversals {
       return submit(request, reversal);
     }
     // A guarded account would repeat its decline, which hides that the next attempt is open.
-    return submissions.lookUp(
+    return outcomes.lookUp(
         body(request, reversal, inherits()),
         List.of(reversal.id().toHex()),
         outcome -> result(reversal, outcome));

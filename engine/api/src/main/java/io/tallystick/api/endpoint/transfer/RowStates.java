@@ -6,7 +6,7 @@ import io.tallystick.api.endpoint.Deadline;
 import io.tallystick.api.endpoint.EdgeContext;
 import io.tallystick.api.endpoint.ReadContext;
 import io.tallystick.api.endpoint.Visibility;
-import io.tallystick.api.endpoint.submission.Submissions;
+import io.tallystick.api.endpoint.submission.Responses;
 import io.tallystick.api.format.Abandonment;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.base.ErrorKind;
@@ -170,7 +170,7 @@ final class RowStates {
             RowStates::unknown)
         .thenApply(
             outcome -> {
-              Submissions.checkAuthorised(outcome);
+              Responses.checkAuthorised(outcome);
               for (int i = 0; i < own.length; i++) {
                 refusals.set(own[i], RowState.refused(TransferResult.of(outcome.results()[i])));
               }
