@@ -4,9 +4,11 @@ import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyAction;
+import io.tallystick.protocol.member.KeyLimit;
 import io.tallystick.protocol.member.KeyRequest;
 import io.tallystick.protocol.member.KeyType;
 import io.tallystick.protocol.member.ParticipantRequest;
+import io.tallystick.protocol.member.Roles;
 import io.tallystick.protocol.member.ValueKind;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.BodyKind;
@@ -29,6 +31,15 @@ public final class MemberBodies {
 
   public static Body addKey(String participant, SigningKey key, int roles) {
     return newKey(KeyAction.ADD, participant, key, roles);
+  }
+
+  /** Adds a key that can submit only the transfers within one limit. */
+  public static Body addLimitedKey(String participant, SigningKey key, KeyLimit limit) {
+    return body(
+        BodyKind.KEYS,
+        addKey(participant, key, Roles.SUBMIT).records(),
+        new Body.Value(0, ValueKind.PUBLIC_KEY, key.publicKey()),
+        new Body.Value(0, ValueKind.LIMITS, KeyLimit.write(List.of(limit))));
   }
 
   /**

@@ -310,4 +310,17 @@ class EscrowRulesTest {
     }
     return scan.numbers();
   }
+
+  @Test
+  void aClosedPayeeIsNotPaidButCanRefund() {
+    run(
+        """
+        by 2
+        transfer c payee stranger 0 flags=pending,closing_debit  => created
+        post     p of=h secret=7                                 => credit_account_already_closed
+        balances payer 75 0 0 0
+        void     v of=h                                          => created
+        balances payer 50 0 0 0
+        """);
+  }
 }

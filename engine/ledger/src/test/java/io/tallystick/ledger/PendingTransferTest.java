@@ -224,4 +224,27 @@ class PendingTransferTest {
             pendings 1
             """);
   }
+
+  /** The ledger's time ends at 2^63-1 ns, in 2262. The clock is set to 2128. */
+  @Test
+  void aHoldMustExpireWithinTheLedgersTime() {
+    run(
+        """
+        tick 3200000000
+        transfer p1 alice bob 10 flags=pending timeout=4294967295  => overflows_timeout
+        transfer p1 alice bob 10 flags=pending timeout=4200000000  => created
+        balances alice 10 0 0 0
+        """);
+  }
+
+  @Test
+  void anOrdinaryHoldTakesNoFulfilment() {
+    run(
+        """
+        transfer p1 alice bob 10 flags=pending   => created
+        post     t1 of=p1 secret=7               => fulfilment_wrong
+        balances alice 10 0 0 0
+        post     t1 of=p1                        => created
+        """);
+  }
 }

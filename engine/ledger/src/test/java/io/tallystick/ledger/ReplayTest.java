@@ -11,6 +11,8 @@ import io.tallystick.protocol.TransferRequest;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A sealed batch whose records are impossible is refused, with the number of the record. */
 class ReplayTest {
@@ -191,6 +193,31 @@ class ReplayTest {
                     Names.EMPTY,
                     OUT))
         .hasMessageContaining("numbers have a gap");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // the id given to the hold of 5 | reason
+    "2, its id is used twice in the batch",
+    "1, it is already open",
+  })
+  void anIdDoesNotMoveMoneyTwice(long id, String reason) {
+    Harness harness =
+        Script.run(
+                """
+                ledger   1 EUR => created
+                account  alice => created
+                account  bob => created
+                transfer 1 alice bob 3 flags=pending => created
+                batch
+                transfer 2 alice bob 4               => created
+                transfer 3 alice bob 5 flags=pending => created
+                """)
+            .harness;
+    byte[] records = harness.log.batches.get(1).records().clone();
+    TransferRequest.id(records, StoredRecord.BYTES, 0, id);
+
+    assertThatThrownBy(() -> replay(harness, 1, records, 2, 0)).hasMessageContaining(reason);
   }
 
   private static void replay(

@@ -52,9 +52,13 @@ final class PayingBank implements BankProgram, BankDesk.Results, PayOutLog {
 
   Runnable afterMove = () -> {};
 
+  /** Runs once, after a pay-out's booking has been looked up. */
+  Runnable afterLookup = () -> {};
+
+  final PayOutRunner runner;
+
   private final TestBank bank;
   private final BankDesk server;
-  private final PayOutRunner runner;
 
   PayingBank(TestBank bank, Path folder) {
     this.bank = bank;
@@ -133,7 +137,11 @@ final class PayingBank implements BankProgram, BankDesk.Results, PayOutLog {
 
   @Override
   public Optional<Settled> booking(Ledger ledger, PayOut payOut) {
-    return ledger.find(rows(payOut).get(0).id());
+    Optional<Settled> booking = ledger.find(rows(payOut).get(0).id());
+    Runnable other = afterLookup;
+    afterLookup = () -> {};
+    other.run();
+    return booking;
   }
 
   @Override

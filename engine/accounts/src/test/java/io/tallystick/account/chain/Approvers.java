@@ -12,6 +12,7 @@ import io.tallystick.account.TestLedger;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.key.SigningKey;
+import io.tallystick.protocol.member.KeyLimit;
 import io.tallystick.protocol.member.Roles;
 import io.tallystick.protocol.policy.Policy;
 import io.tallystick.protocol.policy.WindowLimit;
@@ -52,6 +53,13 @@ public final class Approvers {
     apply(MemberBodies.participant("bank-b", KEY_ROLES));
     apply(MemberBodies.addKey("bank-b", key, KEY_ROLES));
     return key;
+  }
+
+  /** Adds a key of the same bank with a limit such as {@code hold:7:100:200}. */
+  public Submitter limitedTo(String limit) {
+    SigningKey key = SigningKey.generate();
+    apply(MemberBodies.addLimitedKey(BANK, key, KeyLimit.parse(limit)));
+    return ledger.members().key(key.id()).orElseThrow().submitter();
   }
 
   /** Revokes alice's key. */

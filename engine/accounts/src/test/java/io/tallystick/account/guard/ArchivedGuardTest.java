@@ -3,6 +3,7 @@ package io.tallystick.account.guard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.account.MemoryJournal;
+import io.tallystick.account.TestLedger;
 import io.tallystick.account.journal.EntityJournal;
 import io.tallystick.ledger.guard.GuardView;
 import io.tallystick.protocol.Id;
@@ -95,5 +96,20 @@ class ArchivedGuardTest {
         captureAfter(opened(6, 90), approved(6, 100), approved(6, 101), ended(5), opened(7, 101)),
         100);
     assertThat(restored(1, policy(1), 100)).isEqualTo("version 1, 5:1, 6:1");
+  }
+
+  @Test
+  void aTransferStaysDeclinedEvenIfItWasDeclinedAfterTheRestoredTime() {
+    Id request = new Id(0, 5);
+    archived.addEarlier(captureAfter(set(1), opened(5, 10)));
+    archived.addLater(
+        captureAfter(new GuardEvent.Declined(request, request, Id.ZERO, 150, new byte[64], "")),
+        100);
+    GuardView claim = new GuardView(1, Id.ZERO, 1, PolicyBytes.digest(policy(1)), 0, List.of());
+
+    GuardState state = GuardState.of(ACCOUNT, Optional.empty(), archived.eventsAt(claim, 100));
+
+    assertThat(state.waiting()).isEmpty();
+    assertThat(state.declined().anyOf(TestLedger.transfer(5, 60).records())).isPresent();
   }
 }

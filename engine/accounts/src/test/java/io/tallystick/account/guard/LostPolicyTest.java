@@ -44,4 +44,33 @@ class LostPolicyTest {
     onlyAnOperatorSets(back, 1, people.carol.id());
     assertThat(back.result(4, 5)).isEqualTo("created");
   }
+
+  @Test
+  void aRetryOfASettledTransferStillGetsItsResult() {
+    Owner first = owner(new MemoryJournal());
+    assertThat(Owner.words(first.policy(Policy.OPEN, 0, Id.ZERO))).isEqualTo("done");
+    assertThat(first.result(1, 5)).isEqualTo("created");
+
+    Owner elsewhere = owner(new MemoryJournal());
+
+    assertThat(elsewhere.result(1, 5)).isEqualTo("exists");
+    assertThat(elsewhere.result(1, 6)).isEqualTo("exists_with_different_amount");
+    assertThat(elsewhere.result(2, 5)).isEqualTo("policy_lost");
+    assertThat(ledger.debited()).isEqualTo(5);
+  }
+
+  @Test
+  void anApprovalMovesNothingWhileThePolicyIsLost() throws Exception {
+    Owner first = owner(new MemoryJournal());
+    assertThat(Owner.words(first.policy(people.policy(1, 0, 100, 60), 0, Id.ZERO)))
+        .isEqualTo("done");
+    assertThat(first.result(1, 5)).isEqualTo("waits");
+    byte[] signature = people.alice.sign(first.statement(1));
+
+    Owner elsewhere = owner(new MemoryJournal());
+
+    assertThat(Owner.words(elsewhere.approve(new Id(0, 1), people.alice.id(), signature)))
+        .isEqualTo("policy_lost");
+    assertThat(ledger.debited()).isZero();
+  }
 }
