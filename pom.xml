@@ -68,6 +68,7 @@
     <junit.version>5.14.5</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.3</assertj.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <archunit.version>1.4.1</archunit.version>
     <awaitility.version>4.3.0</awaitility.version>
     <prowide.iso20022.version>SRU2025-10.3.4</prowide.iso20022.version>
@@ -112,6 +113,7 @@
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- Most tests end before the optimizing compiler pays: without it they take a quarter less CPU time. -->
     <test.compiler.tier>1</test.compiler.tier>
+    <test.agent/>
   </properties>
 
   <dependencyManagement>
@@ -330,7 +332,7 @@
             <!-- With nodelay servers that stand in for nodes answer at once: the JDK's wait 40 ms for the other side's word. -->
             <!-- With the quick compiler alone the code cache would have 48 MiB, which the system tests fill again and again. -->
             <!-- Huge pages, here and in .mvn/jvm.config, save CPU time on Linux: a tenth when compiling. Other systems ignore the option. -->
-            <argLine>-Xmx${test.heap} -Xms${test.heap.initial} -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:TieredStopAtLevel=${test.compiler.tier} -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:-PrintWarnings -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote "-Dlogback.configurationFile=${maven.multiModuleProjectDirectory}/persistence/src/test/resources/logback-test.xml" -Dsun.net.httpserver.nodelay=true -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -Djqwik.reporting.onlyfailures=true -Djqwik.database=target/jqwik-database-${surefire.forkNumber} --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED -XX:+IgnoreUnrecognizedVMOptions</argLine>
+            <argLine>${test.agent} -Xmx${test.heap} -Xms${test.heap.initial} -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:TieredStopAtLevel=${test.compiler.tier} -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:-PrintWarnings -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote "-Dlogback.configurationFile=${maven.multiModuleProjectDirectory}/persistence/src/test/resources/logback-test.xml" -Dsun.net.httpserver.nodelay=true -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -Djqwik.reporting.onlyfailures=true -Djqwik.database=target/jqwik-database-${surefire.forkNumber} --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED -XX:+IgnoreUnrecognizedVMOptions</argLine>
             <environmentVariables><TALLYSTICK_WARM_UP>off</TALLYSTICK_WARM_UP></environmentVariables>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
@@ -379,6 +381,37 @@
         <plugins>
           <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><configuration><skip>true</skip></configuration></plugin>
           <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><configuration><skipMain>true</skipMain><skip>true</skip></configuration></plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- For .ci/coverage: fetches JaCoCo into target/jacoco, and has every test JVM append to tests.exec there. -->
+      <id>coverage</id>
+      <properties>
+        <jacoco.folder>${maven.multiModuleProjectDirectory}/target/jacoco</jacoco.folder>
+        <test.agent>"-javaagent:${jacoco.folder}/agent.jar=destfile=${jacoco.folder}/tests.exec,includes=io.tallystick.*"</test.agent>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <inherited>false</inherited>
+            <executions>
+              <execution>
+                <id>jacoco</id>
+                <phase>validate</phase>
+                <goals><goal>copy</goal></goals>
+                <configuration>
+                  <outputDirectory>${jacoco.folder}</outputDirectory>
+                  <artifactItems>
+                    <artifactItem><groupId>org.jacoco</groupId><artifactId>org.jacoco.agent</artifactId><version>${jacoco.version}</version><classifier>runtime</classifier><destFileName>agent.jar</destFileName></artifactItem>
+                    <artifactItem><groupId>org.jacoco</groupId><artifactId>org.jacoco.cli</artifactId><version>${jacoco.version}</version><classifier>nodeps</classifier><destFileName>cli.jar</destFileName></artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
         </plugins>
       </build>
     </profile>
