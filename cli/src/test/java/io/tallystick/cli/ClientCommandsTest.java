@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.api.RefusingPort;
+import io.tallystick.api.status.ReleasedResponses;
 import io.tallystick.options.Console;
 import io.tallystick.options.ExitCode;
 import io.tallystick.toolkit.format.Times;
@@ -261,6 +262,7 @@ final class ClientCommandsTest {
         .put("state", "ok")
         .put("address", "/backup")
         .put("height", 12)
+        .put("age_ms", 0)
         .put("verified_at", "2026-01-02T03:04:05Z");
     status
         .putObject("archive_copy")
@@ -278,6 +280,35 @@ final class ClientCommandsTest {
             "7 (a, b, c, d, e, ...); set each again",
             "HELD since a recovery")
         .doesNotContain("\u001b");
+  }
+
+  @Test
+  void statusShowsANodeOfTheLastRelease() {
+    server.status = FakeAnswer.json(ReleasedResponses.status());
+    assertThat(run("status").out())
+        .containsPattern("archive +/tmp/st/archive, height 9, no lag, verified at 2026-")
+        .containsPattern("archive copy +none\\n")
+        .containsPattern("pay-outs +not held\\n")
+        .containsPattern("witness +witness.example.com: signed 9 records at 2026-")
+        .containsPattern("share +bank-a .participant 2.: 1 of 2,977,690\\n")
+        .containsPattern("commit +53eddeb\\n");
+  }
+
+  @Test
+  void statusAsJsonKeepsTheFieldsOfALaterRelease() {
+    ObjectNode later = ReleasedResponses.status().put("region", "eu");
+    later.withObjectProperty("archive").put("packs", 3);
+    server.status = FakeAnswer.json(later);
+    assertThat(run("status", "--json").out()).isEqualToIgnoringNewLines(later.toPrettyString());
+  }
+
+  @Test
+  void aMissingHeightIsNotShownAsZero() {
+    server.status = FakeAnswer.json(ReleasedResponses.status().without("sealed_height"));
+    CliRun run = run("status");
+    assertThat(run.exitCode()).isNotZero();
+    assertThat(run.out()).isEmpty();
+    assertThat(run.err()).contains("sealed_height");
   }
 
   @Test

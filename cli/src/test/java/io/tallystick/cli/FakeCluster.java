@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.tallystick.api.status.StatusDocument;
 import io.tallystick.base.process.Ports;
 import io.tallystick.cli.cluster.ClusterView;
 import io.tallystick.cli.cluster.NodeView;
@@ -113,7 +114,12 @@ public final class FakeCluster implements ClusterActions, AutoCloseable {
       nodes.add(
           node == dead
               ? new NodeView(node, url(node), 0, null, "its process has ended")
-              : new NodeView(node, url(node), 1, new ApiClient(url(node)).get("/v1/status"), ""));
+              : new NodeView(
+                  node,
+                  url(node),
+                  1,
+                  StatusDocument.of(new ApiClient(url(node)).get("/v1/status")),
+                  ""));
     }
     return new ClusterView(nodes);
   }

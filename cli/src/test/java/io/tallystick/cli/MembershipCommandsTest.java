@@ -96,7 +96,8 @@ final class MembershipCommandsTest {
                   one.getKey()));
     }
     return """
-        {"group":"main","term":7,"leader":%d,"version":"7.%d","commit_index":12345,"nodes":[%s]}"""
+        {"group":"main","self":1,"term":7,"leader":%d,"version":"7.%d","commit_index":12345,
+        "nodes":[%s]}"""
         .formatted(leader, version, String.join(",", nodes));
   }
 

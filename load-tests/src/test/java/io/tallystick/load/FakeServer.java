@@ -2,6 +2,8 @@ package io.tallystick.load;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
@@ -252,15 +254,21 @@ public final class FakeServer implements AutoCloseable {
     }
     long now = height.get();
     boolean journalled = journal.equals("up");
-    json(
-        exchange,
-        "{\"settled_height\":\""
-            + now
-            + "\",\"journalled_height\":\""
-            + (journalled ? now : 0)
-            + "\",\"journal\":\""
-            + journal
-            + "\",\"journal_lag_bytes\":0,\"journal_lag_batches\":0}");
+    json(exchange, leaderStatus(now, journalled ? now : 0, journal).toString());
+  }
+
+  /** Reports no lag and no records. */
+  public static ObjectNode leaderStatus(long settled, long journalled, String journal) {
+    ObjectNode status = JsonNodeFactory.instance.objectNode();
+    status.put("ready", true).put("node", "1").put("role", "leader").put("version", "test");
+    status.put("group", "main").put("epoch", 1).put("term", 1);
+    status.put("settled_height", settled).put("applied_height", settled);
+    status.put("sealed_height", settled).put("sealed_hash", "");
+    status.put("journalled_height", journalled).put("journal", journal);
+    status.put("journal_lag_batches", 0).put("journal_lag_bytes", 0);
+    status.put("records", 0).put("accounts", 0).put("open_pending_transfers", 0);
+    status.put("timestamp", "0").put("time", "1970-01-01T00:00:00Z").put("clock_behind_ns", 0);
+    return status.put("heap_used_bytes", 0).put("index_off_heap_bytes", 0);
   }
 
   private static String results(int rows, String result) {

@@ -1,5 +1,6 @@
 package io.tallystick.cli.cluster;
 
+import io.tallystick.api.status.StatusDocument;
 import io.tallystick.base.DaemonThreads;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.ApiClient;
@@ -68,7 +69,8 @@ public final class ClusterProbe implements AutoCloseable {
     long pid = running ? node.process().orElseThrow().pid() : 0;
     ApiClient api = api(node.url());
     try {
-      return new NodeView(node.node(), node.url(), pid, api.get("/v1/status"), "");
+      return new NodeView(
+          node.node(), node.url(), pid, StatusDocument.of(api.get("/v1/status")), "");
     } catch (TallystickException problem) {
       if (problem.code().equals("signature_missing")) {
         throw problem;

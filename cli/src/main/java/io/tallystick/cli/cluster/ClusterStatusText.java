@@ -52,7 +52,7 @@ public final class ClusterStatusText {
             writesJournal(node) ? Quantities.count(node.journalled()) : "-",
             shortHead(node),
             Quantities.count(view.behind(node)),
-            node.ready() ? "yes" : "yes, not ready: " + node.text("not_ready_because"));
+            node.ready() ? "yes" : "yes, not ready: " + node.status().notReadyBecause().orElse(""));
       } else {
         table.row(
             node.node(),
@@ -85,7 +85,7 @@ public final class ClusterStatusText {
 
   /** Followers do not know the journal's height; showing 0 for them would suggest a loss. */
   private boolean writesJournal(NodeView node) {
-    return hasJournal() && node.role().equals("leader");
+    return hasJournal() && node.isLeader();
   }
 
   private static String shortHead(NodeView node) {
@@ -148,6 +148,6 @@ public final class ClusterStatusText {
     json.put("sealed_height", node.sealed()).put("head", node.head());
     json.put("journalled_height", node.journalled());
     json.put("lag_batches", view.behind(node));
-    json.put("journal_lag_batches", node.number("journal_lag_batches"));
+    json.put("journal_lag_batches", node.status().journalLagBatches());
   }
 }

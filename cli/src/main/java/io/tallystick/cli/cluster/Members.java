@@ -1,36 +1,40 @@
 package io.tallystick.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.api.status.ClusterDocument;
+import io.tallystick.api.status.ClusterDocument.Member;
 import io.tallystick.client.ApiClient;
-import io.tallystick.client.Json;
 import io.tallystick.client.Retries;
 import io.tallystick.tables.TextTable;
 import io.tallystick.toolkit.format.Quantities;
 import java.io.PrintWriter;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The members of a running cluster, as reported by one node.
  *
- * @param json response to {@code GET /v1/cluster}
+ * @param json response to {@code GET /v1/cluster}, with any fields that a newer release adds
  */
-public record Members(JsonNode json) {
+public record Members(JsonNode json, ClusterDocument cluster) {
   private static final String LEARNER = "learner";
 
+  public static Members of(JsonNode response) {
+    return new Members(response, ClusterDocument.of(response));
+  }
+
   public static Members read(ApiClient api, Retries retries) {
-    return new Members(retries.run(() -> api.get("/v1/cluster")));
+    return of(retries.run(() -> api.get("/v1/cluster")));
   }
 
   /** Number of the leader; 0 if unknown. */
   public int leader() {
-    return (int) Json.number(json, "leader");
+    return cluster.leader();
   }
 
   /** Identifies the current members and leader; a change names the version that it is based on. */
   public String version() {
-    return Json.text(json, "version");
+    return cluster.version();
   }
 
   /** Whether a node is a member, with or without a vote. */
@@ -39,52 +43,44 @@ public record Members(JsonNode json) {
   }
 
   public boolean votes(int node) {
-    return find(node).map(one -> one.path("voter").asBoolean()).orElse(false);
+    return find(node).map(Member::voter).orElse(false);
   }
 
-  private Optional<JsonNode> find(int number) {
-    for (JsonNode node : json.path("nodes")) {
-      if (Json.number(node, "node") == number) {
-        return Optional.of(node);
-      }
-    }
-    return Optional.empty();
+  private Optional<Member> find(int node) {
+    return cluster.nodes().stream().filter(member -> member.node() == node).findFirst();
   }
 
   /** A summary for a progress line. */
   public String words() {
-    List<String> words = new ArrayList<>();
-    for (JsonNode node : json.path("nodes")) {
-      String role = Json.text(node, "role");
-      words.add(
-          "node "
-              + Json.text(node, "node")
-              + " "
-              + role
-              + (role.equals(LEARNER)
-                  ? " at "
-                      + Quantities.count(Json.number(node, "match_index"))
-                      + " of "
-                      + Quantities.count(Json.number(json, "commit_index"))
-                  : ""));
+    return cluster.nodes().stream().map(this::words).collect(Collectors.joining(", "));
+  }
+
+  private String words(Member member) {
+    String words = "node " + member.node() + " " + member.role();
+    if (!member.role().equals(LEARNER) || member.matchIndex().isEmpty()) {
+      return words;
     }
-    return String.join(", ", words);
+    return words
+        + " at "
+        + Quantities.count(member.matchIndex().get())
+        + " of "
+        + Quantities.count(cluster.commitIndex());
   }
 
   public void print(PrintWriter out) {
     TextTable table =
         TextTable.titled(
             ">node", "role", "vote", "address", "url", ">log up to", "answers", "commit");
-    for (JsonNode node : json.path("nodes")) {
+    for (Member member : cluster.nodes()) {
       table.row(
-          Json.text(node, "node"),
-          Json.text(node, "role"),
-          node.path("voter").asBoolean() ? "yes" : "no",
-          Json.text(node, "address", "-"),
-          Json.text(node, "url", "-"),
-          node.has("match_index") ? Quantities.count(Json.number(node, "match_index")) : "-",
-          node.path("active").asBoolean() ? "yes" : "no",
-          Json.text(node, "commit", "unknown"));
+          member.node(),
+          member.role(),
+          member.voter() ? "yes" : "no",
+          member.address(),
+          member.url(),
+          member.matchIndex().map(Quantities::count).orElse("-"),
+          member.active() ? "yes" : "no",
+          member.commit().orElse("unknown"));
     }
     table.print(out);
     out.println(
@@ -93,9 +89,9 @@ public record Members(JsonNode json) {
             : "Node "
                 + leader()
                 + " leads, term "
-                + Json.text(json, "term")
+                + cluster.term()
                 + ", settled up to entry "
-                + Quantities.count(Json.number(json, "commit_index"))
+                + Quantities.count(cluster.commitIndex())
                 + ".");
   }
 }

@@ -1,7 +1,6 @@
 package io.tallystick.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.client.Json;
+import io.tallystick.api.status.StatusDocument;
 import java.net.URI;
 
 /**
@@ -11,10 +10,7 @@ import java.net.URI;
  * @param status response to {@code /v1/status}; null without one
  * @param trouble why it did not respond; empty if it did
  */
-public record NodeView(int node, URI url, long pid, JsonNode status, String trouble) {
-  /** Role of the leader. */
-  static final String LEADER = "leader";
-
+public record NodeView(int node, URI url, long pid, StatusDocument status, String trouble) {
   /** Whether it responded. */
   public boolean reachable() {
     return status != null;
@@ -22,48 +18,40 @@ public record NodeView(int node, URI url, long pid, JsonNode status, String trou
 
   /** {@code leader}, {@code follower}, …; empty if it did not respond. */
   public String role() {
-    return text("role");
+    return reachable() ? status.role() : "";
   }
 
   public boolean isLeader() {
-    return role().equals(LEADER);
+    return reachable() && status.leads();
   }
 
   /** Whether it reported that it can settle. */
   public boolean ready() {
-    return reachable() && !text("ready").equals("false");
+    return reachable() && status.ready();
   }
 
   public long term() {
-    return number("term");
+    return reachable() ? status.term() : 0;
   }
 
   public long settled() {
-    return number("settled_height");
+    return reachable() ? status.settledHeight() : 0;
   }
 
   public long applied() {
-    return number("applied_height");
+    return reachable() ? status.appliedHeight() : 0;
   }
 
   public long sealed() {
-    return number("sealed_height");
+    return reachable() ? status.sealedHeight() : 0;
   }
 
   public long journalled() {
-    return number("journalled_height");
+    return reachable() ? status.journalledHeight() : 0;
   }
 
   /** Header hash of its newest sealed batch; empty before the first one. */
   public String head() {
-    return text("sealed_hash");
-  }
-
-  String text(String field) {
-    return reachable() ? Json.text(status, field) : "";
-  }
-
-  long number(String field) {
-    return reachable() ? Json.number(status, field) : 0;
+    return reachable() ? status.sealedHash() : "";
   }
 }

@@ -3,12 +3,12 @@ package io.tallystick.cli.demo;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.api.status.StatusDocument;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.cli.view.Receipt;
 import io.tallystick.client.ApiClient;
-import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Transfer;
 import io.tallystick.options.Console;
@@ -75,11 +75,11 @@ public final class DemoRun {
    * @return the journalled height
    */
   public long awaitJournal() {
-    long settled = Json.number(status(), "settled_height");
+    long settled = status().settledHeight();
     long start = nanoTime.getAsLong();
     try (ProgressLine progress = new ProgressLine(console, nanoTime)) {
       while (true) {
-        long journalled = Json.number(status(), "journalled_height");
+        long journalled = status().journalledHeight();
         long waitedMs = (nanoTime.getAsLong() - start) / NANOS_PER_MS;
         if (journalled >= settled || waitedMs > JOURNAL_WAIT_MS) {
           progress.finish(journalText(journalled, settled));
@@ -113,20 +113,20 @@ public final class DemoRun {
     client.submit(List.of(transfer));
   }
 
-  private JsonNode status() {
-    return client.api().get("/v1/status");
+  private StatusDocument status() {
+    return StatusDocument.of(client.api().get("/v1/status"));
   }
 
   private String progressText(long settled, long start) {
     long elapsed = nanoTime.getAsLong() - start;
-    JsonNode status = status();
+    StatusDocument status = status();
     return "transfers %s  %s settled, %s, height %s, journalled %s"
         .formatted(
             Progress.bar(settled, plan.transfers()),
             Quantities.count(settled),
             Quantities.rate(settled, elapsed),
-            Quantities.count(Json.number(status, "settled_height")),
-            Quantities.count(Json.number(status, "journalled_height")));
+            Quantities.count(status.settledHeight()),
+            Quantities.count(status.journalledHeight()));
   }
 
   private static String journalText(long journalled, long settled) {

@@ -2,8 +2,9 @@ package io.tallystick.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.api.status.ReleasedResponses;
+import io.tallystick.api.status.StatusDocument;
 import java.net.URI;
 import java.util.List;
 import java.util.Set;
@@ -14,11 +15,12 @@ final class ClusterViewTest {
   private static final String B = "bb".repeat(32);
 
   private static NodeView node(int node, String role, long term, long height, String hash) {
-    ObjectNode status = JsonNodeFactory.instance.objectNode();
+    ObjectNode status = ReleasedResponses.status();
     status.put("role", role).put("term", term).put("ready", !role.equals("candidate"));
     status.put("settled_height", height).put("applied_height", height);
     status.put("sealed_height", height).put("sealed_hash", hash);
-    return new NodeView(node, URI.create("http://127.0.0.1:" + node), 1, status, "");
+    return new NodeView(
+        node, URI.create("http://127.0.0.1:" + node), 1, StatusDocument.of(status), "");
   }
 
   private static NodeView silent(int node) {

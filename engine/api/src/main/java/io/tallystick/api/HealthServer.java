@@ -8,6 +8,8 @@ import io.tallystick.api.http.ContentTypes;
 import io.tallystick.api.http.Listener;
 import io.tallystick.api.http.PortBinder;
 import io.tallystick.api.http.Response;
+import io.tallystick.api.status.HealthDocument;
+import io.tallystick.api.status.StatusMapper;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import java.net.InetSocketAddress;
@@ -73,31 +75,23 @@ public final class HealthServer {
       String path, Supplier<Optional<String>> notReadyBecause, PrometheusMeterRegistry registry) {
     return switch (path) {
       case LIVE -> live();
-      case "/health/ready" -> {
-        Optional<String> because = notReadyBecause.get();
-        yield because.isEmpty() ? status(200, "ready", because) : status(503, "not_ready", because);
-      }
+      case "/health/ready" ->
+          notReadyBecause
+              .get()
+              .map(because -> response(503, HealthDocument.notReady(because)))
+              .orElseGet(() -> response(200, HealthDocument.of("ready")));
       case "/metrics" -> MetricsText.withoutParticipants(registry);
-      default -> status(404, "not_found", Optional.empty());
+      default -> response(404, HealthDocument.of("not_found"));
     };
   }
 
   static Response live() {
-    return status(200, "live", Optional.empty());
+    return response(200, HealthDocument.LIVE);
   }
 
-  private static Response status(int code, String status, Optional<String> because) {
-    byte[] body =
-        Json.bytes(
-            json -> {
-              json.writeStartObject();
-              json.writeStringField("status", status);
-              if (because.isPresent()) {
-                json.writeStringField("detail", because.get());
-              }
-              json.writeEndObject();
-            });
-    return Response.of(code, ContentTypes.JSON, body);
+  private static Response response(int code, HealthDocument health) {
+    return Response.of(
+        code, ContentTypes.JSON, Json.bytes(json -> StatusMapper.write(json, health)));
   }
 
   public InetSocketAddress address() {

@@ -1,6 +1,7 @@
 package io.tallystick.load.compare;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.api.status.StatusDocument;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Launcher;
 import io.tallystick.base.process.NodeProcess;
@@ -88,7 +89,7 @@ final class TallystickPeer implements PeerBench.Measurement {
     GroupPlan plan = GroupPlan.of(NODES, 0, data).signedBy(operator).over(tls);
     try (NodeGroup group = NodeGroup.start(plan, command, Network.LOOPBACK, true)) {
       int leader = group.awaitLeader();
-      long earlier = group.view(leader).status().path("records").asLong();
+      long earlier = group.view(leader).status().records();
       // Without --nodes, the scenario would ask the driver for temporary nodes.
       List<String> security = List.of("--nodes", "1", "--by-certificate", "--tls", tls.toString());
       JsonNode figures =
@@ -141,7 +142,7 @@ final class TallystickPeer implements PeerBench.Measurement {
 
   private static String transfers(ApiClient client, long otherRecords) {
     try {
-      return Long.toString(client.get("/v1/status").path("records").asLong() - otherRecords);
+      return Long.toString(StatusDocument.of(client.get("/v1/status")).records() - otherRecords);
     } catch (TallystickException silent) {
       return "unknown: " + silent.getMessage();
     }

@@ -1,5 +1,6 @@
 package io.tallystick.load.driver;
 
+import io.tallystick.api.status.StatusDocument;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +23,7 @@ final class Progress {
 
   /** The second that has just ended, and the sample at its end. */
   void second(int second, Sample sample) {
-    NodeStatus status = sample.status();
+    StatusDocument status = sample.status();
     if (status != null) {
       lagBytesMax = Math.max(lagBytesMax, status.journalLagBytes());
       lagBatchesMax = Math.max(lagBatchesMax, status.journalLagBatches());
@@ -46,7 +47,7 @@ final class Progress {
     out.flush();
   }
 
-  private static String heights(NodeStatus status) {
+  private static String heights(StatusDocument status) {
     return status.journalOff()
         ? String.format(Locale.ROOT, "batches: %,d settled, no journal", status.settledHeight())
         : String.format(

@@ -1,6 +1,7 @@
 package io.tallystick.load.driver;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.api.status.StatusDocument;
 import io.tallystick.load.common.ServerBuild;
 import io.tallystick.load.common.ServerMetrics;
 import io.tallystick.node.crypto.NativeCrypto;
@@ -29,8 +30,8 @@ final class Run implements AutoCloseable {
       ServerMeter.Reading after,
       MachineUse useBefore,
       MachineUse useAfter,
-      NodeStatus statusBefore,
-      NodeStatus statusAfter,
+      StatusDocument statusBefore,
+      StatusDocument statusAfter,
       long journalCatchUpMs,
       Histogram processorWaitMicros) {}
 
@@ -82,7 +83,7 @@ final class Run implements AutoCloseable {
   RunReport report(long seed) {
     RunState state = RunState.of(target.urls(), interruption);
     ServerMetrics metrics = view.metrics();
-    NodeStatus status = view.status();
+    StatusDocument status = view.status();
     Window window = Window.of(System.nanoTime(), options.warmUpSeconds, options.seconds());
     long fromMs = System.currentTimeMillis() + TimeUnit.SECONDS.toMillis(options.warmUpSeconds);
     StageWatch stages = new StageWatch(view::metrics, metrics, window, state);
@@ -111,7 +112,7 @@ final class Run implements AutoCloseable {
       Window window,
       Connections connections,
       List<Thread> threads,
-      NodeStatus statusBefore,
+      StatusDocument statusBefore,
       ProcessorWait processorWait) {
     Progress progress = new Progress(progressOut, options.quiet, window, connections.stats());
     List<Sample> samples = new ArrayList<>();
@@ -124,7 +125,7 @@ final class Run implements AutoCloseable {
     Sample last = samples.get(samples.size() - 1);
     ServerMeter.Reading after = whole ? meter.read() : last.use();
     MachineUse useAfter = MachineUse.read(meter.server());
-    NodeStatus statusAfter = whole ? view.status() : last.status();
+    StatusDocument statusAfter = whole ? view.status() : last.status();
     Threads.join(threads.toArray(new Thread[0]));
     boolean cut = interruption.isRequested();
     Window ran = cut ? window.until(interruption.atNanos()) : window;
@@ -154,7 +155,7 @@ final class Run implements AutoCloseable {
       // Before querying the server, since a missing response takes most of the next second.
       SecondLatency latency = connections.nextSecond();
       ServerMeter.Reading use = meter.read();
-      NodeStatus status = view.status();
+      StatusDocument status = view.status();
       Sample sample = new Sample(status, use, paused(status), latency);
       samples.add(sample);
       progress.second(second, sample);
@@ -168,7 +169,7 @@ final class Run implements AutoCloseable {
   }
 
   /** No retry if the status is missing: the next second follows. */
-  private OptionalDouble paused(NodeStatus status) {
+  private OptionalDouble paused(StatusDocument status) {
     return status == null ? OptionalDouble.empty() : view.pausedSeconds();
   }
 }

@@ -3,6 +3,7 @@ package io.tallystick.load.driver;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.api.status.StatusDocument;
 import io.tallystick.protocol.TransferResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -204,8 +205,8 @@ final class RunReport {
   }
 
   private void addHeights(ObjectNode root) {
-    NodeStatus before = measured.statusBefore();
-    NodeStatus after = measured.statusAfter();
+    StatusDocument before = measured.statusBefore();
+    StatusDocument after = measured.statusAfter();
     // The field exists in every report.
     root.putNull("journal_lag_at_end");
     if (before != null) {

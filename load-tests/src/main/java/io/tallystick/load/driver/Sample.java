@@ -1,5 +1,6 @@
 package io.tallystick.load.driver;
 
+import io.tallystick.api.status.StatusDocument;
 import java.util.OptionalDouble;
 
 /**
@@ -12,7 +13,7 @@ import java.util.OptionalDouble;
  * @param latency latencies of the requests answered within that second
  */
 record Sample(
-    NodeStatus status,
+    StatusDocument status,
     ServerMeter.Reading use,
     OptionalDouble pausedSeconds,
     SecondLatency latency) {}

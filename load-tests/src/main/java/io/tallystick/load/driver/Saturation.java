@@ -3,6 +3,7 @@ package io.tallystick.load.driver;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.api.status.StatusDocument;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -113,8 +114,8 @@ final class Saturation {
 
   private void addJournal(List<Limit> limits) {
     int warmUp = (int) (measured.window().seconds() - measured.window().steadySeconds());
-    NodeStatus first = measured.samples().get(warmUp).status();
-    NodeStatus last = measured.samples().get(measured.samples().size() - 1).status();
+    StatusDocument first = measured.samples().get(warmUp).status();
+    StatusDocument last = measured.samples().get(measured.samples().size() - 1).status();
     if (first == null || last == null || last.settledHeight() == first.settledHeight()) {
       return;
     }

@@ -2,6 +2,7 @@ package io.tallystick.load.driver;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.api.status.StatusDocument;
 
 /** The known figures of each second of a run. */
 record SecondFigures(Run.Measured measured) {
@@ -31,7 +32,7 @@ record SecondFigures(Run.Measured measured) {
   }
 
   private static void addServer(ObjectNode second, Sample before, Sample after) {
-    NodeStatus status = after.status();
+    StatusDocument status = after.status();
     if (status != null) {
       if (!status.journalOff()) {
         second.put("journal_lag_mb", Rounding.thousandths(status.journalLagBytes() / Rounding.MIB));

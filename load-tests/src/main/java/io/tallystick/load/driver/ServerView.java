@@ -1,5 +1,6 @@
 package io.tallystick.load.driver;
 
+import io.tallystick.api.status.StatusDocument;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.load.common.MetricsText;
@@ -58,9 +59,9 @@ final class ServerView implements AutoCloseable {
   }
 
   /** A node's heights and lag; null if it does not respond in time, and the next is asked then. */
-  NodeStatus status() {
+  StatusDocument status() {
     try {
-      return NodeStatus.of(clients.get(urls.get(asked)).api().get("/v1/status"));
+      return StatusDocument.of(clients.get(urls.get(asked)).api().get("/v1/status"));
     } catch (TallystickException refusedOrSilent) {
       asked = (asked + 1) % urls.size();
       return null;
@@ -99,7 +100,7 @@ final class ServerView implements AutoCloseable {
     long start = System.nanoTime();
     long endNanos = start + TimeUnit.SECONDS.toNanos(seconds);
     do {
-      NodeStatus now = status();
+      StatusDocument now = status();
       if (now != null && now.journalOff()) {
         return -1;
       }

@@ -2,6 +2,7 @@ package io.tallystick.load.process;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.ConfigUtil;
+import io.tallystick.api.status.StatusDocument;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Launcher;
 import io.tallystick.base.process.LogEnd;
@@ -204,7 +205,8 @@ public final class NodeGroup implements AutoCloseable {
   public NodeView view(int node) {
     long pid = alive(node) ? process(node).pid() : 0;
     try {
-      return new NodeView(node, plan.url(node), pid, clients.get(node).get("/v1/status"), "");
+      return new NodeView(
+          node, plan.url(node), pid, StatusDocument.of(clients.get(node).get("/v1/status")), "");
     } catch (TallystickException silent) {
       return new NodeView(node, plan.url(node), pid, null, silent.code());
     }
@@ -261,7 +263,7 @@ public final class NodeGroup implements AutoCloseable {
     int leader = leader();
     return leader != 0
         && get(leader, "/v1/cluster")
-            .map(Members::new)
+            .map(Members::of)
             .filter(members -> plan.numbers().stream().allMatch(members::votes))
             .isPresent();
   }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.api.status.StatusDocument;
+import io.tallystick.load.FakeServer;
 import io.tallystick.load.process.ProcFs.ThreadUse;
 import java.util.List;
 import java.util.Map;
@@ -64,13 +66,17 @@ final class SaturationTest {
   }
 
   /** Heights, with a lag of 1 MiB for each batch that is not journalled. */
-  private static NodeStatus status(long settled, long journalled) {
+  private static StatusDocument status(long settled, long journalled) {
     long behind = settled - journalled;
-    return new NodeStatus(settled, journalled, "up", behind << 20, behind, settled);
+    return StatusDocument.of(
+        FakeServer.leaderStatus(settled, journalled, "up")
+            .put("journal_lag_bytes", behind << 20)
+            .put("journal_lag_batches", behind)
+            .put("records", settled));
   }
 
   private static ObjectNode figures(
-      MachineUse before, MachineUse after, NodeStatus first, NodeStatus last) {
+      MachineUse before, MachineUse after, StatusDocument first, StatusDocument last) {
     ServerMeter.Reading start = new ServerMeter.Reading(0, 0, List.of(NONE), NONE);
     ServerMeter.Reading end =
         new ServerMeter.Reading(

@@ -54,7 +54,11 @@ public final class FakeNode {
         (status
                 ? """
                 {"ready":%s,"node":"%d","role":"%s","term":1,"settled_height":7,"applied_height":7,
-                "sealed_height":7,"sealed_hash":"%s","journalled_height":0}\
+                "sealed_height":7,"sealed_hash":"%s","journalled_height":0,"journal":"off",
+                "journal_lag_batches":0,"journal_lag_bytes":0,"version":"test","group":"main",
+                "epoch":1,"records":7,"accounts":0,"open_pending_transfers":0,"timestamp":"0",
+                "time":"1970-01-01T00:00:00Z","clock_behind_ns":0,"heap_used_bytes":0,
+                "index_off_heap_bytes":0}\
                 """
                     .formatted(majority, node, role, "ab".repeat(32))
                 : "{\"status\":404,\"code\":\"not_found\",\"detail\":\"nothing is here\"}")

@@ -1,6 +1,7 @@
 package io.tallystick.cli.command.common;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.api.status.StatusDocument;
 import io.tallystick.batch.BatchHeader;
 import io.tallystick.client.Json;
 import io.tallystick.recovery.verify.KnownBatch;
@@ -12,12 +13,11 @@ import java.util.UUID;
 public final class ServerHead {
   private ServerHead() {}
 
-  /** Reads the response to {@code /v1/status}; empty before the first batch. */
-  public static Optional<KnownBatch> of(JsonNode status) {
-    long height = Json.number(status, "sealed_height");
-    return height == 0
+  /** Empty before the first batch. */
+  public static Optional<KnownBatch> of(StatusDocument status) {
+    return status.sealedHeight() == 0
         ? Optional.empty()
-        : Optional.of(new KnownBatch(height, Json.text(status, "sealed_hash")));
+        : Optional.of(new KnownBatch(status.sealedHeight(), status.sealedHash()));
   }
 
   /** Reads the ledger group from the response to {@code /v1/batches/HEIGHT}. */

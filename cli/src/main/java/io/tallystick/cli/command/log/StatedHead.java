@@ -1,5 +1,6 @@
 package io.tallystick.cli.command.log;
 
+import io.tallystick.api.status.StatusDocument;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cli.command.common.ServerHead;
 import io.tallystick.cli.console.Remedies;
@@ -32,7 +33,7 @@ record StatedHead(Optional<KnownBatch> head, Optional<String> problem) {
    */
   static StatedHead ask(ApiClient api, boolean expected, Optional<UUID> group) {
     try {
-      Optional<KnownBatch> head = ServerHead.of(api.get("/v1/status"));
+      Optional<KnownBatch> head = ServerHead.of(StatusDocument.of(api.get("/v1/status")));
       if (head.isPresent() && group.isPresent()) {
         UUID served = ServerHead.group(api.get("/v1/batches/" + head.get().height()));
         if (!served.equals(group.get())) {

@@ -2,6 +2,7 @@ package io.tallystick.cli.command.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.api.status.StatusDocument;
 import io.tallystick.cli.command.common.DemoOptions;
 import io.tallystick.cli.command.common.ResultCommand;
 import io.tallystick.cli.command.common.ServerHead;
@@ -94,7 +95,7 @@ public final class DemoCommand extends ResultCommand {
     if (options.cassandra().mode() != CassandraChoice.Mode.NONE) {
       settled.put("journalled_height", demo.awaitJournal());
     }
-    Optional<KnownBatch> head = ServerHead.of(api.get("/v1/status"));
+    Optional<KnownBatch> head = ServerHead.of(StatusDocument.of(api.get("/v1/status")));
     VerifyOptions verifyOptions =
         new VerifyOptions(options.data(), head.orElse(null), options.cassandra());
     VerifyReport report =

@@ -15,7 +15,7 @@ public final class NodeListCommand extends ClientCommand {
 
   @Override
   protected int run(LedgerClient client) {
-    Members members = new Members(client.api().get("/v1/cluster"));
+    Members members = Members.of(client.api().get("/v1/cluster"));
     output.print(members.json(), () -> members.print(out()));
     return ExitCode.DONE;
   }

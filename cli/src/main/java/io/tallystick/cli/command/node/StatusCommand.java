@@ -1,12 +1,15 @@
 package io.tallystick.cli.command.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.api.status.StatusDocument;
+import io.tallystick.api.status.StatusDocument.Archive;
+import io.tallystick.api.status.StatusDocument.MemberBuild;
+import io.tallystick.api.status.StatusDocument.PendingShare;
+import io.tallystick.api.status.StatusDocument.Witness;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.cli.view.VoterShortage;
 import io.tallystick.client.ApiClient;
-import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.RestoreState;
 import io.tallystick.options.ExitCode;
@@ -33,84 +36,85 @@ public final class StatusCommand extends ClientCommand {
   @Override
   protected int run(LedgerClient client) {
     ApiClient api = client.api();
-    ObjectNode status = (ObjectNode) api.get("/v1/status");
-    ActiveServers.addTo(status, api, Invocation.of(spec).clock().instant());
-    output.print(status, () -> table(api, status).print(out()));
+    // --json prints the response itself, so that it includes the fields of a newer release.
+    ObjectNode response = (ObjectNode) api.get("/v1/status");
+    StatusDocument status = StatusDocument.of(response);
+    ActiveServers servers = ActiveServers.read(api, status, Invocation.of(spec).clock().instant());
+    servers.addTo(response);
+    output.print(response, () -> table(api, status, servers).print(out()));
     return ExitCode.DONE;
   }
 
-  private static TextTable table(ApiClient api, JsonNode status) {
+  private static TextTable table(ApiClient api, StatusDocument status, ActiveServers servers) {
     TextTable table = TextTable.facts();
     table.fact("server", api.base());
-    table.fact(
-        "ready",
-        Json.text(status, "ready").equals("false")
-            ? "no: " + Json.text(status, "not_ready_because")
-            : "yes");
-    table.fact("node", Json.text(status, "node"));
-    table.fact("role", Json.text(status, "role") + ", term " + Json.text(status, "term"));
-    table.fact("group", Json.text(status, "group") + ", epoch " + Json.text(status, "epoch"));
-    table.fact(
-        "drill", status.path("drill").asBoolean() ? "YES: transfers here are only tests" : "");
+    table.fact("ready", status.ready() ? "yes" : "no: " + status.notReadyBecause().orElse(""));
+    table.fact("node", status.node());
+    table.fact("role", status.role() + ", term " + status.term());
+    table.fact("group", status.group() + ", epoch " + status.epoch());
+    table.fact("drill", isDrill(status) ? "YES: transfers here are only tests" : "");
     table.fact("voters", VoterShortage.in(status).orElse(""));
-    table.fact("settled", "height " + Quantities.count(Json.number(status, "settled_height")));
-    table.fact("sealed", "height " + Quantities.count(Json.number(status, "sealed_height")));
-    table.fact("head", Json.text(status, "sealed_hash"));
+    table.fact("settled", "height " + Quantities.count(status.settledHeight()));
+    table.fact("sealed", "height " + Quantities.count(status.sealedHeight()));
+    table.fact("head", status.sealedHash());
     table.fact("journalled", journalled(status));
-    table.fact("archive", archive(status.path("archive")));
-    table.fact("archive copy", archive(status.path("archive_copy")));
+    status.archive().ifPresent(archive -> table.fact("archive", archive(archive)));
+    status.archiveCopy().ifPresent(copy -> table.fact("archive copy", archive(copy)));
     table.fact("lost policies", lostPolicies(status));
     table.fact("pay-outs", payOuts(api, status));
-    ActiveServers.addFacts(table, status);
-    table.fact("public log", Json.text(status, "public_log"));
-    for (JsonNode witness : status.path("witnesses")) {
+    servers.addFacts(table);
+    status.publicLog().ifPresent(log -> table.fact("public log", log));
+    for (Witness witness : status.witnesses().orElse(List.of())) {
       table.fact("witness", witness(witness));
     }
-    table.fact("records", Quantities.count(Json.number(status, "records")));
-    table.fact("accounts", Quantities.count(Json.number(status, "accounts")));
+    table.fact("records", Quantities.count(status.records()));
+    table.fact("accounts", Quantities.count(status.accounts()));
     pendings(table, status);
-    long last = Json.number(status, "timestamp");
+    long last = status.timestamp();
     table.fact("last stamp", last == 0 ? "" : Times.formatNanos(last));
-    long behind = Json.number(status, "clock_behind_ns");
+    long behind = status.clockBehindNs();
     table.fact("clock behind", behind == 0 ? "" : Quantities.duration(behind));
-    table.fact("heap used", Quantities.bytes(Json.number(status, "heap_used_bytes")));
-    table.fact("index off heap", Quantities.bytes(Json.number(status, "index_off_heap_bytes")));
-    table.fact("version", Json.text(status, "version"));
-    table.fact("commit", Json.text(status, "commit"));
-    table.fact("members", members(status.path("members")));
-    table.fact("upgrade", upgrade(Json.texts(status, "upgrade_waits_for")));
+    table.fact("heap used", Quantities.bytes(status.heapUsedBytes()));
+    table.fact("index off heap", Quantities.bytes(status.indexOffHeapBytes()));
+    table.fact("version", status.version());
+    status.commit().ifPresent(commit -> table.fact("commit", commit));
+    status.members().ifPresent(members -> table.fact("members", members(members)));
+    status.upgradeWaitsFor().ifPresent(nodes -> table.fact("upgrade", upgrade(nodes)));
     return table;
   }
 
-  /** Empty for a gateway, an earlier release, and a participant. */
-  private static String archive(JsonNode place) {
-    if (place.isMissingNode()) {
-      return "";
-    }
-    if (Json.text(place, "state").equals("off")) {
-      return "none";
-    }
-    long ageMs = Json.number(place, "age_ms");
-    return (place.has("problem") ? "FAILING: " : "")
-        + Json.text(place, "address")
-        + (place.has("height")
-            ? ", height " + Quantities.count(Json.number(place, "height"))
-            : ", height unknown")
-        + (ageMs == 0
-            ? ", no lag"
-            : ", " + Quantities.duration(TimeUnit.MILLISECONDS.toNanos(ageMs)) + " behind")
-        + (place.has("verified_at")
-            ? ", verified at " + Json.text(place, "verified_at")
-            : ", not yet verified")
-        + (place.has("problem") ? "; " + Json.text(place, "problem") : "");
+  /** Gateways and earlier releases do not report a drill. */
+  private static boolean isDrill(StatusDocument status) {
+    return status.drill().orElse(false);
   }
 
-  private static String lostPolicies(JsonNode status) {
-    long count = Json.number(status, "policies_lost");
+  private static String archive(Archive archive) {
+    if (archive.state().equals(Archive.OFF.state())) {
+      return "none";
+    }
+    return (archive.problem().isPresent() ? "FAILING: " : "")
+        + archive.address().orElse("")
+        + ", height "
+        + archive.height().map(Quantities::count).orElse("unknown")
+        + ", "
+        + archive.ageMs().map(StatusCommand::archiveLag).orElse("lag unknown")
+        + archive.verifiedAt().map(time -> ", verified at " + time).orElse(", not yet verified")
+        + archive.problem().map(problem -> "; " + problem).orElse("");
+  }
+
+  private static String archiveLag(long ageMs) {
+    return ageMs == 0
+        ? "no lag"
+        : Quantities.duration(TimeUnit.MILLISECONDS.toNanos(ageMs)) + " behind";
+  }
+
+  /** Empty if none is lost, or if the node does not report them to this caller. */
+  private static String lostPolicies(StatusDocument status) {
+    int count = status.policiesLost().orElse(0);
     if (count == 0) {
       return "";
     }
-    return Json.texts(status, "policies_lost_accounts").stream()
+    return status.policiesLostAccounts().orElse(List.of()).stream()
         .limit(LOST_POLICIES_SHOWN)
         .collect(
             Collectors.joining(
@@ -121,82 +125,80 @@ public final class StatusCommand extends ClientCommand {
   }
 
   /** Gateways and earlier releases do not report the hold, but their list of ledgers shows it. */
-  private static String payOuts(ApiClient api, JsonNode status) {
-    if (status.path("drill").asBoolean()) {
+  private static String payOuts(ApiClient api, StatusDocument status) {
+    if (isDrill(status)) {
       return "held, as in every drill";
     }
-    boolean isHeld = status.path("pay_outs_held").asBoolean();
-    if (!status.has("pay_outs_held")) {
-      if (!status.path("ready").asBoolean()) {
-        return "unknown";
-      }
-      try {
-        isHeld = RestoreState.read(api).holdsPayOuts();
-      } catch (TallystickException refused) {
-        return "unknown: " + refused.code();
-      }
+    if (status.payOutsHeld().isPresent()) {
+      return payOuts(status.payOutsHeld().get());
     }
+    if (!status.ready()) {
+      return "unknown";
+    }
+    try {
+      return payOuts(RestoreState.read(api).holdsPayOuts());
+    } catch (TallystickException refused) {
+      return "unknown: " + refused.code();
+    }
+  }
+
+  private static String payOuts(boolean isHeld) {
     return isHeld
         ? "HELD since a recovery: reconcile with the banks, then ./tallystick pay-out resume"
         : "not held";
   }
 
-  /** Gateways and earlier releases report no limit. */
-  private static void pendings(TextTable table, JsonNode status) {
-    table.fact("open pendings", Quantities.count(Json.number(status, "open_pending_transfers")));
-    long limit = Json.number(status, "pending_transfers_limit");
-    table.fact("pendings limit", limit == 0 ? "" : Quantities.count(limit));
-    for (JsonNode share : status.path("pending_shares")) {
-      if (Json.number(share, "open") > 0) {
+  private static void pendings(TextTable table, StatusDocument status) {
+    table.fact("open pendings", Quantities.count(status.openPendingTransfers()));
+    status
+        .pendingTransfersLimit()
+        .ifPresent(limit -> table.fact("pendings limit", Quantities.count(limit)));
+    for (PendingShare share : status.pendingShares().orElse(List.of())) {
+      if (share.open() > 0) {
         table.fact(
             "share",
-            Json.text(share, "participant")
-                + " (participant "
-                + Json.text(share, "number")
-                + "): "
-                + Quantities.count(Json.number(share, "open"))
-                + " of "
-                + Quantities.count(Json.number(share, "limit")));
+            "%s (participant %s): %s of %s"
+                .formatted(
+                    share.participant(),
+                    share.number(),
+                    Quantities.count(share.open()),
+                    Quantities.count(share.limit())));
       }
     }
   }
 
-  private static String witness(JsonNode witness) {
-    long size = Json.number(witness, "signed_size");
-    String problem = Json.text(witness, "problem", "");
-    return Json.text(witness, "name")
+  private static String witness(Witness witness) {
+    long size = witness.signedSize();
+    return witness.name()
         + (size > 0 ? ": signed " + Quantities.count(size) + " records" : ": no signature known")
-        + (witness.has("signed_at") ? " at " + Json.text(witness, "signed_at") : "")
-        + (problem.isEmpty() ? "" : "; " + problem);
+        + witness.signedAt().map(time -> " at " + time).orElse("")
+        + witness.problem().map(problem -> "; " + problem).orElse("");
   }
 
-  /** Each member's commit; empty on a single node. */
-  private static String members(JsonNode members) {
+  private static String members(List<MemberBuild> members) {
     List<String> each = new ArrayList<>();
     Set<String> commits = new HashSet<>();
-    for (JsonNode member : members) {
-      String commit = Json.text(member, "commit", "unknown");
-      each.add("node " + Json.text(member, "node") + " " + commit);
+    for (MemberBuild member : members) {
+      String commit = member.commit().orElse("unknown");
+      each.add("node " + member.node() + " " + commit);
       commits.add(commit);
     }
     return String.join(", ", each) + (commits.size() > 1 ? ": not all on the same commit" : "");
   }
 
-  /** Empty, and so not shown, once all nodes run this release. */
-  private static String upgrade(List<String> waitsFor) {
-    return waitsFor.isEmpty()
-        ? ""
-        : "unfinished; on an earlier release or down: node " + String.join(", ", waitsFor);
+  private static String upgrade(List<Integer> waitsFor) {
+    return "unfinished; on an earlier release or down: node "
+        + waitsFor.stream().map(String::valueOf).collect(Collectors.joining(", "));
   }
 
-  private static String journalled(JsonNode status) {
-    String state = Json.text(status, "journal");
-    if (!Json.text(status, "role").equals("leader")) {
+  private static String journalled(StatusDocument status) {
+    String state = status.journal();
+    if (!status.leads()) {
       return state;
     }
-    long height = Json.number(status, "journalled_height");
-    long batches = Json.number(status, "journal_lag_batches");
-    if (height == 0 && batches == 0 && Json.number(status, "sealed_height") > 0) {
+    long height = status.journalledHeight();
+    long batches = status.journalLagBatches();
+    if (height == 0 && batches == 0 && status.sealedHeight() > 0) {
       // The journal is off, or its writer has not started yet.
       return state;
     }
@@ -205,7 +207,7 @@ public final class StatusCommand extends ClientCommand {
             ? "no lag"
             : Quantities.count(batches)
                 + " batches ("
-                + Quantities.bytes(Json.number(status, "journal_lag_bytes"))
+                + Quantities.bytes(status.journalLagBytes())
                 + ") behind";
     return "height " + Quantities.count(height) + ", " + lag + ", " + state;
   }

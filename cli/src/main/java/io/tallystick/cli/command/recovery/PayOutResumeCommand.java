@@ -2,6 +2,7 @@ package io.tallystick.cli.command.recovery;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.api.status.StatusDocument;
 import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.cli.view.VoterShortage;
 import io.tallystick.client.LedgerClient;
@@ -24,7 +25,7 @@ public final class PayOutResumeCommand extends ClientCommand {
   @Override
   protected int run(LedgerClient client) {
     RestoreState state = RestoreState.read(client.api());
-    Optional<String> shortage = VoterShortage.in(client.api().get("/v1/status"));
+    Optional<String> shortage = VoterShortage.in(StatusDocument.of(client.api().get("/v1/status")));
     if (state.holdsPayOuts()) {
       state.confirm(client);
     }

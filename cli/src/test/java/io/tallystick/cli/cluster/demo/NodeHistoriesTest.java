@@ -2,8 +2,9 @@ package io.tallystick.cli.cluster.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.api.status.ReleasedResponses;
+import io.tallystick.api.status.StatusDocument;
 import io.tallystick.cli.cluster.ClusterView;
 import io.tallystick.cli.cluster.NodeView;
 import io.tallystick.recovery.verify.VerifyReport;
@@ -61,11 +62,12 @@ final class NodeHistoriesTest {
   }
 
   private static NodeView node(int node, String head) {
-    ObjectNode status = JsonNodeFactory.instance.objectNode();
+    ObjectNode status = ReleasedResponses.status();
     status.put("role", node == 1 ? "leader" : "follower");
     status.put("settled_height", height(head)).put("sealed_height", height(head));
     status.put("sealed_hash", hash(head));
-    return new NodeView(node, URI.create("http://127.0.0.1:" + node), 1, status, "");
+    return new NodeView(
+        node, URI.create("http://127.0.0.1:" + node), 1, StatusDocument.of(status), "");
   }
 
   private static VerifyReport report(String head) {

@@ -1,5 +1,6 @@
 package io.tallystick.campaign.bench;
 
+import io.tallystick.api.status.StatusDocument;
 import io.tallystick.base.process.Launcher;
 import io.tallystick.base.process.LogEnd;
 import io.tallystick.base.process.NodeProcess;
@@ -45,7 +46,8 @@ public final class NodeCheck {
     long start = System.nanoTime();
     try (LedgerClient client = NodeClients.of(node)) {
       while (true) {
-        NodeView view = new NodeView(1, node, 0, client.api().get("/v1/status"), "");
+        NodeView view =
+            new NodeView(1, node, 0, StatusDocument.of(client.api().get("/v1/status")), "");
         long passedMs = Waiting.msSince(start);
         if (view.sealed() == view.settled() && (!journal || view.journalled() == view.settled())) {
           return passedMs;

@@ -1,5 +1,6 @@
 package io.tallystick.campaign.crash;
 
+import io.tallystick.api.status.StatusDocument;
 import io.tallystick.base.process.Launcher;
 import io.tallystick.base.process.NodeProcess;
 import io.tallystick.base.process.Ports;
@@ -10,7 +11,6 @@ import io.tallystick.campaign.history.Findings;
 import io.tallystick.campaign.history.HistoryCheck;
 import io.tallystick.campaign.history.LoadPlan;
 import io.tallystick.campaign.history.LoadSession;
-import io.tallystick.load.driver.NodeStatus;
 import io.tallystick.load.process.ProcFs;
 import io.tallystick.load.process.Programs;
 import io.tallystick.load.process.Sleep;
@@ -96,7 +96,7 @@ final class Campaign implements AutoCloseable {
     long quietMs =
         nodeCheck.awaitCaughtUp("round " + number, node.url(), !options.withoutCassandra);
     long catchUpMs = options.withoutCassandra ? Round.DOES_NOT_APPLY : quietMs;
-    NodeStatus status = check();
+    StatusDocument status = check();
     return new Round(
         number,
         kill,
@@ -177,7 +177,7 @@ final class Campaign implements AutoCloseable {
     return gone;
   }
 
-  private NodeStatus check() throws IOException {
+  private StatusDocument check() throws IOException {
     return history.check(dataPath(), node.url());
   }
 

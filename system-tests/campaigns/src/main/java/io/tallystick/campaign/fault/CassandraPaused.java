@@ -1,11 +1,11 @@
 package io.tallystick.campaign.fault;
 
+import io.tallystick.api.status.StatusDocument;
 import io.tallystick.base.process.NodeProcess;
 import io.tallystick.campaign.history.HistoryCheck;
 import io.tallystick.campaign.history.LoadSession;
 import io.tallystick.campaign.history.NodeClients;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.load.driver.NodeStatus;
 import io.tallystick.load.process.ProcFs;
 import io.tallystick.load.process.Programs;
 import io.tallystick.load.process.Sleep;
@@ -51,9 +51,9 @@ final class CassandraPaused implements FaultCase {
       FaultBench bench, LedgerClient client, LoadSession session, long cassandra)
       throws IOException {
     String what = "Cassandra suspended for " + bench.options().pausedSeconds + " s";
-    NodeStatus before = status(client);
+    StatusDocument before = status(client);
     Programs.freeze(cassandra);
-    NodeStatus during;
+    StatusDocument during;
     try {
       Sleep.forMs(bench.options().pausedSeconds * 1_000L);
       during = status(client);
@@ -80,8 +80,8 @@ final class CassandraPaused implements FaultCase {
     return new FaultResult(what, good ? FaultResult.WENT_ON : FaultResult.WRONG, detail);
   }
 
-  private static NodeStatus status(LedgerClient client) {
-    return NodeStatus.of(client.api().get("/v1/status"));
+  private static StatusDocument status(LedgerClient client) {
+    return StatusDocument.of(client.api().get("/v1/status"));
   }
 
   private static FaultResult catchUp(FaultBench bench, NodeProcess node, LedgerClient client)

@@ -3,6 +3,7 @@ package io.tallystick.campaign.group;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.api.status.StatusDocument;
 import io.tallystick.base.process.Waiting;
 import io.tallystick.batch.BatchHeader;
 import io.tallystick.campaign.history.Findings;
@@ -60,7 +61,7 @@ final class FormatChecks {
 
   /** The format version of the newest batch that a node has sealed. */
   private static int lastVersion(JsonClient client) throws IOException {
-    long height = client.require("/v1/status").path("sealed_height").asLong();
+    long height = StatusDocument.of(client.require("/v1/status")).sealedHeight();
     String header = client.require("/v1/batches/" + height).path("header").asText();
     return BatchHeader.decode(HexFormat.of().parseHex(header), 0).formatVersion();
   }

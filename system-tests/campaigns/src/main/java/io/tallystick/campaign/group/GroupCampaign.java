@@ -1,5 +1,6 @@
 package io.tallystick.campaign.group;
 
+import io.tallystick.api.status.StatusDocument;
 import io.tallystick.base.process.Launcher;
 import io.tallystick.campaign.bench.GroupCheck;
 import io.tallystick.campaign.bench.LinkMesh;
@@ -9,7 +10,6 @@ import io.tallystick.campaign.history.Findings;
 import io.tallystick.campaign.history.HistoryCheck;
 import io.tallystick.campaign.history.LoadPlan;
 import io.tallystick.campaign.history.LoadSession;
-import io.tallystick.load.driver.NodeStatus;
 import io.tallystick.load.process.GroupPlan;
 import io.tallystick.load.process.NodeGroup;
 import io.tallystick.load.process.Required;
@@ -129,7 +129,7 @@ final class GroupCampaign implements AutoCloseable {
     check.awaitWhole(when);
     long levelMs = check.awaitLevel(when);
     int asked = bench.anyNode();
-    NodeStatus status = history.check(plan.data(asked), plan.url(asked));
+    StatusDocument status = history.check(plan.data(asked), plan.url(asked));
     mendTainted();
     return new GroupRound(
         number,

@@ -1,7 +1,7 @@
 package io.tallystick.campaign.history;
 
+import io.tallystick.api.status.StatusDocument;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.load.driver.NodeStatus;
 import io.tallystick.load.process.Sleep;
 import io.tallystick.protocol.Id;
 import java.io.IOException;
@@ -51,25 +51,25 @@ public final class HistoryCheck {
   }
 
   /** Checks everything since the last call, on a node that runs on the given folder. */
-  public NodeStatus check(Path data, URI server) throws IOException {
+  public StatusDocument check(Path data, URI server) throws IOException {
     try (LedgerClient client = NodeClients.of(server)) {
       return check(data, client);
     }
   }
 
   /** The same with a client of that node. */
-  public NodeStatus check(Path data, LedgerClient client) throws IOException {
+  public StatusDocument check(Path data, LedgerClient client) throws IOException {
     memory.readOn(record);
-    NodeStatus status = walkAndCompareBalances(data, client);
+    StatusDocument status = walkAndCompareBalances(data, client);
     answers.check();
     order.check();
     return status;
   }
 
   /** Holds expire even while balances are read, so this starts again if there is a new batch. */
-  private NodeStatus walkAndCompareBalances(Path data, LedgerClient client) throws IOException {
+  private StatusDocument walkAndCompareBalances(Path data, LedgerClient client) throws IOException {
     for (int attempt = 1; ; attempt++) {
-      NodeStatus before = NodeStatus.of(client.api().get("/v1/status"));
+      StatusDocument before = StatusDocument.of(client.api().get("/v1/status"));
       walkedHeight = new SegmentOrder(data).read(walkedHeight, replay);
       Findings differences = new Findings();
       if (walkedHeight < before.settledHeight()) {
@@ -77,7 +77,7 @@ public final class HistoryCheck {
             "settled height is " + before.settledHeight() + ", height on disk is " + walkedHeight);
       }
       new BalanceCheck(client.api(), differences).check(replay.model(), LoadSession.LEDGER);
-      NodeStatus after = NodeStatus.of(client.api().get("/v1/status"));
+      StatusDocument after = StatusDocument.of(client.api().get("/v1/status"));
       boolean still =
           before.settledHeight() == walkedHeight && after.settledHeight() == walkedHeight;
       if (still || attempt == ATTEMPTS_MAX) {

@@ -1,5 +1,6 @@
 package io.tallystick.campaign.network;
 
+import io.tallystick.api.status.StatusDocument;
 import io.tallystick.base.process.Launcher;
 import io.tallystick.base.process.NodeProcess;
 import io.tallystick.base.process.Waiting;
@@ -156,7 +157,8 @@ final class RoutedNode implements AutoCloseable {
   }
 
   NodeView view() {
-    return new NodeView(number, url(number), process.pid(), client.api().get("/v1/status"), "");
+    return new NodeView(
+        number, url(number), process.pid(), StatusDocument.of(client.api().get("/v1/status")), "");
   }
 
   private Optional<String> health(String path) {

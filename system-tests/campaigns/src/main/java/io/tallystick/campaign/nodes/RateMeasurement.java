@@ -3,7 +3,6 @@ package io.tallystick.campaign.nodes;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.process.Launcher;
 import io.tallystick.base.process.Waiting;
-import io.tallystick.client.Json;
 import io.tallystick.load.process.GroupPlan;
 import io.tallystick.load.process.Network;
 import io.tallystick.load.process.NodeGroup;
@@ -98,7 +97,7 @@ final class RateMeasurement {
   }
 
   private static long records(NodeGroup group, int node) {
-    return Json.number(Objects.requireNonNull(group.view(node).status()), "records");
+    return Objects.requireNonNull(group.view(node).status()).records();
   }
 
   /** Waits for the followers, so that their share of the work is included in the CPU time. */

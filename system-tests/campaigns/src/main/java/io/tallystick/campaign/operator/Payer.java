@@ -1,6 +1,7 @@
 package io.tallystick.campaign.operator;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.api.status.StatusDocument;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.NodeProcess;
 import io.tallystick.campaign.operator.Evidence.Ack;
@@ -97,7 +98,7 @@ final class Payer implements Runnable {
    */
   private History identify() {
     ApiClient api = client.api();
-    long epoch = Json.number(api.get("/v1/status"), "epoch");
+    long epoch = StatusDocument.of(api.get("/v1/status")).epoch();
     if (api.get("/v1/accounts").path("accounts").isEmpty()) {
       post(api, "/v1/ledgers", "{'code':'EUR'}");
       post(
@@ -129,13 +130,13 @@ final class Payer implements Runnable {
   }
 
   private void noteSources(List<SettledTransfer> all) {
-    JsonNode status = client.api().get("/v1/status");
-    long sealed = Json.number(status, "sealed_height");
+    StatusDocument status = StatusDocument.of(client.api().get("/v1/status"));
+    long sealed = status.sealedHeight();
     long nowMs = seen.nowMs();
     sealedByMs.put(nowMs, sealed);
     seen.contains(machine.disk(), upTo(sealed, all));
-    if (Json.text(status, "role").equals("leader")) {
-      seen.contains(machine.keyspace(), upTo(Json.number(status, "journalled_height"), all));
+    if (status.leads()) {
+      seen.contains(machine.keyspace(), upTo(status.journalledHeight(), all));
     }
     String metrics =
         new String(client.api().getBytes("/metrics", "text/plain"), StandardCharsets.UTF_8);

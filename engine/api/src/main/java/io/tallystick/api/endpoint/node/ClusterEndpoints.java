@@ -1,16 +1,17 @@
 package io.tallystick.api.endpoint.node;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.tallystick.api.decode.NodeOrder;
 import io.tallystick.api.endpoint.EdgeContext;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.Answers;
 import io.tallystick.api.http.ApiRequest;
+import io.tallystick.api.status.ClusterDocument;
+import io.tallystick.api.status.StatusMapper;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.pipeline.Members;
 import io.tallystick.protocol.member.Roles;
-import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -30,8 +31,7 @@ public final class ClusterEndpoints {
   public CompletionStage<Answer> view(ApiRequest request) {
     request.require(Roles.READ | Roles.AUDITOR);
     request.parameters();
-    Members.View view = members.view();
-    return Answers.jsonNow(json -> write(json, view));
+    return CompletableFuture.completedFuture(answer());
   }
 
   /** {@code POST /v1/cluster/members}. */
@@ -106,34 +106,26 @@ public final class ClusterEndpoints {
 
   private Answer answer() {
     Members.View view = members.view();
-    return Answers.json(json -> write(json, view));
+    ClusterDocument cluster =
+        new ClusterDocument(
+            view.self(),
+            view.leader(),
+            view.term(),
+            view.version(),
+            view.commitIndex(),
+            view.nodes().stream().map(ClusterEndpoints::member).toList());
+    return Answers.json(json -> StatusMapper.write(json, cluster));
   }
 
-  private static void write(JsonGenerator json, Members.View view) throws IOException {
-    json.writeStartObject();
-    json.writeNumberField("self", view.self());
-    json.writeNumberField("leader", view.leader());
-    json.writeNumberField("term", view.term());
-    json.writeStringField("version", view.version());
-    json.writeNumberField("commit_index", view.commitIndex());
-    json.writeArrayFieldStart("nodes");
-    for (Members.Row row : view.nodes()) {
-      json.writeStartObject();
-      json.writeNumberField("node", row.node());
-      json.writeStringField("role", row.role());
-      json.writeBooleanField("voter", row.voter());
-      json.writeStringField("address", row.address());
-      json.writeStringField("url", row.url());
-      if (row.matchIndex() != Members.Row.UNKNOWN) {
-        json.writeNumberField("match_index", row.matchIndex());
-      }
-      json.writeBooleanField("active", row.active());
-      if (!row.commit().isEmpty()) {
-        json.writeStringField("commit", row.commit());
-      }
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-    json.writeEndObject();
+  private static ClusterDocument.Member member(Members.Row row) {
+    return new ClusterDocument.Member(
+        row.node(),
+        row.role(),
+        row.voter(),
+        row.address(),
+        row.url(),
+        row.matchIndex() == Members.Row.UNKNOWN ? Optional.empty() : Optional.of(row.matchIndex()),
+        row.active(),
+        row.commit().isEmpty() ? Optional.empty() : Optional.of(row.commit()));
   }
 }

@@ -3,6 +3,8 @@ package io.tallystick.api.endpoint.node;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.Answers;
 import io.tallystick.api.http.ApiRequest;
+import io.tallystick.api.status.IdentityDocument;
+import io.tallystick.api.status.StatusMapper;
 import io.tallystick.settlement.Queries;
 import io.tallystick.settlement.RecoveryState;
 import io.tallystick.settlement.Views.StatusRow;
@@ -22,15 +24,12 @@ public final class IdentityReads {
   public CompletionStage<Answer> identity(ApiRequest request) {
     request.parameters();
     StatusRow status = queries.status();
-    return Answers.jsonNow(
-        json -> {
-          json.writeStartObject();
-          json.writeStringField("cluster_id", queries.groupId().toString());
-          json.writeStringField("group", status.group());
-          json.writeNumberField("epoch", status.epoch());
-          json.writeBooleanField(
-              "drill", status.recovery().filter(RecoveryState::isDrill).isPresent());
-          json.writeEndObject();
-        });
+    IdentityDocument identity =
+        new IdentityDocument(
+            queries.groupId().toString(),
+            status.group(),
+            status.epoch(),
+            status.recovery().filter(RecoveryState::isDrill).isPresent());
+    return Answers.jsonNow(json -> StatusMapper.write(json, identity));
   }
 }

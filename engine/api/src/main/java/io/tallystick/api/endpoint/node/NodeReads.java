@@ -1,15 +1,14 @@
 package io.tallystick.api.endpoint.node;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.tallystick.api.encode.StatusJson;
 import io.tallystick.api.endpoint.batch.PublicLog;
-import io.tallystick.api.format.Json;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.Answers;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.api.http.ContentTypes;
 import io.tallystick.api.http.Response;
+import io.tallystick.api.status.HealthDocument;
+import io.tallystick.api.status.StatusMapper;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.member.Roles;
@@ -18,7 +17,6 @@ import io.tallystick.settlement.Views.StatusRow;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -80,33 +78,13 @@ public final class NodeReads {
     Optional<String> because = node.notReadyBecause();
     return Answers.jsonNow(
         json ->
-            StatusJson.write(json, row, because.orElse(null), request::submitter, this::writeLog));
-  }
-
-  private void writeLog(JsonGenerator json) throws IOException {
-    PublicLog.Status status = log.status();
-    json.writeStringField("public_log", status.text());
-    json.writeNumberField("public_log_size", status.size());
-    json.writeArrayFieldStart("witnesses");
-    for (PublicLog.WitnessState witness : status.witnesses()) {
-      json.writeStartObject();
-      json.writeStringField("name", witness.name());
-      json.writeNumberField("signed_size", witness.signedSize());
-      if (witness.signedAt() > 0) {
-        json.writeStringField("signed_at", Instant.ofEpochSecond(witness.signedAt()).toString());
-      }
-      if (!witness.problem().isEmpty()) {
-        json.writeStringField("problem", witness.problem());
-      }
-      json.writeBooleanField("disputes", witness.disputes());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+            StatusMapper.write(
+                json, StatusReport.of(row, because, log.status(), request::submitter)));
   }
 
   /** {@code GET /health/live}: succeeds whenever the process responds. */
   public CompletionStage<Answer> live(ApiRequest request) {
-    return health(json -> json.writeStringField("status", "live"));
+    return health(HealthDocument.LIVE);
   }
 
   /** {@code GET /health/ready}: succeeds if transfers can settle, and shows the node's role. */
@@ -116,12 +94,7 @@ public final class NodeReads {
       throw TallystickException.retry(
           ErrorKind.UNAVAILABLE, "not_ready", because.get(), READY_RETRY_MS);
     }
-    String role = node.status().role();
-    return health(
-        json -> {
-          json.writeStringField("status", "ready");
-          json.writeStringField("role", role);
-        });
+    return health(HealthDocument.ready(node.status().role()));
   }
 
   /** {@code GET /metrics}. */
@@ -146,13 +119,8 @@ public final class NodeReads {
     return now(() -> Response.of(OK, ContentTypes.TEXT, INDEX.getBytes(StandardCharsets.UTF_8)));
   }
 
-  private static CompletionStage<Answer> health(Json.Document fields) {
-    return Answers.jsonNow(
-        json -> {
-          json.writeStartObject();
-          fields.writeTo(json);
-          json.writeEndObject();
-        });
+  private static CompletionStage<Answer> health(HealthDocument document) {
+    return Answers.jsonNow(json -> StatusMapper.write(json, document));
   }
 
   private static CompletionStage<Answer> now(Answer answer) {
