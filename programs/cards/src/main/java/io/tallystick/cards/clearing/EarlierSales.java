@@ -1,8 +1,10 @@
 package io.tallystick.cards.clearing;
 
 import io.tallystick.base.Checks;
+import io.tallystick.cards.clearing.BookingState.Principal;
 import io.tallystick.cards.event.cardholder.RecordMatched;
 import io.tallystick.cards.event.clearing.SaleExempted;
+import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.ledger.Answers;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.ledger.Lookups;
@@ -89,7 +91,7 @@ final class EarlierSales {
         return;
       }
       submit(last.number() + 1, cleared, fitting);
-      open.removeIf(sale -> !sale.isOpen() || sale.unlessApproved.isPresent());
+      open.removeIf(sale -> !sale.isClearable());
     }
   }
 
@@ -103,7 +105,9 @@ final class EarlierSales {
             .slots(
                 sales.stream().map(sale -> sale.record().arn()).toList(), /* ofReversals= */ false);
     sales.removeIf(sale -> slots.get(sale.record().arn()).cleared().isPresent());
-    sales.forEach(sale -> sale.attempt = slots.get(sale.record().arn()).attempt());
+    for (Booking sale : sales) {
+      sale.moveTo(sale.open().withAttempt(slots.get(sale.record().arn()).attempt()));
+    }
   }
 
   private static List<Booking> fitting(List<Booking> sales, long room) {
@@ -131,21 +135,19 @@ final class EarlierSales {
     List<Posting> chain = new ArrayList<>();
     chain.add(RefundMarks.mark(turnId(turn)).with(new UserData(Id.ZERO, total, 0)));
     for (Booking sale : sales) {
-      chain.addAll(sale.transfers.postings(file, ids, sale.attempt));
+      chain.addAll(sale.transfers.postings(file, ids, sale.open().attempt()));
       chain.add(EARLIER.posting(file.name(), sale.line(), ids));
     }
     List<RowResult> results = ledger.submit(Ops.chain(chain)).join();
     if (results.get(0).isCreated()) {
-      int principal = 1;
+      int row = 1;
       for (Booking sale : sales) {
-        sale.exemption = Optional.of(EARLIER);
-        sale.clear(
-            new Booking.Cleared(
-                chain.get(principal).id(),
-                results.get(principal).timestampNs(),
-                RecordMatched.unmatched(sale.record()),
-                /* isRepeat= */ false));
-        principal += ROWS_PER_SALE;
+        Principal principal =
+            new Principal(
+                chain.get(row).id(), results.get(row).timestampNs(), /* isRepeat= */ false);
+        RecordMatched note = RecordMatched.unmatched(sale.record());
+        sale.moveTo(sale.clearable().exempt(EARLIER).cleared(principal, note));
+        row += ROWS_PER_SALE;
       }
     } else if (turns.last().number() < turn) {
       refused(sales, results);
@@ -161,10 +163,16 @@ final class EarlierSales {
     Booking broken = sales.get((cause.row() - 1) / ROWS_PER_SALE);
     ChainOutcome outcome = ChainOutcome.of(List.of(cause.result()));
     switch (outcome) {
-      case DUPLICATE -> broken.unlessApproved = Optional.of(broken.duplicate());
+      case DUPLICATE -> requireApproval(broken, Optional.of(broken.duplicate()));
       // All of them move money between the same two positions.
-      case ACCOUNT_CLOSED -> sales.forEach(sale -> sale.unlessApproved = sale.rejectionBy(outcome));
-      default -> broken.unlessApproved = broken.rejectionBy(outcome);
+      case ACCOUNT_CLOSED ->
+          sales.forEach(sale -> requireApproval(sale, sale.rejectionBy(outcome)));
+      default -> requireApproval(broken, broken.rejectionBy(outcome));
     }
+  }
+
+  /** {@link PresentmentBooking} then stores the rejection under the id of the sale's line. */
+  private static void requireApproval(Booking sale, Optional<Rejection> rejection) {
+    rejection.ifPresent(reason -> sale.moveTo(sale.clearable().unlessApproved(reason)));
   }
 }

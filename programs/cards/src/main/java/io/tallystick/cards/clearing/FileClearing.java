@@ -129,6 +129,7 @@ public final class FileClearing {
     private final RecordRules fields;
     private final Clearing rules;
     private final SuspendedSales suspensions;
+    private final CardSides sides = new CardSides(ledger, kept);
     private final CardViews views;
     private final FileRoutes routes;
     private final RefundRules limits;
@@ -165,7 +166,7 @@ public final class FileClearing {
           new RefundBooking(
               ledger,
               file,
-              kept,
+              sides,
               new RefundReads(ledger, file, limits, refunded, unbacked, this::bookLaterSales));
     }
 
@@ -221,7 +222,7 @@ public final class FileClearing {
       }
       report.add(
           pipeline.add(
-              new PresentmentBooking(ledger, file, rules, suspensions, kept, views, unlimited)));
+              new PresentmentBooking(ledger, file, rules, suspensions, sides, views, unlimited)));
       if (report.waiting() >= WAITING_MAX) {
         bookWaiting();
       }
@@ -254,7 +255,7 @@ public final class FileClearing {
                     .filter(sale -> sale.line() > lastLine && sale.record().kind().isDebit())
                     .toList();
             pipeline.add(
-                new PresentmentBooking(ledger, file, rules, suspensions, kept, views, sales));
+                new PresentmentBooking(ledger, file, rules, suspensions, sides, views, sales));
           });
       pipeline.finish();
     }

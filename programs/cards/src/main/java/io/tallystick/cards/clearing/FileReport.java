@@ -97,7 +97,7 @@ final class FileReport {
   /** In nanoseconds since 1970; 0 for a rejection. */
   private static long settledNs(Judged result) {
     if (result instanceof Booking booking) {
-      return booking.cleared().orElseThrow().timestampNs();
+      return booking.cleared().principal().timestampNs();
     }
     return result instanceof DisputeBooking.Booked booked ? booked.state().bookedNs() : 0;
   }
@@ -105,7 +105,7 @@ final class FileReport {
   private void report(Booking booking) throws IOException {
     RecordTransfers transfers = booking.transfers;
     Presentment record = booking.record();
-    Booking.Cleared result = booking.cleared().orElseThrow();
+    BookingState.Cleared result = booking.cleared();
     boolean isDebit = record.kind().isDebit() != record.reversal();
     accepted++;
     cleared.merge(
@@ -120,15 +120,15 @@ final class FileReport {
         booking.isRoutedSale
             ? transfers.with(record.withNetworkId(result.note().networkId()))
             : transfers,
-        ledger.publicId(result.principal()),
-        windows.windowOf(result.timestampNs()));
-    if (booking.isOfKeptCard || booking.isRoutedSale) {
+        ledger.publicId(result.principal().id()),
+        windows.windowOf(result.principal().timestampNs()));
+    if (result.mode() == CardSide.Mode.KEPT || booking.isRoutedSale) {
       out.matched(transfers, result.note());
     }
-    if (booking.exemption.isPresent()) {
-      out.exempted(transfers, booking.exemption.get());
+    if (result.exemption().isPresent()) {
+      out.exempted(transfers, result.exemption().get());
     }
-    for (DisputeStep step : booking.openCases) {
+    for (DisputeStep step : result.openCases()) {
       out.refundedInDispute(record, step);
     }
   }

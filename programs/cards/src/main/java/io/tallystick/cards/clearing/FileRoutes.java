@@ -74,12 +74,13 @@ final class FileRoutes {
     if (!(judged instanceof RecordTransfers transfers)) {
       return judged;
     }
-    Booking booking = new Booking(transfers);
-    if (!versions.isEmpty() && record.kind().isDebit()) {
-      booking.route = route.map(found -> new RoutedSale(record, found.log()));
-      booking.isRoutedSale = route.isPresent() || bins.isRouted(record.card().first());
+    if (versions.isEmpty() || !record.kind().isDebit()) {
+      return new Booking(transfers);
     }
-    return booking;
+    return route.isPresent()
+        ? new Booking(
+            transfers, /* isRoutedSale= */ true, new RoutedSale(record, route.get().log()))
+        : new Booking(transfers, bins.isRouted(record.card().first()), new CardSide.AtIssuer());
   }
 
   /** A former issuer has no use for a token under the key of the range's new one. */

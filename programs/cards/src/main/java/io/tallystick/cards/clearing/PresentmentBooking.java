@@ -3,13 +3,16 @@ package io.tallystick.cards.clearing;
 import io.tallystick.base.Checks;
 import io.tallystick.cards.card.Authorisation;
 import io.tallystick.cards.card.CardHistory;
-import io.tallystick.cards.card.KeptCards;
-import io.tallystick.cards.card.MessageRows;
 import io.tallystick.cards.card.PlannedPosts;
 import io.tallystick.cards.card.PostableHolds;
 import io.tallystick.cards.card.RecordRows;
-import io.tallystick.cards.card.References;
-import io.tallystick.cards.event.clearing.RecordRejected;
+import io.tallystick.cards.clearing.BookingState.DecidedBefore;
+import io.tallystick.cards.clearing.BookingState.Exempt;
+import io.tallystick.cards.clearing.BookingState.NeedsApproval;
+import io.tallystick.cards.clearing.BookingState.Open;
+import io.tallystick.cards.clearing.BookingState.Principal;
+import io.tallystick.cards.clearing.CardSide.KnownHold;
+import io.tallystick.cards.clearing.CardSide.SoughtHold;
 import io.tallystick.cards.event.clearing.SaleExempted;
 import io.tallystick.cards.event.route.RouteKey;
 import io.tallystick.cards.file.Judged;
@@ -24,11 +27,12 @@ import io.tallystick.cards.presentment.Clearing;
 import io.tallystick.cards.presentment.RecordTransfers;
 import io.tallystick.cards.presentment.TakenFile;
 import io.tallystick.cards.refund.RefundMarks;
+import io.tallystick.cards.route.RouteLogs;
+import io.tallystick.cards.route.RoutedAuthorisation;
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
-import io.tallystick.program.ledger.Phase;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.TransferResult;
@@ -62,17 +66,17 @@ final class PresentmentBooking implements Pipeline.Group {
   /** An authorised sale has five rows, so the chains of this many usually fit into a request. */
   static final int TOGETHER_MAX = Ledger.ROWS_MAX / 5;
 
-  /** Each rebuild means that a message or an expiry has just ended the hold. */
-  private static final int REBUILDS_MAX = 1_000;
-
   private final Ledger ledger;
   private final TakenFile file;
   private final SuspendedSales suspensions;
+  private final CardSides sides;
   private final CardViews views;
   private final RefundMarks marks;
   private final Ids ids = new Ids();
   private final List<Booking> bookings;
-  private final List<Item> open = new ArrayList<>();
+
+  /** The records without a result. */
+  private final List<Booking> open;
 
   /** The tokens of the cards that are kept here, or have a routed authorisation. */
   private final Set<String> cards = new HashSet<>();
@@ -80,88 +84,45 @@ final class PresentmentBooking implements Pipeline.Group {
   /** The posts that the ledger has refused as expired. A history may not show that yet. */
   private final List<Posting> expired = new ArrayList<>();
 
-  /** Those whose line's id another run of the file has taken. */
-  private final List<Item> decidedBefore = new ArrayList<>();
-
   /** The ledger's time when histories were last read, in nanoseconds since 1970. */
   private long nowNs;
-
-  /** A record that has yet to clear. */
-  private static final class Item {
-    final Booking booking;
-    final String token;
-    final References references;
-
-    Optional<PostableHolds.Hold> hold = Optional.empty();
-    boolean mayRenew = true;
-    int rebuilds;
-
-    Item(Booking booking, Clearing rules, KeptCards kept) {
-      Presentment record = booking.record();
-      this.booking = booking;
-      this.token = record.card().token();
-      booking.unlessApproved = rules.unlessApproved(booking.transfers);
-      this.references =
-          record.kind().isDebit()
-                  && booking.route.isEmpty()
-                  && kept.hasIssuer(booking.transfers.issuer())
-              ? References.of(record.fields())
-              : References.NONE;
-      // The ledger would not check a hold on which a rejection rests, and a renewal requires the
-      // history.
-      if (booking.unlessApproved.isEmpty()
-          && rules.suspendedParty(booking.transfers).isEmpty()
-          && !references.isEmpty()
-          && !record.hasMore()) {
-        hold = kept.hold(references.networkId(), booking.namedCard(), booking.transfers.acquirer());
-      }
-      if (hold.isPresent()) {
-        booking.isOfKeptCard = true;
-        booking.card = Optional.of(booking.namedCard());
-      }
-    }
-
-    void takeDecision(Settled line) {
-      if (RecordRejected.read(line).isEmpty()) {
-        booking.unlessApproved = Optional.empty();
-        booking.exemption = SaleExempted.read(line);
-      } else {
-        booking.rejectAsStored(line);
-      }
-    }
-
-    boolean seeksHold() {
-      return booking.card.isPresent() && !references.isEmpty();
-    }
-  }
 
   PresentmentBooking(
       Ledger ledger,
       TakenFile file,
       Clearing rules,
       SuspendedSales suspensions,
-      KeptCards kept,
+      CardSides sides,
       CardViews views,
       List<Booking> bookings) {
     this.ledger = ledger;
     this.file = file;
     this.suspensions = suspensions;
+    this.sides = sides;
     this.views = views;
     this.marks = new RefundMarks(file);
     this.bookings = bookings;
-    bookings.forEach(booking -> open.add(new Item(booking, rules, kept)));
-    Booking.findCards(
-        kept,
-        bookings.stream()
-            .filter(booking -> !booking.isOfKeptCard && booking.route.isEmpty())
-            .toList());
-    suspensions.decide(bookings);
-    open.removeIf(item -> !item.booking.isOpen());
-    for (Item item : open) {
-      if (item.booking.isOfKeptCard || item.booking.route.isPresent()) {
-        cards.add(item.token);
+    for (Booking booking : bookings) {
+      Optional<Rejection> unlessApproved = rules.unlessApproved(booking.transfers);
+      if (unlessApproved.isPresent()) {
+        booking.moveTo(booking.clearable().unlessApproved(unlessApproved.get()));
+      } else if (rules.suspendedParty(booking.transfers).isEmpty()) {
+        sides.findHold(booking);
       }
     }
+    sides.findCards(bookings);
+    suspensions.decide(bookings);
+    this.open = new ArrayList<>(bookings);
+    open.removeIf(booking -> !booking.isOpen());
+    for (Booking booking : open) {
+      if (booking.card().mode() != CardSide.Mode.AT_ISSUER) {
+        cards.add(token(booking));
+      }
+    }
+  }
+
+  private static String token(Booking booking) {
+    return booking.record().card().token();
   }
 
   @Override
@@ -171,63 +132,60 @@ final class PresentmentBooking implements Pipeline.Group {
 
   @Override
   public void plan(Pipeline.Round round, Predicate<String> isBusy) {
-    List<Item> free =
-        open.stream().filter(item -> !has(item.token) || !isBusy.test(item.token)).toList();
+    List<Booking> free =
+        open.stream().filter(one -> !has(token(one)) || !isBusy.test(token(one))).toList();
     Map<String, CardHistory> histories = readHistories(free);
     Map<String, PlannedPosts> posts = new HashMap<>();
     Set<String> waiting = new HashSet<>();
     Set<RouteKey> stepped = new HashSet<>();
-    if (!routed(free).isEmpty()) {
+    if (free.stream().anyMatch(one -> one.card() instanceof RoutedSale)) {
       nowNs = ledger.newestNs();
     }
-    for (Item item : free) {
-      Optional<RoutedSale> step = item.booking.route.filter(RoutedSale::takesStep);
-      if (waiting.contains(item.token) || (step.isPresent() && !stepped.add(step.get().key()))) {
+    for (Booking booking : free) {
+      String token = token(booking);
+      if (waiting.contains(token)
+          || (booking.card() instanceof RoutedSale sale
+              && sale.takesStep()
+              && !stepped.add(sale.key()))) {
         continue;
       }
-      Optional<Authorisation> found = match(item, histories);
-      if (posts.containsKey(item.token) && posts.get(item.token).affect(item.references, found)) {
-        waiting.add(item.token);
+      Optional<Authorisation> found = match(booking, histories);
+      if (posts.containsKey(token) && posts.get(token).affect(sides.references(booking), found)) {
+        waiting.add(token);
         continue;
       }
-      RecordRows onCard = onCard(item, found);
-      Optional<Rejection> rejection = rejection(item, found, onCard);
+      RecordRows onCard = onCard(booking, found);
+      Optional<NeedsApproval> unapproved = unapproved(booking, found, onCard);
       List<Posting> chain =
-          rejection.map(one -> chain(item, one)).orElseGet(() -> chain(item, onCard));
-      if (!round.add(chain, results -> take(item, rejection, onCard, chain, results))) {
+          unapproved.map(this::rejectionChain).orElseGet(() -> clearingChain(booking, onCard));
+      if (!round.add(chain, results -> take(booking, unapproved, onCard, chain, results))) {
         return;
       }
       if (onCard.postsHold()) {
         posts
-            .computeIfAbsent(item.token, any -> new PlannedPosts())
+            .computeIfAbsent(token, any -> new PlannedPosts())
             .add(onCard.note().networkId(), found);
       }
     }
   }
 
-  private static List<RoutedSale> routed(List<Item> items) {
-    return items.stream()
-        .map(item -> item.booking.route)
-        .filter(Optional::isPresent)
-        .map(Optional::orElseThrow)
-        .toList();
-  }
-
   /** By token. If one sale requires its card's history, that decides all sales of the card. */
-  private Map<String, CardHistory> readHistories(List<Item> items) {
+  private Map<String, CardHistory> readHistories(List<Booking> sales) {
     Map<String, List<CardView.Sought>> byCard = new LinkedHashMap<>();
-    for (Item item : items) {
-      if (item.seeksHold() && item.hold.isEmpty()) {
-        byCard.computeIfAbsent(item.token, any -> new ArrayList<>());
+    for (Booking sale : sales) {
+      if (sale.card() instanceof SoughtHold) {
+        byCard.computeIfAbsent(token(sale), any -> new ArrayList<>());
       }
     }
     if (byCard.isEmpty()) {
       return Map.of();
     }
-    for (Item item : items) {
-      if (item.seeksHold() && byCard.containsKey(item.token)) {
-        item.hold = Optional.empty();
-        byCard.get(item.token).add(views.sought(item.booking.record(), item.references));
+    for (Booking sale : sales) {
+      if (sale.card() instanceof KnownHold known && byCard.containsKey(token(sale))) {
+        sale.moveCardTo(known.sought());
+      }
+      if (sale.card() instanceof SoughtHold sought) {
+        byCard.get(token(sale)).add(views.sought(sale.record(), sought.references()));
       }
     }
     nowNs = ledger.newestNs();
@@ -241,124 +199,148 @@ final class PresentmentBooking implements Pipeline.Group {
     return histories;
   }
 
-  private static Optional<Authorisation> match(Item item, Map<String, CardHistory> histories) {
-    if (!item.seeksHold() || item.hold.isPresent()) {
-      return Optional.empty();
-    }
-    return histories.get(item.token).match(item.booking.transfers.acquirer(), item.references);
+  private static Optional<Authorisation> match(Booking sale, Map<String, CardHistory> histories) {
+    return sale.card() instanceof SoughtHold sought
+        ? histories.get(token(sale)).match(sale.transfers.acquirer(), sought.references())
+        : Optional.empty();
   }
 
-  private RecordRows onCard(Item item, Optional<Authorisation> found) {
-    Booking booking = item.booking;
+  private RecordRows onCard(Booking booking, Optional<Authorisation> found) {
+    CardSide card = booking.card();
     Presentment record = booking.record();
-    if (booking.route.isPresent()) {
-      return booking.route.get().rows(nowNs, ledger::publicId, ids);
+    if (card instanceof RoutedSale sale) {
+      return sale.rows(nowNs, ledger::publicId, ids);
     }
-    if (item.seeksHold() && item.hold.isPresent()) {
-      return RecordRows.matched(
-          record, booking.card.orElseThrow(), item.references.networkId(), item.hold.get(), ids);
+    if (card instanceof KnownHold known) {
+      return known.rows(record, ids);
     }
-    return found
-        .map(one -> RecordRows.matched(record, one, nowNs, ids))
-        .map(rows -> item.mayRenew ? rows : rows.withoutRenewal())
-        .orElseGet(() -> booking.unmatched(ids));
+    if (card instanceof SoughtHold sought && found.isPresent()) {
+      RecordRows rows = RecordRows.matched(record, found.get(), nowNs, ids);
+      return sought.mayRenew() ? rows : rows.withoutRenewal();
+    }
+    return card.unmatched(record, ids);
   }
 
-  private Optional<Rejection> rejection(
-      Item item, Optional<Authorisation> found, RecordRows onCard) {
-    if (item.booking.unlessApproved.isEmpty() || !onCard.note().isApproved()) {
-      return item.booking.unlessApproved;
+  /** The state of a sale that requires an approval and presents none; otherwise empty. */
+  private Optional<NeedsApproval> unapproved(
+      Booking booking, Optional<Authorisation> found, RecordRows onCard) {
+    if (booking.state() instanceof NeedsApproval sale
+        && (!onCard.note().isApproved() || restsOnLateAdvice(booking, found))) {
+      return Optional.of(sale);
     }
-    long suspendedNs = suspensions.sinceNs(item.booking.transfers);
-    boolean restsOnLateAdvice =
-        (found.isPresent() && !found.get().covers(item.booking.record().amount(), suspendedNs))
-            || item.booking.route.filter(sale -> !sale.isCovered(suspendedNs)).isPresent();
-    return restsOnLateAdvice ? item.booking.unlessApproved : Optional.empty();
+    return Optional.empty();
   }
 
-  private List<Posting> chain(Item item, Rejection rejection) {
+  private boolean restsOnLateAdvice(Booking sale, Optional<Authorisation> found) {
+    long suspendedNs = suspensions.sinceNs(sale.transfers);
+    return (found.isPresent() && !found.get().covers(sale.record().amount(), suspendedNs))
+        || (sale.card() instanceof RoutedSale routed && !routed.isCovered(suspendedNs));
+  }
+
+  private List<Posting> rejectionChain(NeedsApproval sale) {
     return Ops.chain(
-        Stream.concat(Stream.of(marks.of(rejection)), item.booking.referral.stream()).toList());
+        Stream.concat(Stream.of(marks.of(sale.rejection())), sale.referral().stream()).toList());
   }
 
-  private List<Posting> chain(Item item, RecordRows onCard) {
-    List<Posting> rows =
-        new ArrayList<>(item.booking.transfers.postings(file, ids, item.booking.attempt));
+  private List<Posting> clearingChain(Booking booking, RecordRows onCard) {
+    Open state = booking.open();
+    List<Posting> rows = new ArrayList<>(booking.transfers.postings(file, ids, state.attempt()));
     rows.addAll(onCard.rows());
-    if (item.booking.exemption.isPresent()) {
-      rows.add(item.booking.exemption.get().posting(file.name(), item.booking.line(), ids));
-    } else if (item.booking.unlessApproved.isPresent()) {
-      rows.add(RefundMarks.mark(marks.lineId(item.booking.line())));
+    if (state instanceof Exempt exempt) {
+      rows.add(exempt.exemption().posting(file.name(), booking.line(), ids));
+    } else if (state instanceof NeedsApproval) {
+      rows.add(RefundMarks.mark(marks.lineId(booking.line())));
     }
     return Ops.chain(rows);
   }
 
   private void take(
-      Item item,
-      Optional<Rejection> rejection,
+      Booking booking,
+      Optional<NeedsApproval> unapproved,
       RecordRows onCard,
       List<Posting> chain,
       List<RowResult> results) {
-    Booking booking = item.booking;
     ChainResult decisive = ChainResult.of(results);
-    int decisiveCode = chain.get(decisive.row()).code();
+    Posting row = chain.get(decisive.row());
     // A line's mark has other flags if a further row is linked to it.
     boolean isTaken = decisive.is(TransferResult.EXISTS) || decisive.result().isTakenOtherwise();
-    if (decisiveCode == Code.REFUND_MARK && isTaken) {
-      decidedBefore.add(item);
-    } else if (decisiveCode == Code.SALE_REFERRED && isTaken) {
+    if (row.code() == Code.REFUND_MARK && isTaken) {
+      booking.moveTo(booking.open().lineTaken());
+    } else if (row.code() == Code.SALE_REFERRED && isTaken) {
       // The file has the same record twice.
-      booking.referral = Optional.empty();
-    } else if (rejection.isPresent()) {
+      booking.moveTo(unapproved.orElseThrow().referralTaken());
+    } else if (unapproved.isPresent()) {
       Answers.allSettled(results);
-      booking.reject(rejection.get());
+      booking.reject(unapproved.get().rejection());
     } else if (decisive.row() >= RecordTransfers.LEGS) {
-      refusedOnCard(item, chain.get(decisive.row()), decisive.result());
+      refusedOnCard(booking, row, decisive.result());
     } else {
-      RowResult principal = results.get(0);
-      ChainOutcome outcome = ChainOutcome.of(results);
-      switch (outcome) {
-        case CLEARED ->
-            booking.clear(
-                new Booking.Cleared(
-                    chain.get(0).id(),
-                    principal.timestampNs(),
-                    onCard.note(),
-                    !principal.isCreated()));
-        case NEXT_ATTEMPT -> booking.attempt++;
-        case DUPLICATE -> booking.rejectAsDuplicate();
-        default -> booking.reject(booking.rejectionBy(outcome).orElseThrow());
-      }
+      booking.moveTo(afterPrincipal(booking, onCard, chain.get(0), results));
     }
   }
 
-  /** Learns from the refusal of a record's row on the card; that row never stops the record. */
-  private void refusedOnCard(Item item, Posting row, RowResult result) {
-    if (item.booking.route.isPresent()) {
-      item.booking.route.get().refused(row);
-    } else if (row.phase().endsHold() && MessageRows.isOvertaken(result)) {
-      Checks.that(++item.rebuilds <= REBUILDS_MAX, "a card's history shows how its holds ended");
-      item.hold = Optional.empty();
-      if (result.is(TransferResult.PENDING_TRANSFER_EXPIRED)) {
-        expired.add(row);
-      }
-    } else if (row.phase().type() == Phase.Type.HOLD) {
-      item.mayRenew = false;
-    } else {
-      item.booking.cardRefused();
+  private void refusedOnCard(Booking booking, Posting row, RowResult result) {
+    if (booking.card().mode() == CardSide.Mode.KEPT
+        && result.is(TransferResult.PENDING_TRANSFER_EXPIRED)) {
+      expired.add(row);
     }
+    booking.moveCardTo(booking.card().refused(row, result));
+  }
+
+  /** The state after a chain that has settled, or that principal or interchange has broken. */
+  private static BookingState afterPrincipal(
+      Booking booking, RecordRows onCard, Posting principal, List<RowResult> results) {
+    Open state = booking.open();
+    RowResult first = results.get(0);
+    ChainOutcome outcome = ChainOutcome.of(results);
+    return switch (outcome) {
+      case CLEARED ->
+          state.cleared(
+              new Principal(principal.id(), first.timestampNs(), !first.isCreated()),
+              onCard.note());
+      case NEXT_ATTEMPT -> state.withAttempt(state.attempt() + 1);
+      case DUPLICATE -> state.rejected(booking.duplicate());
+      default -> state.rejected(booking.rejectionBy(outcome).orElseThrow());
+    };
   }
 
   @Override
   public boolean conclude() {
-    Map<Item, Settled> lines =
-        Lookups.settled(ledger, decidedBefore, item -> marks.lineId(item.booking.line()));
-    Checks.equal(lines.size(), decidedBefore.size(), "decisions under the ids of lines");
-    lines.forEach(Item::takeDecision);
-    decidedBefore.clear();
-    open.removeIf(item -> !item.booking.isOpen());
-    RoutedSale.readAgain(ledger, routed(open));
+    readDecisions();
+    open.removeIf(booking -> !booking.isOpen());
+    readRoutes();
     return open.isEmpty();
+  }
+
+  /** Takes the decisions that another run of the file has stored under the ids of lines. */
+  private void readDecisions() {
+    List<Booking> decided =
+        open.stream().filter(one -> one.state() instanceof DecidedBefore).toList();
+    Map<Booking, Settled> lines = Lookups.settled(ledger, decided, one -> marks.lineId(one.line()));
+    Checks.equal(lines.size(), decided.size(), "decisions under the ids of lines");
+    lines.forEach(
+        (booking, line) -> {
+          DecidedBefore state = (DecidedBefore) booking.state();
+          Optional<Rejection> stored = booking.storedRejection(line);
+          booking.moveTo(
+              stored.isPresent()
+                  ? state.rejected(stored.get())
+                  : state.accepted(SaleExempted.read(line)));
+        });
+  }
+
+  private void readRoutes() {
+    Map<Booking, RoutedSale> sales = new LinkedHashMap<>();
+    for (Booking booking : open) {
+      if (booking.card() instanceof RoutedSale sale) {
+        sales.put(booking, sale);
+      }
+    }
+    Map<RouteKey, RoutedAuthorisation> logs = new HashMap<>();
+    new RouteLogs(ledger)
+        .read(sales.values().stream().map(RoutedSale::key).distinct().toList())
+        .forEach(log -> logs.put(log.key(), log));
+    sales.forEach((booking, sale) -> booking.moveCardTo(sale.with(logs.get(sale.key()))));
   }
 
   @Override

@@ -1,11 +1,11 @@
 package io.tallystick.cards.clearing;
 
 import io.tallystick.base.Checks;
-import io.tallystick.cards.card.CardAccounts;
-import io.tallystick.cards.card.KeptCards;
 import io.tallystick.cards.card.RecordRows;
+import io.tallystick.cards.clearing.BookingState.Principal;
 import io.tallystick.cards.dispute.CaseState;
 import io.tallystick.cards.dispute.Sales;
+import io.tallystick.cards.event.clearing.DisputeStep;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.Judged;
 import io.tallystick.cards.file.Rejection;
@@ -56,7 +56,7 @@ final class RefundBooking {
 
   private final Ledger ledger;
   private final TakenFile file;
-  private final KeptCards kept;
+  private final CardSides sides;
   private final RefundReads reads;
   private final RefundMarks marks;
   private final NumberedTransfers turns;
@@ -69,10 +69,10 @@ final class RefundBooking {
   private record Planned(
       Booking booking, int from, List<Posting> rows, Optional<Rejection> rejection) {}
 
-  RefundBooking(Ledger ledger, TakenFile file, KeptCards kept, RefundReads reads) {
+  RefundBooking(Ledger ledger, TakenFile file, CardSides sides, RefundReads reads) {
     this.ledger = ledger;
     this.file = file;
-    this.kept = kept;
+    this.sides = sides;
     this.reads = reads;
     this.marks = new RefundMarks(file);
     this.turns =
@@ -85,14 +85,13 @@ final class RefundBooking {
    * @param bookings at most {@link #TOGETHER_MAX}; either all or none are reversals
    */
   List<Judged> book(List<Booking> bookings) throws IOException {
-
-    Booking.findCards(kept, bookings);
-    findReversedCards(bookings);
+    sides.findCards(bookings);
+    sides.findReversedCards(bookings);
     for (int round = 0; !open(bookings).isEmpty(); round++) {
       Checks.that(round < ROUNDS_MAX, "only the program takes the ids of refunds");
       int turn = turns.last().number() + 1;
       Lookups.settled(ledger, open(bookings), one -> marks.lineId(one.line()))
-          .forEach(Booking::rejectAsStored);
+          .forEach((one, line) -> one.reject(one.storedRejection(line).orElseThrow()));
       readCleared(open(bookings));
       if (!open(bookings).isEmpty()) {
         submit(turn, open(bookings));
@@ -103,21 +102,6 @@ final class RefundBooking {
       findOpenCases(bookings);
     }
     return Booking.results(ledger, bookings);
-  }
-
-  /** A reversal concerns its original's card, whichever it names itself. */
-  private void findReversedCards(List<Booking> bookings) {
-    List<Booking> reversals =
-        bookings.stream()
-            .filter(one -> one.record().reversal() && kept.hasIssuer(one.transfers.issuer()))
-            .toList();
-    Map<Booking, Settled> originals =
-        Lookups.settled(ledger, reversals, one -> RecordRows.originalId(one.record(), ids));
-    for (Booking one : reversals) {
-      one.card =
-          Optional.ofNullable(originals.get(one)).map(row -> CardAccounts.of(row.movement()));
-      one.isOfKeptCard |= one.card.isPresent();
-    }
   }
 
   /** Reversals of sales are last, since those of refunds may permit them. */
@@ -136,12 +120,12 @@ final class RefundBooking {
             .slots(bookings.stream().map(one -> one.record().keyArn()).toList(), areReversals);
     for (Booking one : bookings) {
       Originals.Slot slot = slots.get(one.record().keyArn());
-      one.attempt = slot.attempt();
+      one.moveTo(one.open().withAttempt(slot.attempt()));
       Optional<Settled> principal = slot.cleared().map(Original::principal);
       if (principal.filter(row -> row.data().equals(file.userData(one.line()))).isPresent()) {
         clear(one, principal.get().timestampNs(), true);
       } else if (principal.isPresent()) {
-        one.rejectAsDuplicate();
+        one.reject(one.duplicate());
       } else if (slot.isDisputed()) {
         one.reject(
             Rejection.of(
@@ -155,7 +139,7 @@ final class RefundBooking {
         reads.book(
             bookings.stream().map(one -> one.transfers).toList(),
             bookings.stream()
-                .filter(one -> one.card.isPresent())
+                .filter(one -> one.card() instanceof CardSide.Unmatched)
                 .map(one -> one.transfers)
                 .toList());
     List<Posting> chain = new ArrayList<>(List.of(marks.turn(turn)));
@@ -189,15 +173,19 @@ final class RefundBooking {
   }
 
   private List<Posting> rows(Booking booking) {
-    List<Posting> rows = new ArrayList<>(booking.transfers.postings(file, ids, booking.attempt));
-    rows.addAll(booking.unmatched(ids).rows());
+    List<Posting> rows =
+        new ArrayList<>(booking.transfers.postings(file, ids, booking.open().attempt()));
+    rows.addAll(onCard(booking).rows());
     return rows;
   }
 
+  private RecordRows onCard(Booking booking) {
+    return booking.card().unmatched(booking.record(), ids);
+  }
+
   private void clear(Booking booking, long timestampNs, boolean isRepeat) {
-    booking.clear(
-        new Booking.Cleared(
-            rows(booking).get(0).id(), timestampNs, booking.unmatched(ids).note(), isRepeat));
+    Principal principal = new Principal(rows(booking).get(0).id(), timestampNs, isRepeat);
+    booking.moveTo(booking.open().cleared(principal, onCard(booking).note()));
   }
 
   /** Learns from the row that broke a chain, so that the next round can do without it. */
@@ -212,13 +200,14 @@ final class RefundBooking {
             .orElseThrow(() -> Answers.refused(results));
     Booking booking = broken.booking();
     if (cause.row() >= broken.from() + RecordTransfers.LEGS) {
-      booking.cardRefused();
+      Posting row = broken.rows().get(cause.row() - broken.from());
+      booking.moveCardTo(booking.card().refused(row, cause.result()));
       return;
     }
     ChainOutcome outcome = ChainOutcome.of(List.of(cause.result()));
     // Otherwise the next round reads what has taken the id.
     if (outcome == ChainOutcome.DUPLICATE && ledger.find(broken.rows().get(0).id()).isEmpty()) {
-      booking.rejectAsDuplicate();
+      booking.reject(booking.duplicate());
     }
     for (Planned other : plan) {
       Booking one = other.booking();
@@ -241,7 +230,7 @@ final class RefundBooking {
         bookings.stream()
             .filter(
                 one ->
-                    one.cleared().isPresent()
+                    one.state() instanceof BookingState.Cleared
                         && !one.record().reversal()
                         && !one.record().originalArn().isEmpty())
             .toList();
@@ -251,13 +240,14 @@ final class RefundBooking {
     for (Booking refund : refunds) {
       Map<String, CaseState> cases = new LinkedHashMap<>();
       steps.getOrDefault(refund.record().originalArn(), List.of()).stream()
-          .filter(one -> one.bookedNs() < refund.cleared().orElseThrow().timestampNs())
+          .filter(one -> one.bookedNs() < refund.cleared().principal().timestampNs())
           .forEach(one -> cases.put(one.step().record().reference(), one));
-      refund.openCases =
+      List<DisputeStep> open =
           cases.values().stream()
               .filter(state -> state.isOpen(CaseState.day(file.taken())))
               .map(CaseState::step)
               .toList();
+      refund.moveTo(refund.cleared().withOpenCases(open));
     }
   }
 }

@@ -7,47 +7,48 @@ import io.tallystick.cards.event.route.RouteKey;
 import io.tallystick.cards.file.Presentment;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
-import io.tallystick.cards.route.RouteLogs;
 import io.tallystick.cards.route.RoutedAuthorisation;
 import io.tallystick.cards.route.StepPlan;
-import io.tallystick.program.ledger.Ledger;
+import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Phase;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.protocol.Id;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 
 /**
  * A sale that presents a routed authorisation. Its chain stores the match and takes the
  * authorisation's next step, which ends or lowers the reservation. No card is charged, and none of
  * these rows stops the sale.
+ *
+ * @param log as last read. The sales of one authorisation share it, and {@link #rows} expires it
+ * @param isFinal whether its step ends the reservation
+ * @param isExpired whether the ledger has refused to end the reservation
+ * @param storesMatch false once the ledger has refused the match
+ * @param refusedStep the number of the last step that the ledger has refused; 0 for none
  */
-final class RoutedSale {
-  private final Presentment record;
-  private RoutedAuthorisation log;
-  private boolean isFinal;
-  private boolean isExpired;
-  private boolean storesMatch = true;
-
-  /** The number of the last step that the ledger has refused; 0 for none. */
-  private int refusedStep;
+record RoutedSale(
+    Presentment record,
+    RoutedAuthorisation log,
+    boolean isFinal,
+    boolean isExpired,
+    boolean storesMatch,
+    int refusedStep)
+    implements CardSide {
 
   RoutedSale(Presentment record, RoutedAuthorisation log) {
-    this.record = record;
-    this.log = log;
-    this.isFinal = !record.hasMore();
+    this(record, log, !record.hasMore(), /* isExpired= */ false, /* storesMatch= */ true, 0);
   }
 
-  static void readAgain(Ledger ledger, List<RoutedSale> sales) {
-    Map<RouteKey, RoutedAuthorisation> logs = new HashMap<>();
-    new RouteLogs(ledger)
-        .read(sales.stream().map(RoutedSale::key).distinct().toList())
-        .forEach(log -> logs.put(log.key(), log));
-    sales.forEach(sale -> sale.log = logs.get(sale.key()));
+  RoutedSale with(RoutedAuthorisation newLog) {
+    return new RoutedSale(record, newLog, isFinal, isExpired, storesMatch, refusedStep);
+  }
+
+  @Override
+  public Mode mode() {
+    return Mode.ROUTED;
   }
 
   RouteKey key() {
@@ -107,18 +108,17 @@ final class RoutedSale {
     return isCovered(Long.MAX_VALUE) ? RecordMatched.Match.MATCHED : RecordMatched.Match.OVER;
   }
 
-  /**
-   * Learns from the refusal of one of its {@link #rows}, so that the next chain does without it.
-   */
-  void refused(Posting row) {
+  @Override
+  public RoutedSale refused(Posting row, RowResult result) {
     if (row.code() == Code.ROUTED_MATCH) {
-      storesMatch = false;
-    } else if (row.phase().endsHold()) {
-      isExpired = true;
-    } else if (row.phase().type() == Phase.Type.HOLD) {
-      isFinal = true;
-    } else {
-      refusedStep = log.nextStep();
+      return new RoutedSale(record, log, isFinal, isExpired, /* storesMatch= */ false, refusedStep);
     }
+    if (row.phase().endsHold()) {
+      return new RoutedSale(record, log, isFinal, /* isExpired= */ true, storesMatch, refusedStep);
+    }
+    if (row.phase().type() == Phase.Type.HOLD) {
+      return new RoutedSale(record, log, /* isFinal= */ true, isExpired, storesMatch, refusedStep);
+    }
+    return new RoutedSale(record, log, isFinal, isExpired, storesMatch, log.nextStep());
   }
 }

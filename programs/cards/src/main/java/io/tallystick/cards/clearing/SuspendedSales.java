@@ -16,6 +16,7 @@ import io.tallystick.cards.presentment.RecordTransfers;
 import io.tallystick.cards.presentment.TakenFile;
 import io.tallystick.cards.window.OpenWindows;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Posting;
 import io.tallystick.protocol.Id;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,6 +38,8 @@ import java.util.stream.Collectors;
 final class SuspendedSales {
   /** From an issuer's suspension to the acceptance of the last file with earlier sales. */
   private static final Duration GRACE = Duration.ofDays(7);
+
+  private static final SaleExempted ADMITTED = new SaleExempted(SaleExempted.Basis.ADMITTED);
 
   private final Ledger ledger;
   private final OpenWindows windows;
@@ -78,21 +81,20 @@ final class SuspendedSales {
     for (FileReferred earlier : admitted.get()) {
       Set<Booking> found =
           Lookups.settled(ledger, sales, sale -> referralId(earlier.takenNs(), sale)).keySet();
-      found.forEach(
-          sale -> sale.exemption = Optional.of(new SaleExempted(SaleExempted.Basis.ADMITTED)));
+      found.forEach(sale -> sale.moveTo(sale.clearable().exempt(ADMITTED)));
       sales.removeAll(found);
     }
     sales.stream()
         .filter(sale -> whyNotEarlier(sale).isEmpty())
         .collect(Collectors.groupingBy(this::key, LinkedHashMap::new, Collectors.toList()))
         .forEach((key, some) -> new EarlierSales(ledger, windows, file, key).book(some));
-    sales.removeIf(sale -> !sale.isOpen() || sale.unlessApproved.isPresent());
+    sales.removeIf(sale -> !sale.isClearable());
     Map<String, Original> cleared =
         new Originals(ledger).find(sales.stream().map(sale -> sale.record().arn()).toList());
     for (Booking sale : sales) {
       if (cleared.containsKey(sale.record().arn())) {
         // If it was this very line, the stored decision refuses the rejection.
-        sale.unlessApproved = Optional.of(sale.duplicate());
+        sale.moveTo(sale.clearable().unlessApproved(sale.duplicate()));
       } else {
         refer(sale, whyNotEarlier(sale).orElse(SaleReferred.Reason.COLLATERAL));
       }
@@ -104,7 +106,7 @@ final class SuspendedSales {
       return Optional.of(SaleReferred.Reason.ACQUIRER);
     }
     // The network knows every approval on these cards.
-    if (sale.isOfKeptCard || sale.isRoutedSale) {
+    if (sale.card().mode() == CardSide.Mode.KEPT || sale.isRoutedSale) {
       return Optional.of(SaleReferred.Reason.HOLD);
     }
     if (sale.record().fields().field(Field.AUTHORISATION).isBlank()) {
@@ -140,10 +142,10 @@ final class SuspendedSales {
             rules.suspendedParty(sale.transfers).orElseThrow(),
             reason);
     String why = referred.cause() + "; if the network admits the sale, send it again in a new file";
-    sale.unlessApproved = Optional.of(Rejection.of(record, Field.CARD, "member_suspended", why));
-    sale.referral =
-        Optional.of(
-            referred.posting(referralId(file.takenNs(), sale)).with(file.userData(sale.line())));
+    Rejection rejection = Rejection.of(record, Field.CARD, "member_suspended", why);
+    Posting referral =
+        referred.posting(referralId(file.takenNs(), sale)).with(file.userData(sale.line()));
+    sale.moveTo(sale.clearable().referred(rejection, referral));
   }
 
   private Id referralId(long takenNs, Booking sale) {
