@@ -12,10 +12,13 @@ import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -28,7 +31,7 @@ final class BatchedCalls implements LedgerCalls, AutoCloseable {
   private static final int SHARED_ROWS_MAX = 12;
 
   /** Threads for the reads of increments, reversals, advices and repeats. */
-  private static final int READERS = 64;
+  static final int READERS = 64;
 
   private final Ledger ledger;
   private final Batcher<List<Posting>, List<RowResult>> chains;
@@ -39,6 +42,9 @@ final class BatchedCalls implements LedgerCalls, AutoCloseable {
   /** Its queue is bounded by {@link Deadlines#UNFINISHED_MAX}. */
   private final ExecutorService readers =
       Executors.newFixedThreadPool(READERS, new DaemonThreads("card-reader"));
+
+  /** The reads that run or wait for a reader. A pool that is shut down drops its queue. */
+  private final Set<CompletableFuture<?>> openReads = ConcurrentHashMap.newKeySet();
 
   /** Apart from the readers, which may all be waiting for it. */
   private final ExecutorService sharedReads =
@@ -85,9 +91,19 @@ final class BatchedCalls implements LedgerCalls, AutoCloseable {
             });
   }
 
+  // Every failure ends in the result, and a CompletableFuture equals only itself.
+  @SuppressWarnings({"FutureReturnValueIgnored", "CollectionUndefinedEquality"})
   @Override
   public <T> CompletableFuture<T> read(Function<Ledger, T> query) {
-    return CompletableFuture.supplyAsync(() -> query.apply(sharingHistories), readers);
+    CompletableFuture<T> result = new CompletableFuture<>();
+    openReads.add(result);
+    result.whenComplete((value, failure) -> openReads.remove(result));
+    try {
+      result.completeAsync(() -> query.apply(sharingHistories), readers);
+    } catch (RejectedExecutionException closed) {
+      result.completeExceptionally(Batcher.stopped());
+    }
+    return result;
   }
 
   @Override
@@ -115,12 +131,14 @@ final class BatchedCalls implements LedgerCalls, AutoCloseable {
         .thenApply(done -> reads);
   }
 
+  /** Fails every open call; see {@link Batcher#close}. */
   @Override
   public void close() {
     chains.close();
-    histories.close();
     logs.close();
     readers.shutdownNow();
+    openReads.forEach(read -> read.completeExceptionally(Batcher.stopped()));
+    histories.close();
     sharedReads.shutdownNow();
   }
 }

@@ -1,13 +1,17 @@
 package io.tallystick.cards.acceptor;
 
 import io.tallystick.base.DaemonThreads;
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
 import io.tallystick.client.Retries.Pause;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
+import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -35,7 +39,12 @@ final class Batcher<C, R> implements AutoCloseable {
   private final Thread thread = new DaemonThreads("card-batcher").newThread(this::run);
 
   /** Bounded by {@link Deadlines#UNFINISHED_MAX}. */
-  private final BlockingQueue<Queued<C, R>> queue = new LinkedBlockingQueue<>();
+  private final Queue<Queued<C, R>> queue = new ArrayDeque<>();
+
+  /** The results of the calls in flight. Each open call is either here or in the queue. */
+  private final Set<CompletableFuture<R>> sent = new HashSet<>();
+
+  private boolean isClosed;
 
   private record Queued<C, R>(C call, CompletableFuture<R> result) {}
 
@@ -65,9 +74,19 @@ final class Batcher<C, R> implements AutoCloseable {
     thread.start();
   }
 
-  CompletableFuture<R> add(C call) {
+  /** The failure of a call that has had no effect, because the acceptor has stopped. */
+  static TallystickException stopped() {
+    return TallystickException.of(
+        ErrorKind.UNAVAILABLE, "acceptor_stopped", "the acceptor has stopped using the ledger");
+  }
+
+  synchronized CompletableFuture<R> add(C call) {
+    if (isClosed) {
+      return CompletableFuture.failedFuture(stopped());
+    }
     Queued<C, R> queued = new Queued<>(call, new CompletableFuture<>());
     queue.add(queued);
+    notifyAll();
     return queued.result();
   }
 
@@ -76,13 +95,17 @@ final class Batcher<C, R> implements AutoCloseable {
     boolean wasShared = false;
     try {
       while (true) {
-        List<Queued<C, R>> batch = new ArrayList<>(List.of(queue.take()));
+        awaitCall();
         boolean isUnderLoad = wasShared || places.availablePermits() < IN_FLIGHT_MAX;
         places.acquire();
-        if (isUnderLoad && queue.size() < CALLS_MAX) {
+        if (isUnderLoad && !fillsRequest()) {
           pace.awaitSince(sentNs);
         }
-        wasShared = queue.drainTo(batch, CALLS_MAX - 1) > 0;
+        List<Queued<C, R>> batch = takeBatch();
+        if (batch.isEmpty()) {
+          return;
+        }
+        wasShared = batch.size() > 1;
         sentNs = pace.nanoTime().getAsLong();
         send(batch);
       }
@@ -91,12 +114,34 @@ final class Batcher<C, R> implements AutoCloseable {
     }
   }
 
+  private synchronized void awaitCall() throws InterruptedException {
+    while (queue.isEmpty() && !isClosed) {
+      wait();
+    }
+  }
+
+  private synchronized boolean fillsRequest() {
+    return queue.size() >= CALLS_MAX;
+  }
+
+  /** Empty once it is closed. */
+  private synchronized List<Queued<C, R>> takeBatch() {
+    List<Queued<C, R>> batch = new ArrayList<>();
+    while (batch.size() < CALLS_MAX && !queue.isEmpty()) {
+      Queued<C, R> next = queue.remove();
+      batch.add(next);
+      sent.add(next.result());
+    }
+    return batch;
+  }
+
   private void send(List<Queued<C, R>> batch) {
     CompletableFuture.completedFuture(batch.stream().map(Queued::call).toList())
         .thenCompose(request)
         .whenCompleteAsync(
             (results, failure) -> {
               places.release();
+              forget(batch);
               for (int at = 0; at < batch.size(); at++) {
                 if (failure == null) {
                   batch.get(at).result().complete(results.get(at));
@@ -108,8 +153,35 @@ final class Batcher<C, R> implements AutoCloseable {
             completions);
   }
 
+  @SuppressWarnings("CollectionUndefinedEquality") // A CompletableFuture equals only itself.
+  private synchronized void forget(List<Queued<C, R>> batch) {
+    batch.forEach(queued -> sent.remove(queued.result()));
+  }
+
+  /**
+   * Fails every open call, on the caller's thread: with {@code OUTCOME_UNKNOWN} if it was sent, and
+   * otherwise with {@code UNAVAILABLE}, like all later calls.
+   */
   @Override
   public void close() {
+    List<CompletableFuture<R>> unsent;
+    List<CompletableFuture<R>> unanswered;
+    synchronized (this) {
+      isClosed = true;
+      unsent = queue.stream().map(Queued::result).toList();
+      unanswered = List.copyOf(sent);
+      queue.clear();
+      sent.clear();
+    }
     thread.interrupt();
+    // Outside the lock, since dependent stages run here.
+    TallystickException unknown =
+        TallystickException.of(
+            ErrorKind.OUTCOME_UNKNOWN,
+            "outcome_unknown",
+            "the acceptor has stopped before the ledger responded");
+    unanswered.forEach(result -> result.completeExceptionally(unknown));
+    TallystickException stopped = stopped();
+    unsent.forEach(result -> result.completeExceptionally(stopped));
   }
 }

@@ -2,12 +2,17 @@ package io.tallystick.cards.acceptor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +24,10 @@ class BatcherTest {
   private record Request(List<Integer> calls, CompletableFuture<List<Integer>> results) {}
 
   private Batcher<Integer, Integer> batcher() {
+    return batcher(Runnable::run);
+  }
+
+  private Batcher<Integer, Integer> batcher(Executor completions) {
     return new Batcher<>(
         new Batcher.Pace(10, nowNs::get, pausesMs::add),
         calls -> {
@@ -26,7 +35,17 @@ class BatcherTest {
           requests.add(request);
           return request.results();
         },
-        Runnable::run);
+        completions);
+  }
+
+  /** Fails unless the call has ended with an error of this kind. */
+  static void assertEnded(CompletableFuture<?> call, ErrorKind kind) {
+    assertThat(call)
+        .failsWithin(Duration.ZERO)
+        .withThrowableOfType(ExecutionException.class)
+        .havingCause()
+        .isInstanceOfSatisfying(
+            TallystickException.class, failure -> assertThat(failure.kind()).isEqualTo(kind));
   }
 
   @Test
@@ -75,5 +94,40 @@ class BatcherTest {
       assertThat(results).noneMatch(CompletableFuture::isDone);
       assertThat(pausesMs).containsExactly(7L);
     }
+  }
+
+  @Test
+  void closingEndsEachCallAsUnknownIfItWasSentAndAsUnavailableIfNot() throws InterruptedException {
+    Batcher<Integer, Integer> batcher = batcher();
+    List<CompletableFuture<Integer>> sent = new ArrayList<>();
+    List<Request> inFlight = new ArrayList<>();
+    for (int call = 0; call < Batcher.IN_FLIGHT_MAX; call++) {
+      sent.add(batcher.add(call));
+      inFlight.add(requests.take());
+    }
+    List<CompletableFuture<Integer>> waiting = List.of(batcher.add(10), batcher.add(11));
+
+    batcher.close();
+    inFlight.get(0).results().complete(List.of(0));
+
+    sent.forEach(call -> assertEnded(call, ErrorKind.OUTCOME_UNKNOWN));
+    waiting.forEach(call -> assertEnded(call, ErrorKind.UNAVAILABLE));
+    assertEnded(batcher.add(12), ErrorKind.UNAVAILABLE);
+    assertThat(requests).isEmpty();
+  }
+
+  @Test
+  void closingEndsACallWhoseResultTheExecutorHasRefused() throws InterruptedException {
+    Batcher<Integer, Integer> batcher =
+        batcher(
+            task -> {
+              throw new RejectedExecutionException("shut down");
+            });
+    CompletableFuture<Integer> call = batcher.add(1);
+    requests.take().results().complete(List.of(1));
+
+    batcher.close();
+
+    assertEnded(call, ErrorKind.OUTCOME_UNKNOWN);
   }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tallystick.base.tls.PemFiles;
+import io.tallystick.cards.clearing.Clearer;
 import io.tallystick.cards.drive.DriveFigures;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.client.RowResult;
@@ -221,6 +222,28 @@ class LinkTest {
                         == 2
                     && issuing.card().equals("9000 307 0"));
     issuing.play("b 0101 1000 11=10 37=RRN10 -> 12");
+  }
+
+  /** With 91 the acquirer would not reverse a hold that the acceptor can no longer withdraw. */
+  @Test
+  void aRequestThatTheStopCutsOffGetsNoResponse() throws IOException {
+    Duration never = Duration.ofHours(1);
+    Acceptor.Settings settings =
+        new Acceptor.Settings(
+            Acceptor.Settings.onLoopback().address(), Optional.empty(), never, never);
+    Acceptor acceptor =
+        new Acceptor(late, issuing.directory, Clearer.KEYS, settings, issuing.clock, issuing);
+    Switch link = signOn(acceptor);
+    link.write(link.frame("0100", Switch.purchase(1, 5)));
+    await().until(() -> ledgerAnswers.getNumberOfDependents() > 0);
+
+    // An interrupt ends the wait for unfinished requests.
+    Thread.currentThread().interrupt();
+    acceptor.close();
+
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(link.isClosedNext()).isTrue();
+    assertThat(issuing.log).anyMatch(line -> line.contains("outcome_unknown"));
   }
 
   @Test
