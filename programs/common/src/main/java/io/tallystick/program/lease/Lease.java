@@ -1,7 +1,5 @@
 package io.tallystick.program.lease;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.options.lease.LeaseNote;
 import io.tallystick.options.lease.LeaseNote.Kind;
 import io.tallystick.options.lease.LeaseNote.Server;
@@ -39,14 +37,13 @@ final class Lease {
   private final Server self;
   private final Predicate<Server> hasEnded;
   private final InstantSource clock;
+  private final FolderRule folder;
 
   /** When the last renewal was sent; empty once this server has lost or ended its term. */
   private volatile Optional<Instant> renewed = Optional.empty();
 
   private final AtomicLong terms = new AtomicLong();
   private Optional<Holder> watched = Optional.empty();
-  private boolean hasWaited;
-  private boolean hasSeenOwnFolder;
   private boolean hasProbed;
   private Instant watchedSince = Instant.EPOCH;
   private Duration untilProbe = Duration.ZERO;
@@ -60,6 +57,7 @@ final class Lease {
     this.self = self;
     this.hasEnded = hasEnded;
     this.clock = clock;
+    this.folder = new FolderRule(self);
   }
 
   /** Never blocks. */
@@ -82,12 +80,12 @@ final class Lease {
       return;
     }
     renewed = Optional.empty();
-    holder.ifPresent(other -> requireFolderOf(other, priority));
+    holder.ifPresent(other -> folder.check(other.note(), priority));
     if (holder.isEmpty() || isFree(holder.get(), priority)) {
       hold(priority);
       return;
     }
-    hasWaited = true;
+    folder.waited();
     if (priority > holder.get().note().priority() && !log.isYieldRequested()) {
       log.requestYield(new LeaseNote(Kind.REQUEST, priority, self));
     }
@@ -130,27 +128,12 @@ final class Lease {
     }
   }
 
-  /**
-   * A server that has had to wait for another is its standby, and needs its files. One that starts
-   * when the lease is free may have a new folder, and so may one that the holder must yield to.
-   */
-  private void requireFolderOf(Holder holder, int priority) {
-    hasSeenOwnFolder |= terms() > 0 || holder.note().server().folder() == self.folder();
-    if (hasWaited && !hasSeenOwnFolder && priority <= holder.note().priority()) {
-      throw TallystickException.of(
-          ErrorKind.CONFLICT,
-          "folder_differs",
-          "this server cannot take over, because "
-              + holder.note().server()
-              + " works in another folder: mount the shared one at --folder, and restart");
-    }
-  }
-
   private void hold(int priority) {
     Instant sent = clock.instant();
     if (log.append(new LeaseNote(Kind.HELD, priority, self))) {
       if (renewed.isEmpty()) {
         terms.incrementAndGet();
+        folder.held();
       }
       renewed = Optional.of(sent);
       watched = Optional.empty();
