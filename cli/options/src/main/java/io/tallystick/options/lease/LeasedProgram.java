@@ -1,5 +1,9 @@
 package io.tallystick.options.lease;
 
+import io.tallystick.base.Digests;
+import io.tallystick.protocol.Id;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /** A program of which one server at a time is active. */
@@ -24,5 +28,17 @@ public enum LeasedProgram {
   /** Its name on the command line. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * The {@code user_data_128} of its lease's numbered transfers.
+   *
+   * @param restoreEpoch the epoch that the last recovery began; 0 if there was none
+   */
+  public Id seriesKey(long restoreEpoch) {
+    String key = "lease:" + word() + '/' + restoreEpoch + "/series";
+    ByteBuffer hash =
+        ByteBuffer.wrap(Digests.sha256().digest(key.getBytes(StandardCharsets.UTF_8)));
+    return new Id(hash.getLong(), hash.getLong());
   }
 }

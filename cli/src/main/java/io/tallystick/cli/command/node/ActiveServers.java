@@ -10,11 +10,14 @@ import io.tallystick.client.TransferQuery;
 import io.tallystick.options.JsonText;
 import io.tallystick.options.lease.LeaseNote;
 import io.tallystick.options.lease.LeasedProgram;
+import io.tallystick.protocol.Id;
+import io.tallystick.protocol.Restores;
 import io.tallystick.tables.TextTable;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -53,14 +56,16 @@ record ActiveServers(List<Holder> holders, Optional<String> refusal) {
       return new ActiveServers(holders, Optional.empty());
     }
     long fromNs = Math.max(0, status.timestamp() - REACH.toNanos());
+    long restoreEpoch = Restores.lastRestore(status.epoch());
     try {
       for (LeasedProgram program : LeasedProgram.values()) {
-        TransferQuery query =
-            TransferQuery.ALL.code(program.code()).data32(LeaseNote.NUMBERED).from(fromNs);
+        Id series = program.seriesKey(restoreEpoch);
+        List<SettledTransfer> rows = newestFirst(api, program, fromNs);
+        // A transfer that was sent before a recovery may settle after it, in the former series.
+        rows.sort(Comparator.comparing(row -> !isOf(series, row)));
         Set<String> owners = new HashSet<>();
-        for (JsonNode row :
-            api.get(query.on("/v1/transfers") + "&limit=" + ROWS_MAX).path("transfers")) {
-          holder(program, SettledTransfer.of(row), now)
+        for (SettledTransfer row : rows) {
+          holder(program, row, series, now)
               .filter(one -> owners.add(one.owner()))
               .ifPresent(holders::add);
         }
@@ -69,6 +74,22 @@ record ActiveServers(List<Holder> holders, Optional<String> refusal) {
     } catch (TallystickException refused) {
       return new ActiveServers(holders, Optional.of(refused.code()));
     }
+  }
+
+  private static List<SettledTransfer> newestFirst(
+      ApiClient api, LeasedProgram program, long fromNs) {
+    TransferQuery query =
+        TransferQuery.ALL.code(program.code()).data32(LeaseNote.NUMBERED).from(fromNs);
+    List<SettledTransfer> rows = new ArrayList<>();
+    for (JsonNode row :
+        api.get(query.on("/v1/transfers") + "&limit=" + ROWS_MAX).path("transfers")) {
+      rows.add(SettledTransfer.of(row));
+    }
+    return rows;
+  }
+
+  private static boolean isOf(Id series, SettledTransfer row) {
+    return row.transfer().userData().data128().equals(series);
   }
 
   /** Adds {@code servers} if a program has run, and {@code servers_unknown} after a refusal. */
@@ -93,20 +114,21 @@ record ActiveServers(List<Holder> holders, Optional<String> refusal) {
     refusal.ifPresent(code -> table.fact("cards, fx", "unknown: " + code));
   }
 
-  private static Optional<Holder> holder(LeasedProgram program, SettledTransfer row, Instant now) {
+  private static Optional<Holder> holder(
+      LeasedProgram program, SettledTransfer row, Id series, Instant now) {
     Matcher account = ACCOUNT.matcher(String.valueOf(row.transfer().debitAccount()));
     if (!row.isCreated() || !account.matches()) {
       return Optional.empty();
     }
     Instant time = Instant.ofEpochSecond(0, row.timestampNs());
-    boolean isRecent = now.isBefore(time.plus(LeaseNote.DURATION));
+    boolean isInForce = isOf(series, row) && now.isBefore(time.plus(LeaseNote.DURATION));
     return LeaseNote.parse(row.transfer().note())
         .map(
             note ->
                 new Holder(
                     program.word(),
                     Objects.requireNonNullElse(account.group(1), ""),
-                    isRecent && note.kind() == LeaseNote.Kind.HELD,
+                    isInForce && note.kind() == LeaseNote.Kind.HELD,
                     note.server().host(),
                     note.server().pid(),
                     time.truncatedTo(ChronoUnit.SECONDS).toString()));

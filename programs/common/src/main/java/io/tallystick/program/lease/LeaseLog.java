@@ -56,7 +56,7 @@ final class LeaseLog {
 
   private void open() {
     ledger.open(SharedAccounts.anchors());
-    Series current = new Series(program, epoch());
+    Series current = new Series(program, restoreEpoch());
     lastNumber = 0;
     holder = Optional.empty();
     ledger
@@ -71,15 +71,15 @@ final class LeaseLog {
         .ifPresent(event -> holder = Optional.of(new Holder(event.content(), row.time())));
   }
 
-  /** 0 before the first recovery. */
-  private long epoch() {
+  /** The epoch that the last recovery began; 0 if there was none. */
+  private long restoreEpoch() {
     return Restores.lastRestore(ledger.epoch());
   }
 
   /** Returns whether this call has booked the next number. */
   boolean append(LeaseNote note) {
-    if (epoch() != series.epoch()) {
-      // A recovery may have discarded numbers that were read, so each epoch has its own.
+    if (restoreEpoch() != series.epoch()) {
+      // A recovery may have discarded numbers that were read, so each recovery begins a new series.
       open();
       return false;
     }

@@ -13,6 +13,7 @@ import io.tallystick.options.lease.LeasedProgram;
 import io.tallystick.program.event.LeaseRecorded;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.ForwardingLedger;
+import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
@@ -247,6 +248,13 @@ class LeaseTest {
 
     assertThat(List.of(first.isHeld(), second.isHeld())).containsExactly(true, false);
     assertThat(first.terms()).isEqualTo(2);
+  }
+
+  /** Servers find the stored transfers of their lease by this key. */
+  @Test
+  void theKeyOfASeriesIsDerivedLikeItsIds() {
+    assertThat(new LeaseRecorded.Series(LeasedProgram.FX, 1_000).key())
+        .isEqualTo(new KeyedIds("lease:").of("fx/1000/series"));
   }
 
   @Test
