@@ -197,6 +197,11 @@ public final class Browser implements AutoCloseable {
     return call("POST", "/execute/sync", Map.of("script", script, "args", List.of()));
   }
 
+  /** Runs a script in each page that is loaded from now on, before the page's own scripts. */
+  public void runOnEachPage(String script) {
+    devtools("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
+  }
+
   /** The visible text. */
   public String text() {
     return run("return document.body.innerText").asText();

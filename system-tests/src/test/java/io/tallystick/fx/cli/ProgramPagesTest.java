@@ -57,6 +57,27 @@ class ProgramPagesTest {
   private static final Pattern ADDRESS = Pattern.compile("(http://127.0.0.1:[0-9]+/)  \\w");
   private static final Duration DEMO_MAX = Duration.ofMinutes(5);
 
+  /**
+   * While the ledger runs, a server sends one reader a 503 only after a timeout. The shortest is
+   * the 4 s in which the ledger must respond to a check. This script logs each earlier 503.
+   */
+  private static final String LOG_EARLY_REFUSALS =
+      """
+      const send = window.fetch;
+      window.fetch = async function timedFetch(url, options) {
+        const began = performance.now();
+        const response = await send(url, options);
+        const ms = performance.now() - began;
+        if (response.status === 503 && ms < 4000) console.error(`${url} was refused after ${ms} ms`);
+        return response;
+      };
+      """;
+
+  /** Chromium's own line about a 503 to a read, which the page then repeats. */
+  private static final Pattern TIMED_OUT_READ =
+      Pattern.compile(
+          "SEVERE http://[0-9.:]+/(data/\\w|v1/|console/title\\.json)\\S* - .* status of 503 .*");
+
   private final Clock clock = TestClock.start();
 
   private Path folder;
@@ -137,14 +158,15 @@ class ProgramPagesTest {
         Browser.isInstalled(),
         "no chromium and chromedriver on the PATH: the pages are not tested in a browser");
     try (Browser browser = Browser.start(folder.resolve("profile"))) {
+      browser.runOnEachPage(LOG_EARLY_REFUSALS);
       clearingFindsTheMemberThatHoldsTheWindow(browser);
       supportFindsACardFromAnAuthorisation(browser);
       theDeskFindsTheTestThatHoldsATrade(browser);
       treasuryFindsTheCharge(browser);
       aListKeepsItsStateInTheAddress(browser);
       everyOtherPageIsAccessible(browser);
-      // On a busy machine a read can time out, and the page asks again.
-      assertThat(browser.complaints()).allMatch(line -> line.contains("status of 503"));
+      assertThat(browser.run("return fetch.name").asText()).isEqualTo("timedFetch");
+      assertThat(browser.complaints()).allMatch(TIMED_OUT_READ.asMatchPredicate());
     }
   }
 

@@ -27,7 +27,7 @@ final class PageReader {
   /** With that check, the wait stays below the 15 s after which a browser gives up. */
   private static final long WAIT_MS = 9_000;
 
-  private static final int ADDRESSES_MAX = 64;
+  static final int ADDRESSES_MAX = 64;
 
   private final List<String> options;
   private final Executor thread;
