@@ -12,6 +12,7 @@
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-options</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-baseline</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-tables</artifactId></dependency>
+    <dependency><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-settlement</artifactId><scope>test</scope></dependency>

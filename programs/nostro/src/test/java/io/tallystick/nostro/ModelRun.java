@@ -136,6 +136,10 @@ final class ModelRun implements BankModelTest.Run {
     return hasDropped;
   }
 
+  TestBank books() {
+    return books;
+  }
+
   /** All transfers but the anchors of snapshots, without their times. */
   List<String> transfers() {
     List<String> all = new ArrayList<>();

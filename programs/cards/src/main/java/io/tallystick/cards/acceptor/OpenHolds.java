@@ -9,11 +9,9 @@ import io.tallystick.program.ledger.Phase;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Feed;
+import io.tallystick.program.projection.KryoFormat;
 import io.tallystick.program.projection.Projection;
 import io.tallystick.protocol.Id;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,7 +37,8 @@ final class OpenHolds implements Projection.State {
   static Projection<OpenHolds> of(Ledger ledger) {
     return new Projection<>(
         ledger,
-        Projection.Definition.of("open-holds-1", OpenHolds::feed, OpenHolds::new, OpenHolds::read));
+        Projection.Definition.of(
+            "open-holds-1", OpenHolds::feed, OpenHolds::new, KryoFormat.of(OpenHolds.class)));
   }
 
   private static Feed.Progress feed(Ledger ledger, long fromNs, long toNs, Consumer<Settled> each) {
@@ -81,14 +80,6 @@ final class OpenHolds implements Projection.State {
     return ((hold.time().getEpochSecond() + seconds) / step + 1) * step;
   }
 
-  private static OpenHolds read(DataInput in) throws IOException {
-    OpenHolds holds = new OpenHolds();
-    while (in.readBoolean()) {
-      holds.add(in.readLong(), in.readInt(), in.readLong());
-    }
-    return holds;
-  }
-
   @Override
   public void apply(Settled row) {
     add(row.data().data64(), row.data().data32(), row.phase().endsHold() ? -1 : 1);
@@ -106,18 +97,5 @@ final class OpenHolds implements Projection.State {
       expiring.forEach((tag, count) -> open.merge(tag, count, Long::sum));
     }
     return open;
-  }
-
-  @Override
-  public void write(DataOutput out) throws IOException {
-    for (Map.Entry<Long, Map<Integer, Long>> expiring : counts.entrySet()) {
-      for (Map.Entry<Integer, Long> count : expiring.getValue().entrySet()) {
-        out.writeBoolean(true);
-        out.writeLong(expiring.getKey());
-        out.writeInt(count.getKey());
-        out.writeLong(count.getValue());
-      }
-    }
-    out.writeBoolean(false);
   }
 }

@@ -13,6 +13,7 @@ import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Phase;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.projection.KryoFormat;
 import io.tallystick.program.projection.Projection;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +37,7 @@ public final class Audit {
                 "unbacked-credits-2",
                 new AuditFeed(),
                 UnbackedCredits::new,
-                UnbackedCredits::read));
+                KryoFormat.of(UnbackedCredits.class)));
   }
 
   /** Oldest first. Reads what has settled since the snapshot. */

@@ -5,9 +5,6 @@ import io.tallystick.cards.event.cardholder.CardFileApproved;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -53,24 +50,5 @@ final class FundingBudgets {
     }
     boolean mayBeUnstated = file.equals(Id.ZERO) || !left.containsKey(funding.ledger());
     return mayBeUnstated && left.containsKey(UNSTATED);
-  }
-
-  void write(DataOutput out) throws IOException {
-    for (Map.Entry<Id, Map<String, Long>> budget : budgets.entrySet()) {
-      for (Map.Entry<String, Long> left : budget.getValue().entrySet()) {
-        out.writeBoolean(true);
-        out.writeLong(budget.getKey().high());
-        out.writeLong(budget.getKey().low());
-        out.writeUTF(left.getKey());
-        out.writeLong(left.getValue());
-      }
-    }
-    out.writeBoolean(false);
-  }
-
-  void read(DataInput in) throws IOException {
-    while (in.readBoolean()) {
-      add(new Id(in.readLong(), in.readLong()), in.readUTF(), in.readLong());
-    }
   }
 }

@@ -12,10 +12,6 @@ import io.tallystick.program.ledger.Phase;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Projection;
-import io.tallystick.protocol.Id;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,38 +84,5 @@ public final class UnbackedCredits implements Projection.State {
   /** Oldest first. */
   public List<ForeignTransfer> all() {
     return List.copyOf(found.values());
-  }
-
-  @Override
-  public void write(DataOutput out) throws IOException {
-    budgets.write(out);
-    out.writeInt(found.size());
-    for (ForeignTransfer credit : found.values()) {
-      out.writeLong(credit.id().number().high());
-      out.writeLong(credit.id().number().low());
-      out.writeInt(credit.code());
-      out.writeUTF(credit.movement().debit());
-      out.writeUTF(credit.movement().credit());
-      out.writeLong(credit.movement().amount());
-      out.writeUTF(credit.movement().ledger());
-      out.writeUTF(credit.submitter());
-      out.writeLong(credit.timestampNs());
-    }
-  }
-
-  /** Reads what {@link #write} has written. */
-  public static UnbackedCredits read(DataInput in) throws IOException {
-    UnbackedCredits credits = new UnbackedCredits();
-    credits.budgets.read(in);
-    for (int left = in.readInt(); left > 0; left--) {
-      credits.add(
-          new ForeignTransfer(
-              new PublicId(new Id(in.readLong(), in.readLong())),
-              in.readInt(),
-              new Movement(in.readUTF(), in.readUTF(), in.readLong(), in.readUTF()),
-              in.readUTF(),
-              in.readLong()));
-    }
-    return credits;
   }
 }

@@ -12,10 +12,8 @@ import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Feed;
+import io.tallystick.program.projection.KryoFormat;
 import io.tallystick.program.projection.Projection;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -29,7 +27,7 @@ import java.util.TreeMap;
 final class UnpaidNets implements Projection.State {
   private final Map<String, Long> byAccount = new TreeMap<>();
 
-  /** Code of the previous row, which shows a row's kind of chain. No snapshot splits a chain. */
+  /** Code of the previous row, which shows a row's kind of chain. */
   private int previous;
 
   /** Present only if the previous row is a manual pay-out. */
@@ -50,24 +48,8 @@ final class UnpaidNets implements Projection.State {
             Codes.BANK_BACK);
     return new Projection<>(
         ledger,
-        Projection.Definition.of("unpaid-nets-2/cards", feed, UnpaidNets::new, UnpaidNets::read));
-  }
-
-  private static UnpaidNets read(DataInput in) throws IOException {
-    UnpaidNets nets = new UnpaidNets();
-    for (int left = in.readInt(); left > 0; left--) {
-      nets.byAccount.put(in.readUTF(), in.readLong());
-    }
-    return nets;
-  }
-
-  @Override
-  public void write(DataOutput out) throws IOException {
-    out.writeInt(byAccount.size());
-    for (Map.Entry<String, Long> one : byAccount.entrySet()) {
-      out.writeUTF(one.getKey());
-      out.writeLong(one.getValue());
-    }
+        Projection.Definition.of(
+            "unpaid-nets-2/cards", feed, UnpaidNets::new, KryoFormat.of(UnpaidNets.class)));
   }
 
   @Override

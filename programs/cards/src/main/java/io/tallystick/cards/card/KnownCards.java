@@ -5,15 +5,15 @@ import io.tallystick.cards.ledger.Code;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Feed;
+import io.tallystick.program.projection.KryoFormat;
 import io.tallystick.program.projection.Projection;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
+import io.tallystick.program.projection.SnapshotFormat;
 import java.time.YearMonth;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * The latest state of every card, in about 150 bytes each. One thread applies changes; any may
@@ -34,32 +34,24 @@ public final class KnownCards implements Projection.State {
       Optional<YearMonth> oldExpiry,
       CardStatus status) {}
 
+  private record SavedCard(String token, Terms terms) {}
+
   /** Reads nothing yet. */
   public static Projection<KnownCards> of(Ledger ledger) {
     Feed changes = Feed.ofCodes(Code.CARD_STATE);
+    SnapshotFormat<KnownCards> format =
+        KryoFormat.ofParts(SavedCard.class, KnownCards::saved, KnownCards::restore)
+            .sharing(Terms.class);
     return new Projection<>(
-        ledger,
-        Projection.Definition.of("card-states-2", changes, KnownCards::new, KnownCards::read));
+        ledger, Projection.Definition.of("card-states-2", changes, KnownCards::new, format));
   }
 
-  private static KnownCards read(DataInput in) throws IOException {
-    KnownCards cards = new KnownCards();
-    for (int left = in.readInt(); left > 0; left--) {
-      cards.put(
-          in.readUTF(),
-          new Terms(
-              in.readUTF(),
-              in.readUTF(),
-              in.readInt(),
-              readMonth(in),
-              in.readBoolean() ? Optional.of(readMonth(in)) : Optional.empty(),
-              CardStatus.valueOf(in.readUTF())));
-    }
-    return cards;
+  private Stream<SavedCard> saved() {
+    return byToken.entrySet().stream().map(card -> new SavedCard(card.getKey(), card.getValue()));
   }
 
-  private static YearMonth readMonth(DataInput in) throws IOException {
-    return YearMonth.of(in.readShort(), in.readByte());
+  private void restore(SavedCard card) {
+    put(card.token(), card.terms());
   }
 
   @Override
@@ -79,29 +71,6 @@ public final class KnownCards implements Projection.State {
 
   private void put(String token, Terms terms) {
     byToken.put(token, shared.computeIfAbsent(terms, first -> first));
-  }
-
-  @Override
-  public void write(DataOutput out) throws IOException {
-    out.writeInt(byToken.size());
-    for (Map.Entry<String, Terms> card : byToken.entrySet()) {
-      Terms terms = card.getValue();
-      out.writeUTF(card.getKey());
-      out.writeUTF(terms.issuer());
-      out.writeUTF(terms.currency());
-      out.writeInt(terms.number());
-      write(out, terms.expiry());
-      out.writeBoolean(terms.oldExpiry().isPresent());
-      if (terms.oldExpiry().isPresent()) {
-        write(out, terms.oldExpiry().get());
-      }
-      out.writeUTF(terms.status().name());
-    }
-  }
-
-  private static void write(DataOutput out, YearMonth month) throws IOException {
-    out.writeShort(month.getYear());
-    out.writeByte(month.getMonthValue());
   }
 
   public Optional<CardState> find(String token) {

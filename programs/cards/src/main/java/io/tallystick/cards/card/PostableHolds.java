@@ -9,16 +9,15 @@ import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Feed;
+import io.tallystick.program.projection.KryoFormat;
 import io.tallystick.program.projection.Projection;
 import io.tallystick.protocol.Id;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * The holds that a presentment can post without reading its card's history: those that still hold
@@ -61,6 +60,8 @@ public final class PostableHolds implements Projection.State {
     }
   }
 
+  private record SavedHold(long networkId, Hold hold) {}
+
   /** Reads nothing yet. */
   static Projection<PostableHolds> of(Ledger ledger, long heapBytes) {
     long holdsMax = heapBytes / HEAP_BYTES_PER_HOLD;
@@ -71,23 +72,7 @@ public final class PostableHolds implements Projection.State {
             "postable-holds-2",
             recent,
             () -> new PostableHolds(holdsMax),
-            in -> new PostableHolds(holdsMax).read(in)));
-  }
-
-  private PostableHolds read(DataInput in) throws IOException {
-    for (int left = in.readInt(); left > 0; left--) {
-      add(
-          in.readLong(),
-          new Hold(
-              in.readLong(),
-              in.readLong(),
-              in.readLong(),
-              in.readLong(),
-              in.readInt(),
-              in.readLong(),
-              in.readBoolean()));
-    }
-    return this;
+            KryoFormat.ofParts(SavedHold.class, PostableHolds::saved, PostableHolds::restore)));
   }
 
   private PostableHolds(long holdsMax) {
@@ -139,19 +124,13 @@ public final class PostableHolds implements Projection.State {
     byNetworkId.values().removeIf(hold -> hold.expiresNs() <= cursorNs);
   }
 
-  @Override
-  public void write(DataOutput out) throws IOException {
-    out.writeInt(byNetworkId.size());
-    for (Map.Entry<Long, Hold> entry : byNetworkId.entrySet()) {
-      Hold hold = entry.getValue();
-      out.writeLong(entry.getKey());
-      out.writeLong(hold.idHigh());
-      out.writeLong(hold.idLow());
-      out.writeLong(hold.parties());
-      out.writeLong(hold.amount());
-      out.writeInt(hold.tolerancePpm());
-      out.writeLong(hold.expiresNs());
-      out.writeBoolean(hold.isAdvised());
-    }
+  private Stream<SavedHold> saved() {
+    return byNetworkId.entrySet().stream()
+        .map(hold -> new SavedHold(hold.getKey(), hold.getValue()));
+  }
+
+  /** One by one, since a process with a larger heap may have written more than fit. */
+  private void restore(SavedHold saved) {
+    add(saved.networkId(), saved.hold());
   }
 }

@@ -7,11 +7,8 @@ import io.tallystick.cards.payment.CardPayments.Payment;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Feed;
+import io.tallystick.program.projection.KryoFormat;
 import io.tallystick.program.projection.Projection;
-import io.tallystick.program.projection.SettledBytes;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,13 +29,10 @@ final class OpenPayOuts implements Projection.State {
     return new Projection<>(
         ledger,
         Projection.Definition.of(
-            "open-pay-outs-1/cards", feed, OpenPayOuts::new, OpenPayOuts::read));
-  }
-
-  private static OpenPayOuts read(DataInput in) throws IOException {
-    OpenPayOuts payOuts = new OpenPayOuts();
-    SettledBytes.readAll(in).forEach(payOuts::apply);
-    return payOuts;
+            "open-pay-outs-1/cards",
+            feed,
+            OpenPayOuts::new,
+            KryoFormat.ofTransfers(payOuts -> payOuts.due.values().stream())));
   }
 
   @Override
@@ -54,11 +48,6 @@ final class OpenPayOuts implements Projection.State {
   @Override
   public void shorten(long cursorNs) {
     due.values().removeIf(row -> row.timestampNs() < cursorNs - TRIED_NS);
-  }
-
-  @Override
-  public void write(DataOutput out) throws IOException {
-    SettledBytes.writeAll(out, List.copyOf(due.values()));
   }
 
   List<Payment> all() {

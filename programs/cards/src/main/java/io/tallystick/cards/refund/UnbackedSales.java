@@ -17,11 +17,9 @@ import io.tallystick.program.ledger.Lookup;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Feed;
+import io.tallystick.program.projection.KryoFormat;
 import io.tallystick.program.projection.Projection;
 import io.tallystick.protocol.Id;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -112,27 +110,6 @@ public final class UnbackedSales {
     static long total(Map<Integer, Long> byWindow, IntPredicate isUnsettled) {
       return byWindow.keySet().stream().filter(isUnsettled::test).mapToLong(byWindow::get).sum();
     }
-
-    static Sums read(DataInput in) throws IOException {
-      Sums read = new Sums();
-      for (Map<Integer, Long> byWindow : List.of(read.unbacked, read.toKeptCards)) {
-        for (int left = in.readInt(); left > 0; left--) {
-          byWindow.put(in.readInt(), in.readLong());
-        }
-      }
-      return read;
-    }
-
-    @Override
-    public void write(DataOutput out) throws IOException {
-      for (Map<Integer, Long> byWindow : List.of(unbacked, toKeptCards)) {
-        out.writeInt(byWindow.size());
-        for (Map.Entry<Integer, Long> sum : byWindow.entrySet()) {
-          out.writeInt(sum.getKey());
-          out.writeLong(sum.getValue());
-        }
-      }
-    }
   }
 
   /** The records that the owner of a position has sent. */
@@ -148,7 +125,8 @@ public final class UnbackedSales {
     Projection<Sums> projection() {
       return new Projection<>(
           ledger,
-          Projection.Definition.of("unbacked-sales-1/" + position, this, Sums::new, Sums::read));
+          Projection.Definition.of(
+              "unbacked-sales-1/" + position, this, Sums::new, KryoFormat.of(Sums.class)));
     }
 
     @Override

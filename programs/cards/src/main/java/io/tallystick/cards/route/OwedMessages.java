@@ -6,18 +6,12 @@ import io.tallystick.cards.event.route.OwedDropped;
 import io.tallystick.cards.event.route.OwedEnded;
 import io.tallystick.cards.event.route.RouteAccounts;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.Posting;
-import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Feed;
+import io.tallystick.program.projection.KryoFormat;
 import io.tallystick.program.projection.Projection;
-import io.tallystick.program.projection.SettledBytes;
 import io.tallystick.protocol.Id;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,15 +52,7 @@ public final class OwedMessages implements Projection.State {
             "owed-messages-1",
             Feed.ofAccount(RouteAccounts.OWED),
             OwedMessages::new,
-            OwedMessages::read));
-  }
-
-  private static OwedMessages read(DataInput in) throws IOException {
-    OwedMessages messages = new OwedMessages();
-    while (in.readBoolean()) {
-      SettledBytes.readAll(in).forEach(messages::apply);
-    }
-    return messages;
+            KryoFormat.of(OwedMessages.class)));
   }
 
   @Override
@@ -112,19 +98,5 @@ public final class OwedMessages implements Projection.State {
             .filter(owed -> !owed.isNumberLost())
             .findFirst()
             .map(owed -> Instant.ofEpochSecond(0, owed.sinceNs())));
-  }
-
-  @Override
-  public void write(DataOutput out) throws IOException {
-    for (Owed owed : byId.values()) {
-      List<Posting> rows = new ArrayList<>(List.of(owed.message().posting()));
-      if (owed.isNumberLost()) {
-        rows.add(new NumberLost(owed.message().id()).posting());
-      }
-      out.writeBoolean(true);
-      SettledBytes.writeAll(
-          out, rows.stream().map(row -> Settled.of(row, PublicId.NONE, owed.sinceNs())).toList());
-    }
-    out.writeBoolean(false);
   }
 }

@@ -6,10 +6,8 @@ import io.tallystick.cards.ledger.Code;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Feed;
+import io.tallystick.program.projection.KryoFormat;
 import io.tallystick.program.projection.Projection;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -24,8 +22,7 @@ import java.util.TreeMap;
  */
 public final class UnsettledWindows implements Projection.State {
   /** The oldest windows first. */
-  private final SortedMap<Key, Latest> windows =
-      new TreeMap<>(Comparator.comparing(Key::window).thenComparing(Key::currency));
+  private final SortedMap<Key, Latest> windows = new TreeMap<>();
 
   /** By currency, the latest window that is netted. */
   private final Map<String, Integer> netted = new TreeMap<>();
@@ -33,9 +30,17 @@ public final class UnsettledWindows implements Projection.State {
   private int closed;
 
   /** One currency of a window. */
-  record Key(int window, String currency) {
+  record Key(int window, String currency) implements Comparable<Key> {
+    private static final Comparator<Key> ORDER =
+        Comparator.comparingInt(Key::window).thenComparing(Key::currency);
+
     static Key of(StateChange state) {
       return new Key(state.window(), state.currency());
+    }
+
+    @Override
+    public int compareTo(Key other) {
+      return ORDER.compare(this, other);
     }
   }
 
@@ -61,20 +66,10 @@ public final class UnsettledWindows implements Projection.State {
     return new Projection<>(
         ledger,
         Projection.Definition.of(
-            "unsettled-windows-2", feed, UnsettledWindows::new, UnsettledWindows::read));
-  }
-
-  private static UnsettledWindows read(DataInput in) throws IOException {
-    UnsettledWindows read = new UnsettledWindows();
-    read.closed = in.readInt();
-    for (int left = in.readInt(); left > 0; left--) {
-      read.netted.put(in.readUTF(), in.readInt());
-    }
-    for (int left = in.readInt(); left > 0; left--) {
-      StateChange state = StateChange.readFrom(in);
-      read.windows.put(Key.of(state), new Latest(state, in.readInt(), in.readBoolean()));
-    }
-    return read;
+            "unsettled-windows-2",
+            feed,
+            UnsettledWindows::new,
+            KryoFormat.of(UnsettledWindows.class)));
   }
 
   @Override
@@ -100,22 +95,6 @@ public final class UnsettledWindows implements Projection.State {
       Key key = settled.pop();
       windows.remove(key);
       carriedInto(key).forEach(carried -> settled.push(Key.of(carried.state())));
-    }
-  }
-
-  @Override
-  public void write(DataOutput out) throws IOException {
-    out.writeInt(closed);
-    out.writeInt(netted.size());
-    for (Map.Entry<String, Integer> currency : netted.entrySet()) {
-      out.writeUTF(currency.getKey());
-      out.writeInt(currency.getValue());
-    }
-    out.writeInt(windows.size());
-    for (Latest latest : windows.values()) {
-      latest.state().writeTo(out);
-      out.writeInt(latest.settlesWith());
-      out.writeBoolean(latest.isHeld());
     }
   }
 

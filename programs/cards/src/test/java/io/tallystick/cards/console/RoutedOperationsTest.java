@@ -36,6 +36,7 @@ import io.tallystick.program.inbox.MemberFolders;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.memory.InMemoryLedger;
+import io.tallystick.program.projection.SnapshotRoundTrip;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -90,7 +91,10 @@ class RoutedOperationsTest {
     Answers.allSettled(ledger.submit(List.of(row)).join());
   }
 
+  /** Also checks that a snapshot keeps them. */
   private List<MessageOwed> owed() {
+    SnapshotRoundTrip.assertEqualsReplay(
+        ledger, folder.resolve("snapshots-" + ledger.newestNs()), OwedMessages::of);
     return new OwedReader(ledger).read().all().stream().map(OwedMessages.Owed::message).toList();
   }
 

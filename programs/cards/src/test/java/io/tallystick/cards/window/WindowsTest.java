@@ -28,6 +28,7 @@ import io.tallystick.program.ledger.RequestingLedger.Requester;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.ledger.SharedAccounts;
 import io.tallystick.program.memory.InMemoryLedger;
+import io.tallystick.program.projection.SnapshotRoundTrip;
 import io.tallystick.program.treasury.Quarantine;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -365,6 +366,21 @@ class WindowsTest {
     assertThat(payments.payOut(payment, "anna")).isEqualTo(PaymentOutcome.DONE_BEFORE);
     assertThatThrownBy(() -> payments.payOut(new Payment("A", "EUR", 1, "out-1"), "anna"))
         .hasMessageContaining("another payment was booked under this reference");
+  }
+
+  @Test
+  void theWindowsOfASnapshotEqualAReplay(@TempDir Path snapshots) {
+    desk.settle(1, "EUR", "anna");
+    desk.draw(1, "EUR", "A", "anna");
+    ledger.approveAll();
+    closing.close("anna");
+
+    UnsettledWindows windows =
+        SnapshotRoundTrip.assertEqualsReplay(ledger, snapshots, UnsettledWindows::of);
+
+    assertThat(windows.owing())
+        .extracting(one -> one.state().window() + " " + one.state().currency())
+        .containsExactly("1 EUR", "1 USD", "2 EUR", "2 USD");
   }
 
   @Test

@@ -16,10 +16,8 @@ import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Restore;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Feed;
+import io.tallystick.program.projection.KryoFormat;
 import io.tallystick.program.projection.Projection;
-import io.tallystick.program.projection.SettledBytes;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,12 +40,6 @@ final class ForgottenRecords {
 
   /** The snapshot has the records, from which the state follows. */
   private record Applied(List<Settled> rows, ForgottenState state) implements Projection.State {
-    static Applied of(List<Settled> rows) {
-      Applied applied = new Applied(new ArrayList<>(), new ForgottenState());
-      rows.forEach(applied::apply);
-      return applied;
-    }
-
     @Override
     public void apply(Settled row) {
       Optional<PayOutMarked> mark = PayOutMarked.read(row);
@@ -58,11 +50,6 @@ final class ForgottenRecords {
         state.apply(traced.trace(), traced.epoch(), row.timestampNs());
       }
       rows.add(row);
-    }
-
-    @Override
-    public void write(DataOutput out) throws IOException {
-      SettledBytes.writeAll(out, rows);
     }
   }
 
@@ -76,8 +63,8 @@ final class ForgottenRecords {
             Projection.Definition.of(
                 "forgotten-1/" + program.name(),
                 own,
-                () -> Applied.of(List.of()),
-                in -> Applied.of(SettledBytes.readAll(in))));
+                () -> new Applied(new ArrayList<>(), new ForgottenState()),
+                KryoFormat.ofTransfers(applied -> applied.rows().stream())));
   }
 
   /** As of the last {@link #read}. */

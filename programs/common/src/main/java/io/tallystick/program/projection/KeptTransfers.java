@@ -2,8 +2,6 @@ package io.tallystick.program.projection;
 
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -27,11 +25,6 @@ public final class KeptTransfers {
       List<Settled> rest = List.copyOf(kept.apply(all));
       all.clear();
       all.addAll(rest);
-    }
-
-    @Override
-    public void write(DataOutput out) throws IOException {
-      SettledBytes.writeAll(out, all);
     }
   }
 
@@ -57,7 +50,7 @@ public final class KeptTransfers {
                 name,
                 feed,
                 () -> new Rows(new ArrayList<>(), kept),
-                in -> new Rows(SettledBytes.readAll(in), kept)));
+                KryoFormat.ofTransfers(rows -> rows.all().stream())));
   }
 
   /** The transfers of a period, oldest first. Times are inclusive, in nanoseconds since 1970. */

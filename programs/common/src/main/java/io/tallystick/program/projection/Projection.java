@@ -4,14 +4,12 @@ import io.tallystick.base.Checks;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.SnapshotFile.Restored;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * State derived from settled transfers. The ledger stays the only book. Not thread-safe; a process
@@ -23,7 +21,8 @@ import java.util.function.Supplier;
  *   <li>The state is the result of applying every transfer of the feed up to the cursor, once and
  *       in order, and nothing else, less what it has {@linkplain State#shorten dropped}.
  *   <li>A snapshot is used only if its digest, which covers its cursor, is on the ledger. So one
- *       that was edited, belongs to another ledger or is ahead of a restored one is ignored.
+ *       that was edited, belongs to another ledger or is ahead of a restored one is ignored. So is
+ *       one of another {@linkplain SnapshotFormat#version version}.
  *   <li>A snapshot can be deleted at any time, and failing to write one only costs time.
  * </ol>
  */
@@ -33,7 +32,7 @@ public final class Projection<S extends Projection.State> {
 
   private final Ledger ledger;
   private final Definition<S> definition;
-  private final SnapshotFile snapshots;
+  private final SnapshotFile<S> snapshots;
 
   /** Empty before the first read. */
   private Optional<S> state = Optional.empty();
@@ -45,9 +44,6 @@ public final class Projection<S extends Projection.State> {
   public interface State {
     /** Applies the next transfer. It must depend on nothing but the state and the transfer. */
     void apply(Settled transfer);
-
-    /** Writes all that {@link Definition#read} requires to continue, to an output stream. */
-    void write(DataOutput out) throws IOException;
 
     /** Drops what is old at a time, in nanoseconds since 1970. Called before each snapshot. */
     default void shorten(long cursorNs) {}
@@ -69,8 +65,8 @@ public final class Projection<S extends Projection.State> {
   /** A kind of projection, with the parameters that select its transfers. */
   public interface Definition<S> {
     /**
-     * Identifies the feed and the snapshot's layout, such as {@code orders-1/cards}. Change its
-     * number whenever either changes, or the meaning of a transfer does.
+     * Identifies the feed, such as {@code orders-1/cards}. Change its number whenever the feed
+     * changes, or the meaning of a transfer or of a field of the state does.
      */
     String name();
 
@@ -78,36 +74,25 @@ public final class Projection<S extends Projection.State> {
 
     S empty();
 
-    /** Reads what {@link State#write} wrote, from an input stream. */
-    S read(DataInput in) throws IOException;
+    SnapshotFormat<S> format();
 
     /** The state from which a process starts. Override it if the file is not the only source. */
-    default Optional<Restored<S>> restore(SnapshotFile file) {
-      return file.read(this::read);
+    default Optional<Restored<S>> restore(SnapshotFile<S> file) {
+      return file.read();
     }
 
     /** A definition from its parts. */
-    static <S> Definition<S> of(String name, Feed feed, Supplier<S> empty, Parser<S> parser) {
-      return new Parts<>(name, feed, empty, parser);
+    static <S> Definition<S> of(
+        String name, Feed feed, Supplier<S> empty, SnapshotFormat<S> format) {
+      return new Parts<>(name, feed, empty, format);
     }
   }
 
-  /** Reads a state to its end, and leaves the stream open. */
-  @FunctionalInterface
-  public interface Parser<S> {
-    S read(DataInput in) throws IOException;
-  }
-
-  private record Parts<S>(String name, Feed feed, Supplier<S> create, Parser<S> parser)
+  private record Parts<S>(String name, Feed feed, Supplier<S> create, SnapshotFormat<S> format)
       implements Definition<S> {
     @Override
     public S empty() {
       return create.get();
-    }
-
-    @Override
-    public S read(DataInput in) throws IOException {
-      return parser.read(in);
     }
   }
 
@@ -116,9 +101,6 @@ public final class Projection<S extends Projection.State> {
     public void apply(Settled transfer) {
       each.accept(transfer);
     }
-
-    @Override
-    public void write(DataOutput out) {}
   }
 
   /**
@@ -127,23 +109,23 @@ public final class Projection<S extends Projection.State> {
    */
   public static Projection<?> following(Ledger ledger, Feed feed, Consumer<Settled> each) {
     Listener state = new Listener(each);
+    Definition<Listener> definition =
+        Definition.of("", feed, () -> state, KryoFormat.ofTransfers(any -> Stream.empty()));
     return new Projection<>(
-        ledger,
-        Definition.of("", feed, () -> state, in -> state),
-        new SnapshotFile(ledger, "", Optional.empty()));
+        ledger, definition, new SnapshotFile<>(ledger, definition, Optional.empty()));
   }
 
   /** Reads nothing yet. */
   public Projection(Ledger ledger, Definition<S> definition) {
-    this(ledger, definition, SnapshotFile.inFolderOf(ledger, definition.name()));
+    this(ledger, definition, SnapshotFile.inFolderOf(ledger, definition));
   }
 
   /** The same with a snapshot outside the ledger's {@linkplain Ledger#snapshotFolder folder}. */
   public Projection(Ledger ledger, Definition<S> definition, Path snapshot) {
-    this(ledger, definition, new SnapshotFile(ledger, definition.name(), Optional.of(snapshot)));
+    this(ledger, definition, new SnapshotFile<>(ledger, definition, Optional.of(snapshot)));
   }
 
-  private Projection(Ledger ledger, Definition<S> definition, SnapshotFile snapshots) {
+  private Projection(Ledger ledger, Definition<S> definition, SnapshotFile<S> snapshots) {
     this.ledger = ledger;
     this.definition = definition;
     this.snapshots = snapshots;
@@ -218,7 +200,7 @@ public final class Projection<S extends Projection.State> {
     unsaved = 0;
     S current = state.orElseThrow();
     current.shorten(cursorNs);
-    return snapshots.write(cursorNs, current::write);
+    return snapshots.write(cursorNs, current);
   }
 
   private S restore(long toNs) {

@@ -11,16 +11,12 @@ import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.SharedAccounts;
 import io.tallystick.protocol.Id;
-import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.List;
@@ -28,19 +24,20 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 
 /**
- * The snapshot file of one projection: its name, its cursor and its state. Only its owner may read
- * it, since it holds data of all members.
+ * The snapshot file of one projection: its name and version, its cursor and its state. Only its
+ * owner may read it, since it holds data of all members.
  *
  * <p>A transfer of 0, the anchor, vouches for the file. Its id follows from the file's SHA-256, so
  * only the program's own participant can create it. It settles after the cursor, so a ledger that
- * has the anchor has every transfer in the state.
+ * has the anchor has every transfer in the state. Two processes need not write the same bytes for
+ * one state: each file has its own anchor.
  */
-public final class SnapshotFile {
+public final class SnapshotFile<S> {
   private static final int BUFFER_BYTES = 1 << 16;
   private static final KeyedIds IDS = new KeyedIds("snapshot:");
 
   private final Ledger ledger;
-  private final String name;
+  private final Projection.Definition<S> definition;
   private final Optional<Path> file;
 
   /** The ledger's epoch before the projection read anything. */
@@ -49,67 +46,54 @@ public final class SnapshotFile {
   /** A state, and the time up to which it is complete, in nanoseconds since 1970. */
   public record Restored<S>(long cursorNs, S state) {}
 
-  @FunctionalInterface
-  interface Content {
-    void write(DataOutputStream out) throws IOException;
-  }
-
   /**
-   * @param name see {@link Projection.Definition#name}
    * @param file empty if no snapshot is kept
    */
-  SnapshotFile(Ledger ledger, String name, Optional<Path> file) {
+  SnapshotFile(Ledger ledger, Projection.Definition<S> definition, Optional<Path> file) {
     this.ledger = ledger;
-    this.name = name;
+    this.definition = definition;
     this.file = file;
   }
 
-  /** Names may contain users' text, so the file is named by a hash. */
-  static SnapshotFile inFolderOf(Ledger ledger, String name) {
-    String fileName = KeyedIds.hex(IDS.of(name)) + ".snapshot";
-    return new SnapshotFile(
-        ledger, name, ledger.snapshotFolder().map(folder -> folder.resolve(fileName)));
+  /**
+   * Names may contain users' text, so the file is named by a hash. It leaves out the version, so
+   * that a new version replaces the old file.
+   */
+  static <S> SnapshotFile<S> inFolderOf(Ledger ledger, Projection.Definition<S> definition) {
+    String fileName = KeyedIds.hex(IDS.of(definition.name())) + ".snapshot";
+    return new SnapshotFile<>(
+        ledger, definition, ledger.snapshotFolder().map(folder -> folder.resolve(fileName)));
   }
 
   /** Empty unless the ledger vouches for the file. Call it before the first read of the feed. */
-  public <S> Optional<Restored<S>> read(Projection.Parser<S> parser) {
+  public Optional<Restored<S>> read() {
     if (file.isEmpty()) {
       return Optional.empty();
     }
     epoch = ledger.epoch();
     try {
-      // Checked before it is parsed, and again afterwards: another process may replace it.
-      Id digest = digest(file.get());
-      return ledger.findAnyCode(anchorId(digest)).isPresent()
-          ? parse(file.get(), digest, parser)
+      DigestedFile found = new DigestedFile(file.get());
+      return ledger.findAnyCode(anchorId(found.digest())).isPresent()
+          ? parse(found)
           : Optional.empty();
-    } catch (IOException missing) {
+    } catch (IOException missingOrUnreadable) {
       return Optional.empty();
     }
   }
 
-  private static Id digest(Path path) throws IOException {
-    MessageDigest sha = KeyedIds.sha256();
-    try (InputStream in = new DigestInputStream(Files.newInputStream(path), sha)) {
-      in.transferTo(OutputStream.nullOutputStream());
-    }
-    return KeyedIds.ofDigest(sha.digest());
-  }
-
-  private <S> Optional<Restored<S>> parse(Path path, Id digest, Projection.Parser<S> parser)
-      throws IOException {
-    MessageDigest sha = KeyedIds.sha256();
-    try (DataInputStream in =
-        new DataInputStream(
-            new BufferedInputStream(
-                new DigestInputStream(Files.newInputStream(path), sha), BUFFER_BYTES))) {
-      if (!in.readUTF().equals(name)) {
+  private Optional<Restored<S>> parse(DigestedFile anchored) throws IOException {
+    try (DataInputStream in = new DataInputStream(anchored.open())) {
+      if (!in.readUTF().equals(heading())) {
         return Optional.empty();
       }
-      Restored<S> restored = new Restored<>(in.readLong(), parser.read(in));
-      boolean isWhole = in.read() < 0 && KeyedIds.ofDigest(sha.digest()).equals(digest);
-      return isWhole ? Optional.of(restored) : Optional.empty();
+      long cursorNs = in.readLong();
+      return Optional.of(
+          new Restored<>(cursorNs, definition.format().read(in, definition.empty())));
     }
+  }
+
+  private String heading() {
+    return definition.name() + ' ' + definition.format().version();
   }
 
   /**
@@ -118,7 +102,7 @@ public final class SnapshotFile {
    *
    * @return whether it was written
    */
-  boolean write(long cursorNs, Content state) {
+  boolean write(long cursorNs, S state) {
     if (file.isEmpty()) {
       return false;
     }
@@ -144,15 +128,15 @@ public final class SnapshotFile {
     }
   }
 
-  private Id write(WholeFile next, long cursorNs, Content state) throws IOException {
+  private Id write(WholeFile next, long cursorNs, S state) throws IOException {
     MessageDigest sha = KeyedIds.sha256();
     try (DataOutputStream out =
         new DataOutputStream(
             new BufferedOutputStream(
                 new DigestOutputStream(next.openPrivate(), sha), BUFFER_BYTES))) {
-      out.writeUTF(name);
+      out.writeUTF(heading());
       out.writeLong(cursorNs);
-      state.write(out);
+      definition.format().write(state, out);
     }
     return KeyedIds.ofDigest(sha.digest());
   }

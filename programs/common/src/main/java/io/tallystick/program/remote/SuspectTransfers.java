@@ -10,11 +10,8 @@ import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Feed;
+import io.tallystick.program.projection.KryoFormat;
 import io.tallystick.program.projection.Projection;
-import io.tallystick.protocol.Id;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -45,25 +42,8 @@ final class SuspectTransfers {
       ids.add(transfer.id());
     }
 
-    @Override
-    public void write(DataOutput out) throws IOException {
-      out.writeInt(ids.size());
-      for (PublicId id : ids) {
-        out.writeLong(id.number().high());
-        out.writeLong(id.number().low());
-      }
-    }
-
     static Found empty() {
       return new Found(new ArrayList<>());
-    }
-
-    static Found read(DataInput in) throws IOException {
-      Found found = empty();
-      for (int left = in.readInt(); left > 0; left--) {
-        found.ids().add(new PublicId(new Id(in.readLong(), in.readLong())));
-      }
-      return found;
     }
   }
 
@@ -75,7 +55,8 @@ final class SuspectTransfers {
     this.client = client;
     Feed feed = (any, fromNs, toNs, each) -> search(search.get(), fromNs, toNs, each);
     this.projection =
-        new Projection<>(ledger, Projection.Definition.of(name, feed, Found::empty, Found::read));
+        new Projection<>(
+            ledger, Projection.Definition.of(name, feed, Found::empty, KryoFormat.of(Found.class)));
   }
 
   private Feed.Progress search(Search search, long fromNs, long toNs, Consumer<Settled> each) {

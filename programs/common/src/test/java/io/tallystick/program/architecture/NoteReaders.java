@@ -18,7 +18,6 @@ public final class NoteReaders {
           "io.tallystick.program.console.RequestRemark",
           "io.tallystick.program.ledger.Body",
           "io.tallystick.program.ledger.Settled",
-          "io.tallystick.program.projection.SettledBytes",
           "io.tallystick.program.remote.Translation");
 
   private NoteReaders() {}

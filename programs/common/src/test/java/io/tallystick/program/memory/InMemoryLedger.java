@@ -392,6 +392,13 @@ public final class InMemoryLedger extends ProgramReads {
     return snapshotFolder;
   }
 
+  /**
+   * A snapshot that cannot be encoded changes no result, so tests would not notice it otherwise.
+   */
   @Override
-  public void warn(String message) {}
+  public void warn(String message) {
+    if (message.contains("Class is not registered")) {
+      throw new AssertionError(message);
+    }
+  }
 }

@@ -2,17 +2,23 @@ package io.tallystick.program.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.esotericsoftware.kryo.Kryo;
+import com.esotericsoftware.kryo.io.Output;
 import io.tallystick.base.SeedSource;
 import io.tallystick.program.ledger.AccountDraft;
+import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.ForwardingLedger;
+import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.ledger.SharedAccounts;
 import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.protocol.Id;
-import java.io.DataInput;
-import java.io.DataOutput;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,11 +31,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ProjectionTest {
   @TempDir Path folder;
   private final List<String> booked = new ArrayList<>();
   private int applied;
+  private int parsed;
+  private SnapshotFormat<Notes> format =
+      KryoFormat.ofParts(String.class, notes -> notes.all.stream(), this::restore);
+
+  private record Note(String text) {}
 
   private final class Notes implements Projection.State {
     final List<String> all = new ArrayList<>();
@@ -39,40 +51,17 @@ class ProjectionTest {
       applied++;
       all.add(transfer.note());
     }
+  }
 
-    @Override
-    public void write(DataOutput out) throws IOException {
-      out.writeUTF(String.join(",", all));
-    }
+  private void restore(Notes notes, String note) {
+    parsed++;
+    notes.all.add(note);
   }
 
   private Projection<Notes> projection(Ledger ledger, Feed feed) {
     applied = 0;
-    return new Projection<>(
-        ledger,
-        new Projection.Definition<>() {
-          @Override
-          public String name() {
-            return "notes-1";
-          }
-
-          @Override
-          public Feed feed() {
-            return feed;
-          }
-
-          @Override
-          public Notes empty() {
-            return new Notes();
-          }
-
-          @Override
-          public Notes read(DataInput in) throws IOException {
-            Notes notes = new Notes();
-            notes.all.addAll(List.of(in.readUTF().split(",")));
-            return notes;
-          }
-        });
+    parsed = 0;
+    return new Projection<>(ledger, Projection.Definition.of("notes-1", feed, Notes::new, format));
   }
 
   private List<String> start(Ledger ledger) {
@@ -127,7 +116,89 @@ class ProjectionTest {
       Files.write(file(), edited);
       assertThat(start(ledger)).isEqualTo(booked);
       assertThat(applied).as("byte %d", at).isEqualTo(200);
+      assertThat(parsed).as("byte %d", at).isZero();
     }
+  }
+
+  @Test
+  void aSnapshotOfAnotherShapeIsRebuiltAndReplaced() throws IOException {
+    Ledger ledger = ledger();
+    book(ledger, 200);
+    start(ledger);
+    format =
+        KryoFormat.ofParts(
+            Note.class,
+            notes -> notes.all.stream().map(Note::new),
+            (notes, note) -> restore(notes, note.text()));
+
+    assertThatItIsRebuiltAndReplaced(ledger);
+  }
+
+  /** Releases up to 0.6 wrote the name without a version. */
+  @Test
+  void aSnapshotWithoutAVersionIsRebuiltAndReplaced() throws IOException {
+    Ledger ledger = ledger();
+    book(ledger, 200);
+    start(ledger);
+    ByteArrayOutputStream content = new ByteArrayOutputStream();
+    Notes wrong = new Notes();
+    wrong.all.add("wrong");
+    format.write(wrong, content);
+    replaceByAnchored(ledger, "notes-1", content.toByteArray());
+
+    assertThatItIsRebuiltAndReplaced(ledger);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anAnchoredSnapshotWithAnUnregisteredClassIsRebuiltAndReplaced(boolean isNamed)
+      throws IOException {
+    Ledger ledger = ledger();
+    book(ledger, 200);
+    start(ledger);
+    Kryo other = new Kryo();
+    other.setRegistrationRequired(false);
+    if (!isNamed) {
+      other.register(Note.class, 100);
+    }
+    Output content = new Output(1_000);
+    other.writeClassAndObject(content, new Note("wrong"));
+    other.writeClassAndObject(content, null);
+    replaceByAnchored(ledger, "notes-1 " + format.version(), content.toBytes());
+
+    assertThatItIsRebuiltAndReplaced(ledger);
+  }
+
+  /** Shows that the snapshots above are ignored for their content, not for their anchor. */
+  @Test
+  void anAnchoredSnapshotOfThisVersionIsTrusted() throws IOException {
+    Ledger ledger = ledger();
+    book(ledger, 200);
+    start(ledger);
+    ByteArrayOutputStream content = new ByteArrayOutputStream();
+    format.write(new Notes(), content);
+    replaceByAnchored(ledger, "notes-1 " + format.version(), content.toByteArray());
+
+    assertThat(start(ledger)).isEmpty();
+  }
+
+  private void replaceByAnchored(Ledger ledger, String heading, byte[] content) throws IOException {
+    try (DataOutputStream out = new DataOutputStream(Files.newOutputStream(file()))) {
+      out.writeUTF(heading);
+      out.writeLong(ledger.newestNs());
+      out.write(content);
+    }
+    Id anchor = new KeyedIds("snapshot:").of(KeyedIds.hex(new DigestedFile(file()).digest()));
+    Movement none = Ops.none(SharedAccounts.ANCHOR, SharedAccounts.ANCHORED);
+    ledger.submit(List.of(Posting.of(anchor, Codes.SNAPSHOT_ANCHOR, none))).join();
+  }
+
+  private void assertThatItIsRebuiltAndReplaced(Ledger ledger) throws IOException {
+    assertThat(start(ledger)).isEqualTo(booked);
+    assertThat(List.of(applied, parsed)).containsExactly(booked.size(), 0);
+    assertThat(file()).exists();
+    assertThat(start(ledger)).isEqualTo(booked);
+    assertThat(List.of(applied, parsed)).containsExactly(0, booked.size());
   }
 
   @Test

@@ -22,9 +22,6 @@ import io.tallystick.fx.trade.TradeBook;
 import io.tallystick.fx.trade.TradeReference;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Projection;
-import java.io.DataOutput;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -159,11 +156,5 @@ final class DeskState implements Projection.State {
   public boolean isSnapshotDue(long unsaved) {
     return (isAheadOfFile || unsaved >= Math.max(UNSAVED_MIN, book.size() / UNSAVED_FRACTION))
         && book.unrecorded().isEmpty();
-  }
-
-  @Override
-  public void write(DataOutput out) throws IOException {
-    isAheadOfFile = false;
-    SnapshotText.write(this, (OutputStream) out);
   }
 }

@@ -16,11 +16,12 @@ import io.tallystick.program.projection.Feed;
 import io.tallystick.program.projection.Projection;
 import io.tallystick.program.projection.SnapshotFile;
 import io.tallystick.program.projection.SnapshotFile.Restored;
+import io.tallystick.program.projection.SnapshotFormat;
 import io.tallystick.program.treasury.Treasury;
 import java.io.ByteArrayInputStream;
-import java.io.DataInput;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,27 @@ public final class History {
     this.state = projection.catchUp();
   }
 
+  /**
+   * The file has the same text as the copies on the ledger, which every later release must read.
+   */
+  private static final class TextFormat implements SnapshotFormat<DeskState> {
+    @Override
+    public String version() {
+      return SnapshotText.HEAD;
+    }
+
+    @Override
+    public void write(DeskState state, OutputStream out) throws IOException {
+      state.isAheadOfFile = false;
+      SnapshotText.write(state, out);
+    }
+
+    @Override
+    public DeskState read(InputStream in, DeskState empty) throws IOException {
+      return SnapshotText.read(in, empty);
+    }
+  }
+
   private record Definition(HistorySource source, SnapshotCopies copies)
       implements Projection.Definition<DeskState> {
     @Override
@@ -69,8 +91,8 @@ public final class History {
     }
 
     @Override
-    public DeskState read(DataInput in) throws IOException {
-      return SnapshotText.read((InputStream) in, empty());
+    public SnapshotFormat<DeskState> format() {
+      return new TextFormat();
     }
 
     /**
@@ -78,11 +100,11 @@ public final class History {
      * again if the copy is damaged.
      */
     @Override
-    public Optional<Restored<DeskState>> restore(SnapshotFile file) {
-      return file.read(this::read)
+    public Optional<Restored<DeskState>> restore(SnapshotFile<DeskState> file) {
+      return file.read()
           .filter(own -> includesNewestCopy(own.state()))
           .or(() -> copies.after(0).flatMap(copies::read).flatMap(this::restore))
-          .or(() -> file.read(this::read));
+          .or(() -> file.read());
     }
 
     private boolean includesNewestCopy(DeskState own) {

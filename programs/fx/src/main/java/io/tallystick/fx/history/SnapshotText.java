@@ -58,7 +58,7 @@ import java.util.zip.GZIPOutputStream;
  * </pre>
  */
 final class SnapshotText {
-  private static final String HEAD = "fx-snapshot 2";
+  static final String HEAD = "fx-snapshot 2";
   private static final String LAST = "end";
   private static final String NONE = "-";
   private static final String OPEN = "open";

@@ -1,8 +1,5 @@
 package io.tallystick.nostro.match;
 
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,7 +23,12 @@ public final class BankPayment {
   private boolean isMoved;
   private boolean wasReleased;
   private int confirmations;
-  private List<Statement> statements = List.of();
+
+  /**
+   * A snapshot has only their numbers. Kryo follows links recursively, so a long run of overlapping
+   * statements would overflow its stack.
+   */
+  private transient List<Statement> statements = List.of();
 
   /** Takes the place of statements that were dropped from memory: the earliest closing day. */
   private int droppedDay = Report.UNDATED;
@@ -153,12 +155,8 @@ public final class BankPayment {
   /** Adds a further report. Statements repeat a line unchanged, so one of them is enough. */
   public void add(Report report) {
     if (report.source() != Source.STATEMENT || !has(Source.STATEMENT) || addsReference(report)) {
-      append(report);
+      reports = Stream.concat(reports.stream(), Stream.of(report)).toList();
     }
-  }
-
-  private void append(Report report) {
-    reports = Stream.concat(reports.stream(), Stream.of(report)).toList();
   }
 
   private boolean addsReference(Report report) {
@@ -196,6 +194,11 @@ public final class BankPayment {
   /** The statements that have it as a line of their own. */
   List<Statement> statements() {
     return statements;
+  }
+
+  /** Completes a payment that was read from a snapshot. */
+  void restoreStatements(List<Statement> own) {
+    statements = own.size() == 1 ? own.get(0).alone() : List.copyOf(own);
   }
 
   /** Adds a detail of this batch, or a notice that reported a part of this line. */
@@ -304,52 +307,5 @@ public final class BankPayment {
   boolean differsInBankReference(Report report) {
     return !sharesBankReference(report)
         && any(own -> own.references().differsInBankReference(report.references()));
-  }
-
-  /** Writes all but its links to statements and other payments. */
-  void write(BooksWriter to) throws IOException {
-    DataOutput out = to.out();
-    out.writeUTF(key);
-    to.report(first());
-    to.placement(placement);
-    out.writeInt(reportedDay);
-    out.writeLong(bookedNs);
-    to.all(reports.subList(1, reports.size()), to::report);
-    out.writeInt(moves);
-    out.writeBoolean(isMoved);
-    out.writeBoolean(wasReleased);
-    out.writeInt(confirmations);
-    out.writeInt(droppedDay);
-    to.add(this);
-  }
-
-  static BankPayment read(BooksReader from) throws IOException {
-    DataInput in = from.in();
-    BankPayment payment =
-        new BankPayment(
-            in.readUTF(),
-            from.report(),
-            from.placement(),
-            LocalDate.ofEpochDay(in.readInt()),
-            in.readLong());
-    from.all(from::report).forEach(payment::append);
-    payment.moves = in.readInt();
-    payment.isMoved = in.readBoolean();
-    payment.wasReleased = in.readBoolean();
-    payment.confirmations = in.readInt();
-    payment.droppedDay = in.readInt();
-    return from.add(payment);
-  }
-
-  void writeLinks(BooksWriter to) throws IOException {
-    to.statements(statements);
-    to.payments(batch.stream().toList());
-    to.payments(parts);
-  }
-
-  void readLinks(BooksReader from) throws IOException {
-    statements = from.statements();
-    batch = from.payments().stream().findFirst();
-    parts = from.payments();
   }
 }

@@ -1,9 +1,5 @@
 package io.tallystick.nostro.match;
 
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
-
 /**
  * The summary of the statements and payments that were dropped from an account's books.
  *
@@ -19,15 +15,5 @@ record DroppedPast(long closing, long reachDay, Traces uetrs) {
         || report.earliestDay() <= reachDay
         || report.days().anyMatch(day -> day <= reachDay)
         || (uetr != 0 && uetrs.mayHave(uetr));
-  }
-
-  void write(DataOutput out) throws IOException {
-    out.writeLong(closing);
-    out.writeLong(reachDay);
-    uetrs.write(out);
-  }
-
-  static DroppedPast read(DataInput in) throws IOException {
-    return new DroppedPast(in.readLong(), in.readLong(), Traces.read(in));
   }
 }

@@ -1,7 +1,6 @@
 package io.tallystick.nostro.match;
 
 import io.tallystick.nostro.table.Nostro;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -39,6 +38,26 @@ public final class NostroBooks {
 
   private int nextStatement = 1;
   private Optional<DroppedPast> past = Optional.empty();
+
+  /** The books in a snapshot. It leaves out the account, whose row in the tables may change. */
+  public record Saved(
+      List<SavedPayment> payments,
+      List<Statement> statements,
+      Map<String, Dispute> disputes,
+      Map<String, Dispute.End> ends,
+      Set<String> accepted,
+      List<BankPayment> unconfirmed,
+      List<BankPayment> held,
+      int nextStatement,
+      Optional<DroppedPast> past) {}
+
+  /** A payment with the numbers of its statements. */
+  record SavedPayment(BankPayment payment, List<Integer> statements) {
+    static SavedPayment of(BankPayment payment) {
+      return new SavedPayment(
+          payment, payment.statements().stream().map(Statement::number).toList());
+    }
+  }
 
   public NostroBooks(Nostro nostro) {
     this.nostro = nostro;
@@ -247,38 +266,33 @@ public final class NostroBooks {
         !one.isStated() && (one.isDropped() || one.day().isBefore(last) || missedLast.test(one));
   }
 
-  /** Writes the books for a snapshot. */
-  public void write(BooksWriter to) throws IOException {
-    to.all(payments.values(), payment -> payment.write(to));
-    to.all(statements.values(), statement -> statement.write(to));
-    for (BankPayment payment : payments.values()) {
-      payment.writeLinks(to);
-    }
-    to.payments(unconfirmed);
-    to.payments(held);
-    to.all(disputes.values(), to::dispute);
-    to.map(ends, end -> to.out().writeUTF(end.name()));
-    to.texts(accepted);
-    to.out().writeInt(nextStatement);
-    to.out().writeBoolean(past.isPresent());
-    if (past.isPresent()) {
-      past.get().write(to.out());
-    }
+  /** A view for a snapshot, valid until the books change. */
+  public Saved saved() {
+    return new Saved(
+        payments.values().stream().map(SavedPayment::of).toList(),
+        List.copyOf(statements.values()),
+        disputes,
+        ends,
+        accepted,
+        unconfirmed,
+        held,
+        nextStatement,
+        past);
   }
 
   /** Fills empty books from a snapshot. */
-  public void read(BooksReader from) throws IOException {
-    from.all(() -> BankPayment.read(from)).forEach(one -> payments.put(one.key(), one));
-    from.all(() -> Statement.read(from)).forEach(one -> statements.put(one.number(), one));
-    for (BankPayment payment : payments.values()) {
-      payment.readLinks(from);
+  public void restore(Saved saved) {
+    saved.statements.forEach(statement -> statements.put(statement.number(), statement));
+    for (SavedPayment one : saved.payments) {
+      one.payment().restoreStatements(one.statements().stream().map(this::statement).toList());
+      payments.put(one.payment().key(), one.payment());
     }
-    unconfirmed.addAll(from.payments());
-    held.addAll(from.payments());
-    from.all(from::dispute).forEach(this::add);
-    from.fill(ends, () -> Dispute.End.valueOf(from.in().readUTF()));
-    accepted.addAll(from.texts());
-    nextStatement = from.in().readInt();
-    past = from.in().readBoolean() ? Optional.of(DroppedPast.read(from.in())) : Optional.empty();
+    disputes.putAll(saved.disputes);
+    ends.putAll(saved.ends);
+    accepted.addAll(saved.accepted);
+    unconfirmed.addAll(saved.unconfirmed);
+    held.addAll(saved.held);
+    nextStatement = saved.nextStatement;
+    past = saved.past;
   }
 }

@@ -1,8 +1,5 @@
 package io.tallystick.nostro.match;
 
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.util.Arrays;
 import java.util.stream.LongStream;
 
@@ -25,29 +22,6 @@ public final class ReferenceSet {
             .distinct()
             .limit(REFERENCES_MAX)
             .toArray();
-  }
-
-  private ReferenceSet(long bank, long uetr, long[] all) {
-    this.bank = bank;
-    this.uetr = uetr;
-    this.all = all;
-  }
-
-  static ReferenceSet read(DataInput in) throws IOException {
-    long[] all = new long[in.readByte()];
-    for (int at = 0; at < all.length; at++) {
-      all[at] = in.readLong();
-    }
-    return new ReferenceSet(in.readLong(), in.readLong(), all);
-  }
-
-  void write(DataOutput out) throws IOException {
-    out.writeByte(all.length);
-    for (long reference : all) {
-      out.writeLong(reference);
-    }
-    out.writeLong(bank);
-    out.writeLong(uetr);
   }
 
   public long bank() {

@@ -1,6 +1,6 @@
 package io.tallystick.nostro.match;
 
-/** Where a report comes from. The names are stored, and snapshots hold the positions. */
+/** Where a report comes from. The names are stored. */
 public enum Source {
   STATEMENT,
   /** camt.054. */

@@ -1,6 +1,5 @@
 package io.tallystick.nostro.match;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -56,16 +55,12 @@ public final class Statement {
   }
 
   public void add(BankPayment line) {
-    append(line);
-    line.stateIn(this);
-    replaceIfWhole();
-  }
-
-  private void append(BankPayment line) {
     lines.add(line);
     sum += line.amount();
     firstDay = Math.min(firstDay, line.first().day());
     lastDay = Math.max(lastDay, line.first().day());
+    line.stateIn(this);
+    replaceIfWhole();
   }
 
   /** Whether the days of its lines reach into a range of days since 1970. */
@@ -138,24 +133,5 @@ public final class Statement {
       balances[at] += balances[at - 1];
     }
     return balances;
-  }
-
-  void write(BooksWriter to) throws IOException {
-    to.out().writeInt(number);
-    to.head(head);
-    to.statements(replaces);
-    to.out().writeLong(recordedNs);
-    to.out().writeBoolean(isReplaced);
-    to.payments(lines);
-    to.payments(gapBookings);
-  }
-
-  static Statement read(BooksReader from) throws IOException {
-    Statement statement =
-        new Statement(from.in().readInt(), from.head(), from.statements(), from.in().readLong());
-    statement.isReplaced = from.in().readBoolean();
-    from.payments().forEach(statement::append);
-    statement.gapBookings.addAll(from.payments());
-    return from.add(statement);
   }
 }

@@ -1,8 +1,5 @@
 package io.tallystick.nostro.match;
 
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -36,20 +33,5 @@ public final class Traces {
 
   private static int trace(long key) {
     return (int) Hashes.of(key, 0);
-  }
-
-  public void write(DataOutput out) throws IOException {
-    out.writeInt(sorted.length);
-    for (int trace : sorted) {
-      out.writeInt(trace);
-    }
-  }
-
-  public static Traces read(DataInput in) throws IOException {
-    int[] sorted = new int[in.readInt()];
-    for (int at = 0; at < sorted.length; at++) {
-      sorted[at] = in.readInt();
-    }
-    return new Traces(sorted);
   }
 }

@@ -34,7 +34,7 @@ public record NostroAccount(MemberMoney money, Nostro nostro) {
     return money.program() + "-bank:";
   }
 
-  /** Names one of its projections, whose {@code kind} has the version of its snapshot. */
+  /** Names one of its projections, whose {@code kind} has the number of its feed. */
   public String projection(String kind) {
     return String.join("/", kind, money.program(), nostro.currency(), nostro.name());
   }

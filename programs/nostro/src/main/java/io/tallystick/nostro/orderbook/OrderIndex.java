@@ -20,13 +20,11 @@ import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Feed;
+import io.tallystick.program.projection.KryoFormat;
 import io.tallystick.program.projection.Projection;
 import io.tallystick.program.projection.Projection.Definition;
-import io.tallystick.program.projection.SettledBytes;
+import io.tallystick.program.projection.SnapshotFormat;
 import io.tallystick.protocol.Id;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -67,6 +65,9 @@ final class OrderIndex implements Projection.State {
   private Traces dropped = Traces.NONE;
   private boolean needsReplay;
 
+  /** The indexes follow from the rows, so a snapshot leaves them out. */
+  private record Saved(List<Settled> rows, Map<String, Integer> turns, Traces dropped) {}
+
   private OrderIndex(boolean isWhole) {
     this.isWhole = isWhole;
   }
@@ -80,33 +81,24 @@ final class OrderIndex implements Projection.State {
             .where(row -> CODES.contains(row.code()) && row.movement().debit().equals(debited));
     String name = (isWhole ? "all-orders-1/" : "recent-orders-1/") + debited;
     Supplier<OrderIndex> empty = () -> new OrderIndex(isWhole);
-    return new Projection<>(
-        money.ledger(), Definition.of(name, feed, empty, in -> empty.get().read(in)));
+    SnapshotFormat<OrderIndex> format =
+        KryoFormat.ofParts(Saved.class, index -> Stream.of(index.saved()), OrderIndex::restore);
+    return new Projection<>(money.ledger(), Definition.of(name, feed, empty, format));
   }
 
-  private OrderIndex read(DataInput in) throws IOException {
-    SettledBytes.readAll(in).forEach(this::apply);
-    for (int left = in.readInt(); left > 0; left--) {
-      turns.put(in.readUTF(), in.readInt());
-    }
-    dropped = Traces.read(in);
-    return this;
-  }
-
-  @Override
-  public void write(DataOutput out) throws IOException {
-    SettledBytes.writeAll(
-        out,
+  private Saved saved() {
+    List<Settled> rows =
         payOuts.values().stream()
             .flatMap(records -> records.rows.stream())
             .sorted(Comparator.comparingLong(Settled::timestampNs))
-            .toList());
-    out.writeInt(turns.size());
-    for (Map.Entry<String, Integer> turn : turns.entrySet()) {
-      out.writeUTF(turn.getKey());
-      out.writeInt(turn.getValue());
-    }
-    dropped.write(out);
+            .toList();
+    return new Saved(rows, turns, dropped);
+  }
+
+  private void restore(Saved saved) {
+    saved.rows().forEach(this::apply);
+    turns.putAll(saved.turns());
+    dropped = saved.dropped();
   }
 
   @Override

@@ -6,8 +6,6 @@ import io.tallystick.nostro.event.entry.FormerItemEnded;
 import io.tallystick.nostro.event.entry.FormerReferenceStored;
 import io.tallystick.nostro.event.entry.FormerStatementBooked;
 import io.tallystick.nostro.match.BankPayment;
-import io.tallystick.nostro.match.BooksReader;
-import io.tallystick.nostro.match.BooksWriter;
 import io.tallystick.nostro.match.Hashes;
 import io.tallystick.nostro.match.NostroBooks;
 import io.tallystick.nostro.match.Payer;
@@ -20,12 +18,10 @@ import io.tallystick.nostro.match.Statement;
 import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Settled;
-import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +53,13 @@ public final class FormerEntries {
 
   /** Pay-ins that are not reversed, by member and amount. */
   private final Map<String, Deque<BankPayment>> payIns = new TreeMap<>();
+
+  /** The part of a snapshot on which later rows of those releases depend. */
+  record Saved(
+      Map<String, List<BankPayment>> linesByDay,
+      Map<String, BankPayment> batches,
+      Set<BankPayment> open,
+      Map<String, Deque<BankPayment>> payIns) {}
 
   FormerEntries(NostroAccount account, NostroBooks books, UnaryOperator<Payer> payers) {
     this.account = account;
@@ -201,20 +204,14 @@ public final class FormerEntries {
     payIns.values().removeIf(Deque::isEmpty);
   }
 
-  /** Writes what later rows depend on, after the books. */
-  void write(BooksWriter to) throws IOException {
-    to.payments(open);
-    to.map(linesByDay, to::payments);
-    to.texts(batches.keySet());
-    to.payments(batches.values());
-    to.map(payIns, to::payments);
+  Saved saved() {
+    return new Saved(linesByDay, batches, open, payIns);
   }
 
-  void read(BooksReader from) throws IOException {
-    open.addAll(from.payments());
-    from.fill(linesByDay, () -> new ArrayList<>(from.payments()));
-    Iterator<String> details = from.texts().iterator();
-    from.payments().forEach(batch -> batches.put(details.next(), batch));
-    from.fill(payIns, () -> new ArrayDeque<>(from.payments()));
+  void restore(Saved saved) {
+    linesByDay.putAll(saved.linesByDay());
+    batches.putAll(saved.batches());
+    open.addAll(saved.open());
+    payIns.putAll(saved.payIns());
   }
 }

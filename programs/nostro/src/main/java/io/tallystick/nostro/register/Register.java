@@ -16,8 +16,6 @@ import io.tallystick.nostro.event.entry.NoticeUnconfirmed;
 import io.tallystick.nostro.event.entry.StatementBooked;
 import io.tallystick.nostro.event.entry.StatementDisputed;
 import io.tallystick.nostro.match.BankPayment;
-import io.tallystick.nostro.match.BooksReader;
-import io.tallystick.nostro.match.BooksWriter;
 import io.tallystick.nostro.match.Finding;
 import io.tallystick.nostro.match.Findings;
 import io.tallystick.nostro.match.NostroBooks;
@@ -34,10 +32,9 @@ import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.projection.KryoFormat;
 import io.tallystick.program.projection.Projection;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
+import io.tallystick.program.projection.SnapshotFormat;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -46,6 +43,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The books of a nostro account, as the transfers of {@link EntryRows} record them up to a time.
@@ -53,6 +51,10 @@ import java.util.TreeSet;
  * thread-safe.
  */
 public final class Register implements Projection.State {
+  static final SnapshotFormat<Register> FORMAT =
+      KryoFormat.ofParts(
+              Saved.class, (Register register) -> Stream.of(register.saved()), Register::restore)
+          .sharing(Payer.class, Placement.class);
 
   private final NostroAccount account;
   private final boolean isWhole;
@@ -70,6 +72,15 @@ public final class Register implements Projection.State {
   private final Map<Placement, Placement> placements = new HashMap<>();
   private long atNs;
   private boolean needsReplay;
+
+  private record Saved(
+      NostroBooks.Saved books,
+      FormerEntries.Saved former,
+      Map<String, Integer> uses,
+      Set<String> matchedTyped,
+      Set<String> members,
+      int turns,
+      long firstNs) {}
 
   Register(NostroAccount account, boolean isWhole) {
     this.account = account;
@@ -153,28 +164,18 @@ public final class Register implements Projection.State {
     Checks.that(!needsReplay, "a load recalls the books before it books anything old");
   }
 
-  Register read(DataInput in) throws IOException {
-    BooksReader from = new BooksReader(in);
-    books.read(from);
-    former.read(from);
-    from.fill(uses, in::readInt);
-    matchedTyped.addAll(from.texts());
-    members.addAll(from.texts());
-    turns = in.readInt();
-    firstNs = in.readLong();
-    return this;
+  private Saved saved() {
+    return new Saved(books.saved(), former.saved(), uses, matchedTyped, members, turns, firstNs);
   }
 
-  @Override
-  public void write(DataOutput out) throws IOException {
-    BooksWriter to = new BooksWriter(out);
-    books.write(to);
-    former.write(to);
-    to.map(uses, out::writeInt);
-    to.texts(matchedTyped);
-    to.texts(members);
-    out.writeInt(turns);
-    out.writeLong(firstNs);
+  private void restore(Saved saved) {
+    books.restore(saved.books());
+    former.restore(saved.former());
+    uses.putAll(saved.uses());
+    matchedTyped.addAll(saved.matchedTyped());
+    members.addAll(saved.members());
+    turns = saved.turns();
+    firstNs = saved.firstNs();
   }
 
   @Override

@@ -84,8 +84,7 @@ public final class Registers {
     String name = account.projection(isWhole ? "nostro-books-2" : "recent-nostro-books-1");
     Supplier<Register> empty = () -> new Register(account, isWhole);
     Feed feed = (ledger, fromNs, toNs, each) -> records(account, fromNs, toNs, each);
-    return new Projection<>(
-        money.ledger(), Definition.of(name, feed, empty, in -> empty.get().read(in)));
+    return new Projection<>(money.ledger(), Definition.of(name, feed, empty, Register.FORMAT));
   }
 
   /** Releases up to b8628f67 recorded decisions on the suspense account alone. */

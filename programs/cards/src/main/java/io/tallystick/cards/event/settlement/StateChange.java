@@ -13,9 +13,6 @@ import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.TransferRow;
 import io.tallystick.program.ledger.WaitingRow;
 import io.tallystick.protocol.Id;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -165,18 +162,6 @@ public record StateChange(
   /** Its {@code user_data_32}. */
   private int flags() {
     return state.number() | (covered() ? COVERED : 0);
-  }
-
-  /** Writes it to a snapshot. */
-  public void writeTo(DataOutput out) throws IOException {
-    out.writeInt(window);
-    out.writeInt(flags());
-    out.writeUTF(note());
-  }
-
-  /** Reads it from a snapshot. */
-  public static StateChange readFrom(DataInput in) throws IOException {
-    return parse(in.readInt(), in.readInt(), in.readUTF());
   }
 
   public static StateChange of(TransferRow row) {
