@@ -1,9 +1,8 @@
 package io.tallystick.options.lease;
 
 import io.tallystick.base.Digests;
-import io.tallystick.protocol.Id;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Locale;
 
 /** A program of which one server at a time is active. */
@@ -31,14 +30,13 @@ public enum LeasedProgram {
   }
 
   /**
-   * The {@code user_data_128} of its lease's numbered transfers.
+   * The {@code user_data_128} of its lease's numbered transfers: {@code 0x} and 32 hex digits.
    *
    * @param restoreEpoch the epoch that the last recovery began; 0 if there was none
    */
-  public Id seriesKey(long restoreEpoch) {
+  public String seriesKey(long restoreEpoch) {
     String key = "lease:" + word() + '/' + restoreEpoch + "/series";
-    ByteBuffer hash =
-        ByteBuffer.wrap(Digests.sha256().digest(key.getBytes(StandardCharsets.UTF_8)));
-    return new Id(hash.getLong(), hash.getLong());
+    byte[] hash = Digests.sha256().digest(key.getBytes(StandardCharsets.UTF_8));
+    return "0x" + HexFormat.of().formatHex(hash, 0, 2 * Long.BYTES);
   }
 }

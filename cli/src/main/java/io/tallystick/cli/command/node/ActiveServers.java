@@ -59,7 +59,7 @@ record ActiveServers(List<Holder> holders, Optional<String> refusal) {
     long restoreEpoch = Restores.lastRestore(status.epoch());
     try {
       for (LeasedProgram program : LeasedProgram.values()) {
-        Id series = program.seriesKey(restoreEpoch);
+        Id series = Id.parse(program.seriesKey(restoreEpoch), Id.OPERATOR);
         List<SettledTransfer> rows = newestFirst(api, program, fromNs);
         // A transfer that was sent before a recovery may settle after it, in the former series.
         rows.sort(Comparator.comparing(row -> !isOf(series, row)));

@@ -12,6 +12,7 @@ import io.tallystick.cli.FakeServer;
 import io.tallystick.client.ApiClient;
 import io.tallystick.options.lease.LeaseNote;
 import io.tallystick.options.lease.LeasedProgram;
+import io.tallystick.protocol.Id;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Instant;
@@ -72,6 +73,7 @@ class ActiveServersTest {
   }
 
   private static JsonNode row(String[] words) {
+    String series = LeasedProgram.FX.seriesKey(Long.parseLong(words[2]));
     return JsonNodeFactory.instance
         .objectNode()
         .put("id", "1")
@@ -81,7 +83,7 @@ class ActiveServersTest {
         .put("amount", "0")
         .put("ledger", "OPS")
         .put("code", LeasedProgram.FX_CODE)
-        .put("user_data_128", LeasedProgram.FX.seriesKey(Long.parseLong(words[2])).toDecimal())
+        .put("user_data_128", Id.parse(series, Id.OPERATOR).toDecimal())
         .put("user_data_32", LeaseNote.NUMBERED)
         .put("timestamp", nanos(NOW.minusSeconds(Long.parseLong(words[3]))))
         .put("note", words[0] + " 1 " + words[1] + " 7 00000001 00000002");

@@ -25,7 +25,7 @@ public record LeaseRecorded(int code, LeaseNote content) implements Event {
   public record Series(LeasedProgram program, long epoch) {
     /** The {@code user_data_128} of its numbered transfers. */
     public Id key() {
-      return program.seriesKey(epoch);
+      return Id.parse(program.seriesKey(epoch), Id.OPERATOR);
     }
 
     public Id numbered(long number) {
