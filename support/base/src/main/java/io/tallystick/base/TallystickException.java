@@ -1,10 +1,12 @@
 package io.tallystick.base;
 
+import java.util.Collection;
 import java.util.Objects;
 
 /**
  * The only error type. It has a stable {@code code} (snake_case, never renamed after a release),
- * the field, value and rule if known, and a kind that shows whether a retry can help.
+ * the field, value and rule if known, and a kind that shows whether a retry can help. An {@link
+ * ErrorCode} creates it; the factories here are for a code that is known only at run time.
  */
 public final class TallystickException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -85,6 +87,15 @@ public final class TallystickException extends RuntimeException {
   /** The stable code, snake_case. */
   public String code() {
     return code;
+  }
+
+  /** Compares only the code, so it also recognises an error that came from another process. */
+  public boolean is(ErrorCode declared) {
+    return code.equals(declared.code());
+  }
+
+  public boolean isAnyOf(Collection<? extends ErrorCode> declared) {
+    return declared.stream().anyMatch(this::is);
   }
 
   /** The field at fault, or null. */
