@@ -1,6 +1,6 @@
 package io.tallystick.config;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
 import java.util.Objects;
 
@@ -41,7 +41,7 @@ public record NodeAddress(String host, int port) {
 
   /** The error for an address that breaks the rule. */
   public static TallystickException malformed(String field, String text, String rule) {
-    return TallystickException.field(ErrorKind.INVALID, "address_malformed", field, text, rule);
+    return CommonError.ADDRESS_MALFORMED.field(field, text, rule);
   }
 
   private static boolean outside(int port) {

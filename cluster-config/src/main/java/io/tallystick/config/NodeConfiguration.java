@@ -4,8 +4,8 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.config.error.ConfigError;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -90,11 +90,8 @@ public record NodeConfiguration(NodeSettings settings, Config libraries) {
       return resolve.apply(
           operators.withFallback(ConfigFactory.parseResources(NodeSettings.DEFAULTS_FILE)));
     } catch (ConfigException problem) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "configuration_unreadable",
-          file + " is not valid HOCON: " + problem.getMessage(),
-          problem);
+      throw ConfigError.CONFIGURATION_UNREADABLE.error(
+          file + " is not valid HOCON: " + problem.getMessage(), problem);
     }
   }
 }

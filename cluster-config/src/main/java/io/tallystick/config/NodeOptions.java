@@ -1,7 +1,8 @@
 package io.tallystick.config;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
+import io.tallystick.config.error.ConfigError;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
@@ -104,14 +105,14 @@ public record NodeOptions(
         int node, NodePeers peers, boolean join, NodeAddress remoting) {
       if (peers.isEmpty() && remoting != null) {
         throw refused(
-            "peers_missing",
+            ConfigError.PEERS_MISSING,
             "remoting",
             remoting.toString(),
             "is only for gateways that join a cluster: give the ledger nodes as the list of peers");
       }
       if (peers.addresses().containsKey(node)) {
         throw refused(
-            "gateway_in_peers",
+            ConfigError.GATEWAY_IN_PEERS,
             "node",
             Integer.toString(node),
             "is in the list of peers, which may contain only ledger nodes; give the gateway"
@@ -119,7 +120,7 @@ public record NodeOptions(
       }
       if (join) {
         throw refused(
-            "gateway_cannot_join",
+            ConfigError.GATEWAY_CANNOT_JOIN,
             "join",
             "true",
             "is only for ledger nodes; a gateway has no vote");
@@ -130,7 +131,7 @@ public record NodeOptions(
         int node, NodePeers peers, boolean join, NodeAddress remoting) {
       if (peers.isEmpty() ? node != 1 : !peers.addresses().containsKey(node)) {
         throw refused(
-            "node_not_in_peers",
+            ConfigError.NODE_NOT_IN_PEERS,
             "node",
             Integer.toString(node),
             peers.isEmpty()
@@ -138,11 +139,12 @@ public record NodeOptions(
                 : "must be in the list of peers " + peers);
       }
       if (join && peers.addresses().size() < 2) {
-        throw refused("peers_missing", "peers", peers.toString(), "must include a member to join");
+        throw refused(
+            ConfigError.PEERS_MISSING, "peers", peers.toString(), "must include a member to join");
       }
       if (remoting != null) {
         throw refused(
-            "remoting_not_for_ledger",
+            ConfigError.REMOTING_NOT_FOR_LEDGER,
             "remoting",
             remoting.toString(),
             "is only for gateways; a ledger node's address is in the list of peers");
@@ -150,8 +152,8 @@ public record NodeOptions(
     }
 
     private static TallystickException refused(
-        String code, String field, String value, String rule) {
-      return TallystickException.field(ErrorKind.INVALID, code, field, value, rule);
+        ErrorCode code, String field, String value, String rule) {
+      return code.field(field, value, rule);
     }
 
     /** Whether it runs alone: there are no other peers. */

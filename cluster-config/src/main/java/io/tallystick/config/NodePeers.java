@@ -1,7 +1,9 @@
 package io.tallystick.config;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.CommonError;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
+import io.tallystick.config.error.ConfigError;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
@@ -46,20 +48,21 @@ public record NodePeers(SortedMap<Integer, NodeAddress> addresses) {
     for (String part : text.split(",", -1)) {
       int equals = part.indexOf('=');
       if (equals < 1) {
-        throw refused("peers_malformed", part, FORM);
+        throw refused(ConfigError.PEERS_MALFORMED, part, FORM);
       }
       int node = number(FIELD, part.substring(0, equals).strip());
       NodeAddress address = NodeAddress.parse(FIELD, part.substring(equals + 1).strip());
       if (addresses.containsKey(node)) {
-        throw refused("peer_twice", part, "contains node " + node + " twice");
+        throw refused(ConfigError.PEER_TWICE, part, "contains node " + node + " twice");
       }
       if (addresses.containsValue(address)) {
-        throw refused("peer_twice", part, "contains the same address for two nodes");
+        throw refused(ConfigError.PEER_TWICE, part, "contains the same address for two nodes");
       }
       addresses.put(node, address);
     }
     if (addresses.size() > PEERS_MAX) {
-      throw refused("too_many_peers", text, "can contain at most " + PEERS_MAX + " nodes");
+      throw refused(
+          ConfigError.TOO_MANY_PEERS, text, "can contain at most " + PEERS_MAX + " nodes");
     }
     return new NodePeers(addresses);
   }
@@ -76,16 +79,12 @@ public record NodePeers(SortedMap<Integer, NodeAddress> addresses) {
         return node;
       }
     }
-    throw TallystickException.field(
-        ErrorKind.INVALID,
-        "node_number_invalid",
-        field,
-        text,
-        "must be a node number from 1 to " + NODE_MAX);
+    throw CommonError.NODE_NUMBER_INVALID.field(
+        field, text, "must be a node number from 1 to " + NODE_MAX);
   }
 
-  private static TallystickException refused(String code, String value, String rule) {
-    return TallystickException.field(ErrorKind.INVALID, code, FIELD, value, rule);
+  private static TallystickException refused(ErrorCode code, String value, String rule) {
+    return code.field(FIELD, value, rule);
   }
 
   /** The form that {@link #parse} reads. */

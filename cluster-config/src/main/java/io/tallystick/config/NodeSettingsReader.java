@@ -2,7 +2,7 @@ package io.tallystick.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.NodeSettings.Accounts;
 import io.tallystick.config.NodeSettings.Agreement;
@@ -72,9 +72,7 @@ final class NodeSettingsReader {
     read.wrong(UnknownSettings.ofClassPath().in(config, ConfigFactory.systemProperties()));
     List<String> wrong = read.wrong();
     if (!wrong.isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "configuration_invalid",
+      throw CommonError.CONFIGURATION_INVALID.error(
           "the configuration is not valid: " + String.join("; ", wrong));
     }
     return settings;

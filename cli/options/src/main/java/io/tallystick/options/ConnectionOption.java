@@ -1,13 +1,12 @@
 package io.tallystick.options;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.ClientConfig;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.ConnectionChoice;
 import io.tallystick.client.KeyOwner;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.config.tls.ClientTls;
+import io.tallystick.options.error.CommandLineError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -105,9 +104,7 @@ public class ConnectionOption {
             ? Optional.empty()
             : new KeyOwner(connected.api(), options).ifNotNamed();
     if (other.isPresent()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "participant_differs",
+      throw CommandLineError.PARTICIPANT_DIFFERS.error(
           "The key belongs to %s, but --participant is %s. Correct --key or --participant."
               .formatted(other.get(), participant));
     }

@@ -1,8 +1,11 @@
 package io.tallystick.options;
 
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
+import io.tallystick.client.error.ClientError;
+import io.tallystick.options.error.CommandLineError;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
@@ -16,9 +19,6 @@ import picocli.CommandLine.ParameterException;
  * @param next the remedy; empty if there is no specific one
  */
 public record Failure(int exitCode, String code, String message, String next) {
-  public static final String FILE_NOT_FOUND = "file_not_found";
-  public static final String FILE_NOT_ACCESSIBLE = "file_not_accessible";
-  public static final String IO_FAILED = "io_failed";
 
   /** Classifies an exception by its own type; the caller removes any wrapper first. */
   public static Failure of(Throwable thrown) {
@@ -26,29 +26,29 @@ public record Failure(int exitCode, String code, String message, String next) {
       return explained.failure();
     }
     if (thrown instanceof TallystickException ours) {
-      return new Failure(
-          exitCodeOf(ours.kind()), ours.code(), messageOf(ours), remedy(ours.code()));
+      return new Failure(exitCodeOf(ours.kind()), ours.code(), messageOf(ours), remedy(ours));
     }
     if (thrown instanceof NoSuchFileException) {
       return new Failure(
           ExitCode.USAGE,
-          FILE_NOT_FOUND,
+          CommandLineError.FILE_NOT_FOUND.code(),
           "File not found: " + thrown.getMessage() + ".",
           "Check the path. It is relative to the current folder.");
     }
     if (thrown instanceof AccessDeniedException) {
       return new Failure(
           ExitCode.USAGE,
-          FILE_NOT_ACCESSIBLE,
+          CommandLineError.FILE_NOT_ACCESSIBLE.code(),
           "Permission denied: " + thrown.getMessage() + ".",
           "Check the file's permissions or choose another file.");
     }
     if (thrown instanceof IOException) {
-      return new Failure(ExitCode.REFUSED, IO_FAILED, messageOf(thrown), "");
+      return new Failure(
+          ExitCode.REFUSED, CommandLineError.IO_FAILED.code(), messageOf(thrown), "");
     }
     return new Failure(
         InternalErrors.EXIT_CODE,
-        "unexpected",
+        CommandLineError.UNEXPECTED.code(),
         "Unexpected failure: " + thrown,
         "Set TALLYSTICK_TRACE=1 to see the stack trace, and report it.");
   }
@@ -57,7 +57,10 @@ public record Failure(int exitCode, String code, String message, String next) {
   public static Failure usage(ParameterException thrown) {
     String command = thrown.getCommandLine().getCommandSpec().qualifiedName();
     return new Failure(
-        ExitCode.USAGE, "usage", thrown.getMessage(), "See: ./" + command + " --help");
+        ExitCode.USAGE,
+        CommandLineError.USAGE.code(),
+        thrown.getMessage(),
+        "See: ./" + command + " --help");
   }
 
   /**
@@ -68,7 +71,7 @@ public record Failure(int exitCode, String code, String message, String next) {
   public static Failure outputLost(String outcome, String next) {
     return new Failure(
         ExitCode.UNREACHABLE,
-        "answer_not_written",
+        CommandLineError.ANSWER_NOT_WRITTEN.code(),
         "The output is incomplete. Is the disk full? " + outcome,
         next);
   }
@@ -82,15 +85,18 @@ public record Failure(int exitCode, String code, String message, String next) {
   }
 
   /** Remedies that apply to the engine and to every program. */
-  private static String remedy(String code) {
-    return switch (code) {
-      case "unreachable" -> "Start a server with ./tallystick start, or choose another with --url.";
-      default -> "";
-    };
+  private static String remedy(TallystickException failure) {
+    return failure.is(ClientError.UNREACHABLE)
+        ? "Start a server with ./tallystick start, or choose another with --url."
+        : "";
   }
 
   private static String messageOf(Throwable thrown) {
     return thrown.getMessage() == null ? thrown.getClass().getSimpleName() : thrown.getMessage();
+  }
+
+  public boolean is(ErrorCode declared) {
+    return code.equals(declared.code());
   }
 
   public Failure withText(String otherMessage, String otherNext) {

@@ -1,8 +1,7 @@
 package io.tallystick.cli.cluster;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Waiting;
+import io.tallystick.cli.error.CommandError;
 import io.tallystick.persistence.childprocess.CassandraChild;
 import io.tallystick.persistence.childprocess.CassandraChildSettings;
 import io.tallystick.persistence.childprocess.StartProgress;
@@ -34,9 +33,7 @@ public final class CassandraSupervisor {
     ClusterStore store = new ClusterStore(folder);
     ClusterFile.Cassandra cassandra = store.load().cassandra();
     if (!cassandra.isOwn()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "cassandra_not_own",
+      throw CommandError.CASSANDRA_NOT_OWN.error(
           "The cluster in " + folder.root() + " has no Cassandra of its own.");
     }
     CassandraChildSettings settings =

@@ -1,12 +1,13 @@
 package io.tallystick.cli.cluster;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Launcher;
 import io.tallystick.base.process.LogEnd;
 import io.tallystick.base.process.NodeProcess;
 import io.tallystick.base.process.Waiting;
+import io.tallystick.cli.error.CommandError;
 import io.tallystick.persistence.childprocess.CqlProbe;
+import io.tallystick.persistence.error.PersistenceError;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,9 +64,7 @@ public final class ClusterControl {
     ClusterFile file = store.load();
     ClusterFile.Node node = file.node(number);
     if (node.isRunning()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "node_runs",
+      throw CommandError.NODE_RUNS.error(
           "Node "
               + number
               + " is already running as process "
@@ -110,11 +109,7 @@ public final class ClusterControl {
     return node.process()
         .flatMap(ProcessNote::running)
         .orElseThrow(
-            () ->
-                TallystickException.of(
-                    ErrorKind.UNPROCESSABLE,
-                    "node_not_running",
-                    "Node " + node.node() + " is not running."));
+            () -> CommandError.NODE_NOT_RUNNING.error("Node " + node.node() + " is not running."));
   }
 
   /** Stops running nodes; kills those that do not stop in time. */
@@ -173,8 +168,7 @@ public final class ClusterControl {
   }
 
   private static TallystickException notEnding(String what, long pid) {
-    return TallystickException.of(
-        ErrorKind.UNAVAILABLE, "process_not_ending", what + ", process " + pid + ", did not end.");
+    return CommandError.PROCESS_NOT_ENDING.error(what + ", process " + pid + ", did not end.");
   }
 
   /**
@@ -202,9 +196,7 @@ public final class ClusterControl {
             CASSANDRA_START_MS_MAX,
             meanwhile);
     if (!answers || keeper.running().isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "cassandra_start_failed",
+      throw PersistenceError.CASSANDRA_START_FAILED.error(
           "Cassandra did not start; its supervisor logged:\n"
               + LogEnd.lines(folder.cassandraLog(), LOG_LINES_SHOWN));
     }

@@ -1,10 +1,10 @@
 package io.tallystick.cli.cluster;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.CassandraChoice;
 import io.tallystick.config.NodeAddress;
 import io.tallystick.config.NodePeers;
+import io.tallystick.ordering.error.OrderingError;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,9 +105,7 @@ public record ClusterFile(Cassandra cassandra, String javaOptions, List<Node> no
         .findFirst()
         .orElseThrow(
             () ->
-                TallystickException.of(
-                    ErrorKind.NOT_FOUND,
-                    "node_not_found",
+                OrderingError.NODE_NOT_FOUND.error(
                     "This cluster has no node "
                         + number
                         + "; its nodes are "

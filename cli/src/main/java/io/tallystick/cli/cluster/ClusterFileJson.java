@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cli.error.CommandError;
 import io.tallystick.client.Json;
 import io.tallystick.config.CassandraChoice;
 import io.tallystick.config.NodeAddress;
@@ -104,10 +104,7 @@ final class ClusterFileJson {
   }
 
   private static TallystickException malformed(Path path, String why, Throwable cause) {
-    return TallystickException.of(
-        ErrorKind.DAMAGED,
-        "cluster_file_malformed",
-        path + " is not a valid cluster file: " + why,
-        cause);
+    return CommandError.CLUSTER_FILE_MALFORMED.error(
+        path + " is not a valid cluster file: " + why, cause);
   }
 }

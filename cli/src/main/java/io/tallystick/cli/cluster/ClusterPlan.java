@@ -1,8 +1,8 @@
 package io.tallystick.cli.cluster;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Launcher;
+import io.tallystick.cli.error.CommandError;
 import io.tallystick.config.CassandraChoice;
 import io.tallystick.config.NodeAddress;
 import java.util.ArrayList;
@@ -114,9 +114,7 @@ public record ClusterPlan(
 
   private static TallystickException differs(
       ClusterFolder folder, String what, int has, int asked) {
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        "cluster_differs",
+    return CommandError.CLUSTER_DIFFERS.error(
         "The cluster in "
             + folder.root()
             + " has --"

@@ -6,6 +6,8 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.client.error.ClientError;
+import io.tallystick.ledger.error.LedgerError;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,7 +74,7 @@ public final class ClusterProbe implements AutoCloseable {
       return new NodeView(
           node.node(), node.url(), pid, StatusDocument.of(api.get("/v1/status")), "");
     } catch (TallystickException problem) {
-      if (problem.code().equals("signature_missing")) {
+      if (problem.is(LedgerError.SIGNATURE_MISSING)) {
         throw problem;
       }
       return new NodeView(node.node(), node.url(), pid, null, trouble(node, running, problem));
@@ -84,7 +86,7 @@ public final class ClusterProbe implements AutoCloseable {
     if (!running) {
       return node.process().isEmpty() ? "not running" : "its process has ended";
     }
-    return problem.code().equals("unreachable") ? "its port is closed" : problem.getMessage();
+    return problem.is(ClientError.UNREACHABLE) ? "its port is closed" : problem.getMessage();
   }
 
   @Override

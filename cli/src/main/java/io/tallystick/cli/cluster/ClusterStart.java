@@ -1,10 +1,12 @@
 package io.tallystick.cli.cluster;
 
+import io.tallystick.base.CommonError;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.CassandraJava;
 import io.tallystick.base.process.Ports;
 import io.tallystick.base.process.Waiting;
+import io.tallystick.cli.error.CommandError;
 import io.tallystick.options.ExitCode;
 import io.tallystick.persistence.file.DataFolderLock;
 import java.io.IOException;
@@ -79,9 +81,7 @@ public final class ClusterStart {
   }
 
   private static TallystickException runs(ClusterFolder folder) {
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        "cluster_runs",
+    return CommandError.CLUSTER_RUNS.error(
         "The cluster in "
             + folder.root()
             + " is already running. See ./tallystick cluster status; ./tallystick "
@@ -106,9 +106,7 @@ public final class ClusterStart {
           }
         });
     if (!taken.isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "port_in_use",
+      throw CommonError.PORT_IN_USE.error(
           "Ports in use by other processes: "
               + String.join(", ", taken)
               + ". A cluster cannot change its ports: start a new one with another --data folder.");
@@ -146,9 +144,7 @@ public final class ClusterStart {
             START_MS_MAX,
             () -> progress.accept(words(last[0]) + since(start)));
     if (!healthy) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "cluster_start_timeout",
+      throw CommandError.CLUSTER_START_TIMEOUT.error(
           "The nodes are not ready after "
               + START_MS_MAX / 1_000
               + " s: "
@@ -189,18 +185,18 @@ public final class ClusterStart {
     boolean passes =
         code.isPresent()
             && (code.getAsInt() == ExitCode.UNREACHABLE || code.getAsInt() > SIGNALLED);
-    return TallystickException.of(
-        passes ? ErrorKind.UNAVAILABLE : ErrorKind.UNPROCESSABLE,
-        "node_ended",
-        "Node "
-            + node
-            + " ended "
-            + (code.isPresent() ? "with exit code " + code.getAsInt() + " " : "")
-            + "before "
-            + before
-            + ". The end of "
-            + control.folder().nodeLog(node)
-            + ":\n"
-            + control.lastWords(node));
+    return CommandError.NODE_ENDED
+        .as(passes ? ErrorKind.UNAVAILABLE : ErrorKind.UNPROCESSABLE)
+        .error(
+            "Node "
+                + node
+                + " ended "
+                + (code.isPresent() ? "with exit code " + code.getAsInt() + " " : "")
+                + "before "
+                + before
+                + ". The end of "
+                + control.folder().nodeLog(node)
+                + ":\n"
+                + control.lastWords(node));
   }
 }

@@ -1,9 +1,9 @@
 package io.tallystick.cli.cluster;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.WholeFile;
 import io.tallystick.base.process.Waiting;
+import io.tallystick.cli.error.CommandError;
 import io.tallystick.client.Json;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -44,9 +44,7 @@ public final class ClusterStore {
     try {
       return ClusterFileJson.read(Json.parseOrNull(Files.readAllBytes(path)), path);
     } catch (NoSuchFileException missing) {
-      throw TallystickException.of(
-          ErrorKind.NOT_FOUND,
-          "cluster_not_found",
+      throw CommandError.CLUSTER_NOT_FOUND.error(
           "There is no cluster in "
               + folder.root()
               + ": start one with ./tallystick cluster start, or set its folder with "
@@ -95,9 +93,7 @@ public final class ClusterStore {
       }
       Waiting.pause(LOCK_RETRY_MS);
     }
-    throw TallystickException.of(
-        ErrorKind.UNAVAILABLE,
-        "cluster_file_busy",
+    throw CommandError.CLUSTER_FILE_BUSY.error(
         "Another command holds the lock " + folder.lock() + "; try again.");
   }
 
@@ -109,10 +105,7 @@ public final class ClusterStore {
   }
 
   private TallystickException failed(String what, IOException problem) {
-    return TallystickException.of(
-        ErrorKind.UNAVAILABLE,
-        "cluster_file_failed",
-        folder.file() + " cannot be " + what + ": " + problem,
-        problem);
+    return CommandError.CLUSTER_FILE_FAILED.error(
+        folder.file() + " cannot be " + what + ": " + problem, problem);
   }
 }

@@ -1,6 +1,7 @@
 package io.tallystick.cli.cluster;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.tallystick.account.error.AccountError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.Retries;
@@ -28,7 +29,7 @@ public final class MemberChanges {
         change.accept(version);
         return;
       } catch (TallystickException refused) {
-        if (!refused.code().equals("version_conflict") || attempt == ATTEMPTS_MAX) {
+        if (!refused.is(AccountError.VERSION_CONFLICT) || attempt == ATTEMPTS_MAX) {
           throw refused;
         }
       }

@@ -1,8 +1,8 @@
 package io.tallystick.cli.cluster;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Waiting;
+import io.tallystick.cli.error.CommandError;
 import io.tallystick.config.NodeConfiguration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -44,9 +44,7 @@ public final class NodeRestart {
     List<NodeView> stopped = view.nodes().stream().filter(other -> other.pid() == 0).toList();
     int running = all - stopped.size();
     if (answers && !view.isLed() && running <= all / 2) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "cluster_without_majority",
+      throw CommandError.CLUSTER_WITHOUT_MAJORITY.error(
           "Node "
               + node
               + " is running, but only "
@@ -81,9 +79,7 @@ public final class NodeRestart {
             CATCH_UP_MS_MAX,
             () -> progress.accept(catchUp.words()));
     if (!done) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "node_not_caught_up",
+      throw CommandError.NODE_NOT_CAUGHT_UP.error(
           "Not done after " + CATCH_UP_MS_MAX / 1_000 + " s: " + catchUp.words() + ".");
     }
     progress.accept(catchUp.words());

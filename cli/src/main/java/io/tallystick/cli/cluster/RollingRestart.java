@@ -1,8 +1,8 @@
 package io.tallystick.cli.cluster;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Waiting;
+import io.tallystick.cli.error.CommandError;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
 import java.time.Duration;
@@ -84,9 +84,7 @@ public final class RollingRestart {
             TRANSFER_MS_MAX,
             () -> progress.accept("waiting until all nodes answer and one leads"));
     if (!healthy) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "cluster_not_healthy",
+      throw CommandError.CLUSTER_NOT_HEALTHY.error(
           "Not all nodes are ready with one of them leading, so the restart stops here. See"
               + " ./tallystick cluster status.");
     }

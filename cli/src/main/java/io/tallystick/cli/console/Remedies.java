@@ -1,12 +1,25 @@
 package io.tallystick.cli.console;
 
+import io.tallystick.api.error.ApiError;
+import io.tallystick.base.CommonError;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cli.error.CommandError;
+import io.tallystick.client.error.ClientError;
+import io.tallystick.ledger.error.LedgerError;
 import io.tallystick.node.NodeExit;
+import io.tallystick.node.error.NodeError;
 import io.tallystick.options.ExitCode;
 import io.tallystick.options.Failure;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.protocol.LedgerRequest;
+import io.tallystick.protocol.error.ProtocolError;
+import io.tallystick.storage.error.StorageError;
+import io.tallystick.tables.TableError;
+import io.tallystick.toolkit.error.ToolkitError;
 import java.nio.file.NoSuchFileException;
+import java.util.List;
 
 /** Adds the engine's remedies and a node's exit codes to the report of a failure. Pure. */
 public final class Remedies {
@@ -18,6 +31,80 @@ public final class Remedies {
   public static final String USE_SERVICE_LOGIN =
       "Run the command again with valid credentials; sudo tallystick-service COMMAND uses those of"
           + " the installed service.";
+
+  private record Remedy(String text, List<ErrorCode> codes) {
+    Remedy(String text, ErrorCode... codes) {
+      this(text, List.of(codes));
+    }
+  }
+
+  private static final List<Remedy> BY_CODE =
+      List.of(
+          new Remedy(
+              "Use --tls to name a folder with the CA's certificate, ca.crt, and your own certificate"
+                  + " if the server requires one.",
+              ClientError.TLS_NOT_TRUSTED),
+          new Remedy(
+              "Check --url: a proxy or another program answers there.", ClientError.NOT_TALLYSTICK),
+          new Remedy(
+              "Sign with --key FILE, or set TALLYSTICK_KEY. To create a key, see ./tallystick key"
+                  + " --help.",
+              LedgerError.SIGNATURE_MISSING),
+          new Remedy(
+              "Ask for the key to be added: ./tallystick participant key add CODE --public-key KEY"
+                  + " --roles …",
+              LedgerError.KEY_UNKNOWN),
+          new Remedy(
+              "Correct this machine's clock; the message contains the server's time.",
+              LedgerError.SIGNATURE_TOO_OLD,
+              LedgerError.SIGNATURE_FROM_THE_FUTURE),
+          new Remedy(
+              "Stop the program that uses the port, or choose another --port (or http.health-port).",
+              CommonError.PORT_IN_USE),
+          new Remedy(
+              "Stop that process, or choose another folder with --data.",
+              PersistenceError.DATA_FOLDER_IN_USE),
+          new Remedy(
+              "Stop that process, or choose another folder with --archive.",
+              StorageError.ARCHIVE_IN_USE),
+          new Remedy(
+              "Change nothing in the archive: see docs/guides/backup.md.",
+              PersistenceError.ARCHIVE_DIFFERS,
+              PersistenceError.ARCHIVE_DAMAGED,
+              PersistenceError.ARCHIVE_UNAVAILABLE,
+              PersistenceError.PACK_DAMAGED),
+          new Remedy(
+              "Delete nothing in the folder.",
+              PersistenceError.HISTORY_NEWER_EPOCH,
+              PersistenceError.HISTORY_OTHER_RESTORE,
+              StorageError.JOURNAL_MOVED),
+          new Remedy(
+              "Restore the folder from a copy. Or begin again with another --data, and compare the"
+                  + " head that the last run printed with that batch on the server.",
+              CommandError.MONITOR_STATE_DAMAGED),
+          new Remedy(
+              "Restore the file. Without it the witness could sign a second history: if no current"
+                  + " copy exists, begin again with a new --witness-key and --data.",
+              ToolkitError.WITNESS_STATE_DAMAGED),
+          new Remedy(
+              "The operator must begin a new origin: see docs/reference/public-log.md.",
+              ToolkitError.LOG_FORKED),
+          new Remedy(USE_SERVICE_LOGIN, PersistenceError.CASSANDRA_LOGIN_REFUSED),
+          new Remedy(MAY_BE_WAITING, ApiError.TRANSFER_NOT_FOUND),
+          new Remedy(
+              "Free some space or choose another location. Running the command again settles nothing"
+                  + " twice.",
+              TableError.FILE_NOT_WRITTEN),
+          new Remedy(
+              "Run ./tallystick key create operator.pem, then start with --operator-key operator.pem",
+              NodeError.OPERATOR_KEY_MISSING),
+          new Remedy(
+              "To see the state of the nodes, run ./tallystick cluster status with the same --data.",
+              CommandError.CLUSTER_START_TIMEOUT,
+              CommandError.CLUSTER_WITHOUT_MAJORITY,
+              CommandError.CLUSTER_NOT_HEALTHY,
+              CommandError.NODE_NOT_CAUGHT_UP,
+              CommandError.PROCESS_NOT_ENDING));
 
   private Remedies() {}
 
@@ -57,51 +144,15 @@ public final class Remedies {
   }
 
   private static String next(TallystickException failure) {
-    return switch (failure.code()) {
-      case "tls_not_trusted" ->
-          "Use --tls to name a folder with the CA's certificate, ca.crt, and your own certificate"
-              + " if the server requires one.";
-      case "not_tallystick" -> "Check --url: a proxy or another program answers there.";
-      case "signature_missing" ->
-          "Sign with --key FILE, or set TALLYSTICK_KEY. To create a key, see ./tallystick key"
-              + " --help.";
-      case "key_unknown" ->
-          "Ask for the key to be added: ./tallystick participant key add CODE --public-key KEY"
-              + " --roles …";
-      case "signature_too_old", "signature_from_the_future" ->
-          "Correct this machine's clock; the message contains the server's time.";
-      case "port_in_use" ->
-          "Stop the program that uses the port, or choose another --port (or http.health-port).";
-      case "data_folder_in_use" -> "Stop that process, or choose another folder with --data.";
-      case "archive_in_use" -> "Stop that process, or choose another folder with --archive.";
-      case "archive_differs", "archive_damaged", "archive_unavailable", "pack_damaged" ->
-          "Change nothing in the archive: see docs/guides/backup.md.";
-      case "history_newer_epoch", "history_other_restore", "journal_moved" ->
-          "Delete nothing in the folder.";
-      case "monitor_state_damaged" ->
-          "Restore the folder from a copy. Or begin again with another --data, and compare the"
-              + " head that the last run printed with that batch on the server.";
-      case "witness_state_damaged" ->
-          "Restore the file. Without it the witness could sign a second history: if no current"
-              + " copy exists, begin again with a new --witness-key and --data.";
-      case "log_forked" ->
-          "The operator must begin a new origin: see docs/reference/public-log.md.";
-      case "cassandra_login_refused" -> USE_SERVICE_LOGIN;
-      case "transfer_not_found" -> MAY_BE_WAITING;
-      case "file_not_written" ->
-          "Free some space or choose another location. Running the command again settles nothing"
-              + " twice.";
-      case "operator_key_missing" ->
-          "Run ./tallystick key create operator.pem, then start with --operator-key operator.pem";
-      case "ledger_unknown" -> declareLedger(failure.value());
-      case "cluster_start_timeout",
-          "cluster_without_majority",
-          "cluster_not_healthy",
-          "node_not_caught_up",
-          "process_not_ending" ->
-          "To see the state of the nodes, run ./tallystick cluster status with the same --data.";
-      default -> nextByKind(failure);
-    };
+    if (failure.is(ProtocolError.LEDGER_UNKNOWN)) {
+      return declareLedger(failure.value());
+    }
+    for (Remedy remedy : BY_CODE) {
+      if (failure.isAnyOf(remedy.codes())) {
+        return remedy.text();
+      }
+    }
+    return nextByKind(failure);
   }
 
   /** Only a well-formed code is repeated: the value may be a number, or any cell of a file. */

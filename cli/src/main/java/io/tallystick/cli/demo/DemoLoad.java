@@ -1,8 +1,8 @@
 package io.tallystick.cli.demo;
 
+import io.tallystick.base.CommonError;
 import io.tallystick.base.DaemonThreads;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.cli.error.CommandError;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.BinaryResults;
 import io.tallystick.client.Retries;
@@ -82,12 +82,10 @@ final class DemoLoad {
         if (e.getCause() instanceof RuntimeException failure) {
           throw failure;
         }
-        throw TallystickException.of(
-            ErrorKind.INTERNAL, "demo_failed", "The demonstration failed.", e.getCause());
+        throw CommandError.DEMO_FAILED.error("The demonstration failed.", e.getCause());
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        throw TallystickException.of(
-            ErrorKind.UNAVAILABLE, "interrupted", "The demonstration was interrupted.", e);
+        throw CommonError.INTERRUPTED.error("The demonstration was interrupted.", e);
       }
     }
   }

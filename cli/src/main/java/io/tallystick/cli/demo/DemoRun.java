@@ -4,8 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.api.status.StatusDocument;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.base.CommonError;
 import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.cli.view.Receipt;
 import io.tallystick.client.ApiClient;
@@ -144,8 +143,7 @@ public final class DemoRun {
       Thread.sleep(WATCH_MS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, "interrupted", "The demonstration was interrupted.", e);
+      throw CommonError.INTERRUPTED.error("The demonstration was interrupted.", e);
     }
   }
 }

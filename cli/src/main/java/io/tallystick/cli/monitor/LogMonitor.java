@@ -4,6 +4,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchHead;
 import io.tallystick.batch.SealState;
+import io.tallystick.batch.error.BatchError;
 import io.tallystick.batch.merkle.NoSubtreeStore;
 import io.tallystick.batch.merkle.SubtreePositions;
 import io.tallystick.batch.verify.BatchFailure;
@@ -12,9 +13,11 @@ import io.tallystick.batch.verify.LedgerRecordReplay;
 import io.tallystick.batch.verify.VerifyListener;
 import io.tallystick.batch.verify.VerifyPlan;
 import io.tallystick.batch.verify.VerifyResult;
+import io.tallystick.cli.error.CommandError;
 import io.tallystick.client.ApiClient;
 import io.tallystick.ledger.Ledger;
 import io.tallystick.protocol.hash.Hash;
+import io.tallystick.toolkit.error.ToolkitError;
 import io.tallystick.toolkit.receipt.LogState;
 import io.tallystick.transparency.note.CheckpointText;
 import io.tallystick.transparency.note.SignedNote;
@@ -108,7 +111,9 @@ public final class LogMonitor {
   private Optional<Fault> reportedFork() {
     return Optional.of(LogState.of(api))
         .filter(LogState::isForked)
-        .map(log -> new Fault(0, "log_forked", "the server reports " + log.text()));
+        .map(
+            log ->
+                new Fault(0, ToolkitError.LOG_FORKED.code(), "the server reports " + log.text()));
   }
 
   private long records() {
@@ -157,7 +162,7 @@ public final class LogMonitor {
       return Optional.of(
           new Fault(
               height() + 1,
-              "cut_end",
+              BatchError.CUT_END.code(),
               "the server signed " + size + " records and shows " + before));
     }
     state = Optional.of(result.state());
@@ -172,7 +177,7 @@ public final class LogMonitor {
       return Optional.of(
           new Fault(
               0,
-              "checkpoint_shrunk",
+              CommandError.CHECKPOINT_SHRUNK.code(),
               "the newest signed checkpoint has "
                   + signed.size()
                   + " records; the server showed "
@@ -185,7 +190,7 @@ public final class LogMonitor {
         : Optional.of(
             new Fault(
                 0,
-                "checkpoint_root",
+                CommandError.CHECKPOINT_ROOT.code(),
                 "the server signed the root "
                     + signed.root()
                     + " for "

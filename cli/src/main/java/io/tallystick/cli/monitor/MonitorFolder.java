@@ -1,14 +1,16 @@
 package io.tallystick.cli.monitor;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.SealState;
+import io.tallystick.cli.error.CommandError;
 import io.tallystick.cli.monitor.LogMonitor.Fault;
 import io.tallystick.ledger.Ledger;
 import io.tallystick.persistence.file.DataFolderLock;
 import io.tallystick.pipeline.RecoveredLedger;
 import io.tallystick.recovery.verify.OfflineVerify;
 import io.tallystick.storage.folder.Checkpoints;
+import io.tallystick.toolkit.error.ToolkitError;
+import io.tallystick.transparency.error.TransparencyError;
 import io.tallystick.transparency.note.CheckpointText;
 import io.tallystick.transparency.note.SignedNote;
 import io.tallystick.transparency.note.VerifierKey;
@@ -61,8 +63,7 @@ public final class MonitorFolder implements AutoCloseable {
       keys = storedKeys(keysFile);
     }
     if (keys.isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE, "log_unsigned", "This server signs no checkpoints; see status");
+      throw ToolkitError.LOG_UNSIGNED.error("This server signs no checkpoints; see status");
     }
     Files.writeString(keysFile, keys.stream().map(key -> key + "\n").collect(Collectors.joining()));
   }
@@ -73,11 +74,8 @@ public final class MonitorFolder implements AutoCloseable {
       // An empty file yields one empty line, which is no key.
       return Stream.of(text.strip().split("\\s+")).map(VerifierKey::parse).toList();
     } catch (TallystickException e) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "log_keys_damaged",
-          file + " is damaged. Name the log's keys with --log-key.",
-          e);
+      throw CommandError.LOG_KEYS_DAMAGED.error(
+          file + " is damaged. Name the log's keys with --log-key.", e);
     }
   }
 
@@ -103,7 +101,7 @@ public final class MonitorFolder implements AutoCloseable {
         : Optional.of(
             new Fault(
                 0,
-                "log_not_trusted",
+                TransparencyError.LOG_NOT_TRUSTED.code(),
                 "the checkpoint of "
                     + signed.origin()
                     + " has no signature by a key in "
@@ -116,9 +114,7 @@ public final class MonitorFolder implements AutoCloseable {
     long height = kept.map(found -> found.chain().head().height()).orElse(0L);
     long damaged = damagedHeight();
     if (damaged > height) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "monitor_state_damaged",
+      throw CommandError.MONITOR_STATE_DAMAGED.error(
           "The state in "
               + verified
               + " is damaged, so a change to the batches "

@@ -1,12 +1,11 @@
 package io.tallystick.cli.monitor;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
-import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchHead;
 import io.tallystick.batch.SealedBatch;
 import io.tallystick.batch.verify.SealedBatchSource;
 import io.tallystick.batch.verify.SourcedBatch;
+import io.tallystick.cli.error.CommandError;
 import io.tallystick.client.ApiClient;
 import java.util.Optional;
 
@@ -54,9 +53,7 @@ final class ServerBatches implements SealedBatchSource {
       page = api.getBytes("/v1/batches?after=" + after, TYPE);
       at = 0;
       if (page.length > 0 && page[0] == '{' && page[1] == '"') {
-        throw TallystickException.of(
-            ErrorKind.UNPROCESSABLE,
-            "server_outdated",
+        throw CommandError.SERVER_OUTDATED.error(
             "The server answers with headers alone: it runs an earlier release");
       }
     }
@@ -66,8 +63,7 @@ final class ServerBatches implements SealedBatchSource {
     int length = page.length - at < Integer.BYTES ? -1 : LittleEndian.getInt(page, at);
     int from = at + Integer.BYTES;
     if (length < SealedBatch.PREAMBLE_BYTES || length > page.length - from) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED, "batch_cut", "the answer ends within a batch");
+      throw CommandError.BATCH_CUT.error("the answer ends within a batch");
     }
     at = from + length;
     height++;

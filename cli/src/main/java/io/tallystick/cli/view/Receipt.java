@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchHeader;
 import io.tallystick.client.Json;
@@ -12,6 +11,7 @@ import io.tallystick.ledger.RecordType;
 import io.tallystick.ledger.StoredRecord;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferRequest;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.protocol.hash.Hash;
 import io.tallystick.protocol.hash.InclusionProof;
 import io.tallystick.protocol.hash.MerkleHasher;
@@ -162,10 +162,7 @@ public final class Receipt {
   }
 
   private static TallystickException notUnderstood(Throwable cause) {
-    return TallystickException.of(
-        ErrorKind.INTERNAL,
-        "answer_not_understood",
-        "The server's proof has a form that this client does not know.",
-        cause);
+    return ProtocolError.ANSWER_NOT_UNDERSTOOD.error(
+        "The server's proof has a form that this client does not know.", cause);
   }
 }

@@ -1,9 +1,10 @@
 package io.tallystick.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.client.error.ClientError;
 import io.tallystick.client.http.ConnectionPool;
+import io.tallystick.protocol.error.ProtocolError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -34,9 +35,6 @@ public final class ApiClient {
 
   /** Content type of such records followed by notes. */
   public static final String ANNOTATED_TYPE = "application/vnd.tallystick.annotated-transfers";
-
-  /** Error code if results were requested while transfers wait for approvals. */
-  static final String WAITS = "waits_for_approvals";
 
   /** Timeout for connecting. */
   public static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
@@ -190,7 +188,7 @@ public final class ApiClient {
     try {
       return read(path, JSON_TYPE);
     } catch (TallystickException refused) {
-      if (refused.code().equals("path_ambiguous")) {
+      if (refused.is(ProtocolError.PATH_AMBIGUOUS)) {
         return read(nameInQuery(path), JSON_TYPE);
       }
       throw refused;
@@ -294,9 +292,7 @@ public final class ApiClient {
 
   /** The error if results were requested while transfers wait for approvals. */
   public static TallystickException waits() {
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        WAITS,
+    return ClientError.WAITS_FOR_APPROVALS.error(
         "The transfers wait for approvals, see ./tallystick approval list.");
   }
 

@@ -1,7 +1,7 @@
 package io.tallystick.client;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 
 /** Refuses arguments that would otherwise count as omitted. */
 final class Arguments {
@@ -12,8 +12,7 @@ final class Arguments {
    */
   static String text(String field, String text) {
     if (text == null || text.isEmpty()) {
-      throw TallystickException.field(
-          ErrorKind.INVALID, "value_invalid", field, text, "must not be empty");
+      throw ProtocolError.VALUE_INVALID.field(field, text, "must not be empty");
     }
     return text;
   }

@@ -1,7 +1,7 @@
 package io.tallystick.client;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.client.error.ClientError;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -91,9 +91,7 @@ public final class Attempts {
   }
 
   private static TallystickException refusedTooOften() {
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        "refused_too_often",
+    return ClientError.REFUSED_TOO_OFTEN.error(
         "it was refused " + ATTEMPTS_MAX + " times: use another reference");
   }
 }

@@ -3,6 +3,7 @@ package io.tallystick.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.client.error.ClientError;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -73,9 +74,9 @@ public final class BatchEvents implements AutoCloseable {
       }
     } catch (IOException broken) {
       checkOpen();
-      throw ended("connection_broken", broken);
+      throw ended(ClientError.CONNECTION_BROKEN.code(), broken);
     }
-    throw ended("connection_broken", null);
+    throw ended(ClientError.CONNECTION_BROKEN.code(), null);
   }
 
   private BatchHeader take(String event, String data) {
@@ -107,8 +108,7 @@ public final class BatchEvents implements AutoCloseable {
 
   private void checkOpen() {
     if (closed) {
-      throw TallystickException.of(
-          ErrorKind.INVALID, "stream_closed", "This stream of batches was closed.");
+      throw ClientError.STREAM_CLOSED.error("This stream of batches was closed.");
     }
   }
 

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.Checks;
 import io.tallystick.base.DaemonThreads;
 import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -156,7 +157,7 @@ public final class BulkReads {
     try {
       results = retries.run(() -> api.ask(read.path(), body, response));
     } catch (TallystickException refused) {
-      if (refused.code().equals("method_not_allowed")) {
+      if (refused.is(ProtocolError.METHOD_NOT_ALLOWED)) {
         return singly(ids, read);
       }
       throw refused;

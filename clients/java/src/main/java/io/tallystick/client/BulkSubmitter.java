@@ -2,6 +2,7 @@ package io.tallystick.client;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -48,9 +49,7 @@ final class BulkSubmitter {
       Transfer next = transfers.next();
       chain.add(next);
       if (chain.size() > LedgerClient.ROWS_MAX) {
-        throw TallystickException.of(
-            ErrorKind.TOO_LARGE,
-            "rows_too_many",
+        throw ProtocolError.ROWS_TOO_MANY.error(
             "A chain has at most " + LedgerClient.ROWS_MAX + " rows.");
       }
       if (!next.isLinked()) {

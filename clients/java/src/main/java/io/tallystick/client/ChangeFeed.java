@@ -1,8 +1,9 @@
 package io.tallystick.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
+import io.tallystick.client.error.ClientError;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
@@ -86,8 +87,7 @@ public final class ChangeFeed implements Iterable<Change>, AutoCloseable {
       return !closed.await(POLL_MS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, "interrupted", "Interrupted while waiting for changes.");
+      throw CommonError.INTERRUPTED.error("Interrupted while waiting for changes.");
     }
   }
 
@@ -127,10 +127,7 @@ public final class ChangeFeed implements Iterable<Change>, AutoCloseable {
       if (!page.path("changes").isArray()
           || !page.path("cursor").isTextual()
           || !page.path("more").isBoolean()) {
-        throw TallystickException.of(
-            ErrorKind.UNAVAILABLE,
-            Json.NOT_TALLYSTICK,
-            api.base() + " did not return a page of changes.");
+        throw ClientError.NOT_TALLYSTICK.error(api.base() + " did not return a page of changes.");
       }
       page.get("changes").forEach(rows::add);
       afterDelivered = cursor;

@@ -1,7 +1,7 @@
 package io.tallystick.client;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.client.error.ClientError;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
@@ -79,7 +79,7 @@ public final class ClientConfig {
   }
 
   private static TallystickException invalid(String why) {
-    return TallystickException.of(ErrorKind.INVALID, "client_config_invalid", why + ".");
+    return ClientError.CLIENT_CONFIG_INVALID.error(why + ".");
   }
 
   /** The value of the environment variable {@code TALLYSTICK_NAME}, otherwise of the file. */

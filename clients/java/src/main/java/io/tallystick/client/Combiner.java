@@ -1,7 +1,6 @@
 package io.tallystick.client;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.base.CommonError;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,8 +126,7 @@ final class Combiner {
       }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, "interrupted", "Interrupted before the transfer was sent.");
+      throw CommonError.INTERRUPTED.error("Interrupted before the transfer was sent.");
     }
   }
 

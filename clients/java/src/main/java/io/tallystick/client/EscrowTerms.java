@@ -1,8 +1,8 @@
 package io.tallystick.client;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Escrows;
+import io.tallystick.protocol.error.ProtocolError;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -31,8 +31,7 @@ public record EscrowTerms(String agent, String condition, String fulfilment) {
 
   private static String hex(String field, String text) {
     if (!HEX.matcher(text).matches()) {
-      throw TallystickException.field(
-          ErrorKind.INVALID, "value_invalid", field, null, "32 bytes as 64 hex digits");
+      throw ProtocolError.VALUE_INVALID.field(field, null, "32 bytes as 64 hex digits");
     }
     return text.toLowerCase(Locale.ROOT);
   }

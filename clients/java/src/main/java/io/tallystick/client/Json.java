@@ -6,9 +6,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.client.error.ClientError;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.error.ProtocolError;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -18,8 +19,6 @@ import java.util.Map;
 
 /** Reading and writing JSON trees. */
 public final class Json {
-  /** Error code if another program responds at the URL. */
-  static final String NOT_TALLYSTICK = "not_tallystick";
 
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -30,7 +29,7 @@ public final class Json {
     try {
       return MAPPER.writeValueAsBytes(tree);
     } catch (JsonProcessingException e) {
-      throw TallystickException.of(ErrorKind.INTERNAL, "json_failed", e.getMessage(), e);
+      throw ClientError.JSON_FAILED.error(e.getMessage(), e);
     }
   }
 
@@ -46,7 +45,7 @@ public final class Json {
     try (JsonGenerator json = MAPPER.getFactory().createGenerator(bytes)) {
       document.write(json);
     } catch (IOException e) {
-      throw TallystickException.of(ErrorKind.INTERNAL, "json_failed", e.getMessage(), e);
+      throw ClientError.JSON_FAILED.error(e.getMessage(), e);
     }
     return bytes.toByteArray();
   }
@@ -80,12 +79,8 @@ public final class Json {
     try {
       return Long.parseLong(digits);
     } catch (NumberFormatException e) {
-      throw TallystickException.field(
-          ErrorKind.INTERNAL,
-          "answer_not_understood",
-          field,
-          digits,
-          "The server's answer does not hold a number where one is expected.");
+      throw ProtocolError.ANSWER_NOT_UNDERSTOOD.field(
+          field, digits, "The server's answer does not hold a number where one is expected.");
     }
   }
 
@@ -114,8 +109,7 @@ public final class Json {
   }
 
   static TallystickException notJson(URI base) {
-    return TallystickException.of(
-        ErrorKind.UNAVAILABLE, NOT_TALLYSTICK, base + " did not return JSON.");
+    return ClientError.NOT_TALLYSTICK.error(base + " did not return JSON.");
   }
 
   static JsonParser parser(byte[] body) throws IOException {

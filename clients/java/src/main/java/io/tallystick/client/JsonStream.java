@@ -4,8 +4,7 @@ import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import java.io.IOException;
 import java.net.URI;
 
@@ -41,7 +40,7 @@ final class JsonStream {
       json.nextToken();
       return reader.read(json);
     } catch (IOException e) {
-      throw TallystickException.of(ErrorKind.INTERNAL, "answer_not_understood", e.getMessage(), e);
+      throw ProtocolError.ANSWER_NOT_UNDERSTOOD.error(e.getMessage(), e);
     }
   }
 

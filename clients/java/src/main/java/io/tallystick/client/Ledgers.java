@@ -3,6 +3,7 @@ package io.tallystick.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -60,12 +61,8 @@ public final class Ledgers {
     return find(codeOrNumber)
         .orElseThrow(
             () ->
-                TallystickException.field(
-                    ErrorKind.UNPROCESSABLE,
-                    "ledger_unknown",
-                    "ledger",
-                    codeOrNumber,
-                    "No such ledger is declared."));
+                ProtocolError.LEDGER_UNKNOWN.field(
+                    "ledger", codeOrNumber, "No such ledger is declared."));
   }
 
   /**

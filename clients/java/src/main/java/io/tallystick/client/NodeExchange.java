@@ -1,7 +1,7 @@
 package io.tallystick.client;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.client.error.ClientError;
 import io.tallystick.client.http.ConnectionPool;
 import io.tallystick.client.http.HttpCall;
 import io.tallystick.client.http.HttpCall.Phase;
@@ -98,16 +98,12 @@ final class NodeExchange {
       return broken(new InterruptedException(), submits && isSent);
     }
     if (!isSent && (cause instanceof ConnectException || cause instanceof HttpTimeoutException)) {
-      return TallystickException.of(
-          ErrorKind.UNAVAILABLE, "unreachable", "No server answers at " + base + ".", cause);
+      return ClientError.UNREACHABLE.error("No server answers at " + base + ".", cause);
     }
     Optional<String> refusal = TlsFailures.refusal(cause);
     if (refusal.isPresent()) {
-      return TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          TlsFailures.NOT_TRUSTED,
-          "No TLS connection to " + base + ": " + refusal.get(),
-          cause);
+      return ClientError.TLS_NOT_TRUSTED.error(
+          "No TLS connection to " + base + ": " + refusal.get(), cause);
     }
     return broken(cause, submits && isSent);
   }
@@ -118,10 +114,7 @@ final class NodeExchange {
     return mayHaveEntered
         ? Outcomes.unknown(
             "The connection to " + base + " broke before the answer came: " + what + ".", cause)
-        : TallystickException.of(
-            ErrorKind.UNAVAILABLE,
-            "connection_broken",
-            "The connection to " + base + " broke: " + what + ".",
-            cause);
+        : ClientError.CONNECTION_BROKEN.error(
+            "The connection to " + base + " broke: " + what + ".", cause);
   }
 }

@@ -1,8 +1,7 @@
 package io.tallystick.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.client.error.ClientError;
 import java.net.URI;
 import java.util.Optional;
 
@@ -12,8 +11,7 @@ record NodeIdentity(String clusterId, long epoch, boolean isDrill) {
 
   static NodeIdentity of(JsonNode json, URI node) {
     if (!json.path("cluster_id").isTextual() || !json.path("epoch").isIntegralNumber()) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, Json.NOT_TALLYSTICK, node + " does not report a cluster id.");
+      throw ClientError.NOT_TALLYSTICK.error(node + " does not report a cluster id.");
     }
     return new NodeIdentity(
         Json.text(json, "cluster_id"), json.path("epoch").asLong(), json.path("drill").asBoolean());

@@ -2,6 +2,7 @@ package io.tallystick.client;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.client.error.ClientError;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -181,8 +182,7 @@ final class NodeList {
     Optional<String> difference = identity.differenceFrom(used.orElse(identity));
     if (difference.isPresent()) {
       ofOtherLedgers.add(url);
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, "ledger_differs", url + " " + difference.get() + ".");
+      throw ClientError.LEDGER_DIFFERS.error(url + " " + difference.get() + ".");
     }
     current = urls.indexOf(url);
     ofOtherLedgers.remove(url);

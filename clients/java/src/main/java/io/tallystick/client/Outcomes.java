@@ -1,18 +1,18 @@
 package io.tallystick.client;
 
+import io.tallystick.base.CommonError;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import java.util.function.Supplier;
 
 /** Failures after which the outcome of a submission is unknown. */
 final class Outcomes {
-  private static final String UNKNOWN = "outcome_unknown";
 
   private Outcomes() {}
 
   /** Creates the failure of a submission that may have taken effect. */
   static TallystickException unknown(String message, Throwable cause) {
-    return TallystickException.of(ErrorKind.OUTCOME_UNKNOWN, UNKNOWN, message, cause);
+    return CommonError.OUTCOME_UNKNOWN.error(message, cause);
   }
 
   /**

@@ -3,6 +3,7 @@ package io.tallystick.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.client.error.ClientError;
 import java.net.URI;
 import java.net.http.HttpHeaders;
 import java.util.regex.Pattern;
@@ -80,7 +81,7 @@ final class Problems {
     boolean mayPass = status >= SERVER_ERROR || status == TOO_MANY;
     return TallystickException.of(
         mayPass ? kind(status) : ErrorKind.UNAVAILABLE,
-        mayPass ? "http_" + status : Json.NOT_TALLYSTICK,
+        mayPass ? "http_" + status : ClientError.NOT_TALLYSTICK.code(),
         base + " answered with HTTP status " + status + " and without a code of Tallystick.");
   }
 

@@ -1,6 +1,7 @@
 package io.tallystick.client;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.client.error.ClientError;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,7 +72,7 @@ final class RecordSubmitter {
     try {
       results = retries.deliver(() -> records.send(api, accept));
     } catch (TallystickException problem) {
-      if (problem.code().equals(ApiClient.WAITS)) {
+      if (problem.is(ClientError.WAITS_FOR_APPROVALS)) {
         return Outcomes.afterSubmission(() -> json.send(rows).rows());
       }
       throw problem;

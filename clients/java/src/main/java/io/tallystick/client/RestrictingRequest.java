@@ -3,6 +3,7 @@ package io.tallystick.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 
 /**
  * Sends requests that restrict accounts. An upgrade can take days, so {@code upgrade_unfinished} is
@@ -16,7 +17,7 @@ final class RestrictingRequest {
     try {
       return retries.deliver(() -> attempt(api, path, body));
     } catch (TallystickException failure) {
-      if (failure.code().equals(LedgerClient.UPGRADE_UNFINISHED)) {
+      if (failure.is(ProtocolError.UPGRADE_UNFINISHED)) {
         throw unfinished(ErrorKind.UNAVAILABLE, failure.getCause());
       }
       throw failure;
@@ -34,19 +35,17 @@ final class RestrictingRequest {
 
   /** An earlier release lacks the field, and reads the path as that of an account. */
   private static boolean requiresUpgrade(TallystickException refusal) {
-    return switch (refusal.code()) {
-      case LedgerClient.UPGRADE_UNFINISHED, "method_not_allowed" -> true;
-      case "field_unknown" -> "restricted".equals(refusal.field());
-      default -> false;
-    };
+    return refusal.is(ProtocolError.UPGRADE_UNFINISHED)
+        || refusal.is(ProtocolError.METHOD_NOT_ALLOWED)
+        || (refusal.is(ProtocolError.FIELD_UNKNOWN) && "restricted".equals(refusal.field()));
   }
 
   private static TallystickException unfinished(ErrorKind kind, Throwable cause) {
-    return TallystickException.of(
-        kind,
-        LedgerClient.UPGRADE_UNFINISHED,
-        "Accounts can be restricted once all nodes and gateways run a release that supports it."
-            + " ./tallystick status lists the nodes that are down or still to be upgraded.",
-        cause);
+    return ProtocolError.UPGRADE_UNFINISHED
+        .as(kind)
+        .error(
+            "Accounts can be restricted once all nodes and gateways run a release that supports it."
+                + " ./tallystick status lists the nodes that are down or still to be upgraded.",
+            cause);
   }
 }

@@ -1,7 +1,9 @@
 package io.tallystick.client;
 
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.client.error.ClientError;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
@@ -25,7 +27,8 @@ public final class Retries {
   private static final long NANOS_PER_MS = 1_000_000L;
 
   /** Failures that persist until the settings are changed. */
-  private static final Set<String> SETTINGS = Set.of(Json.NOT_TALLYSTICK, TlsFailures.NOT_TRUSTED);
+  private static final Set<ErrorCode> SETTINGS =
+      Set.of(ClientError.NOT_TALLYSTICK, ClientError.TLS_NOT_TRUSTED);
 
   /** Waits; replaced in tests. */
   @FunctionalInterface
@@ -150,7 +153,7 @@ public final class Retries {
 
   static boolean mayHelp(TallystickException e) {
     return switch (e.kind()) {
-      case TOO_MANY, UNAVAILABLE, OUTCOME_UNKNOWN -> !SETTINGS.contains(e.code());
+      case TOO_MANY, UNAVAILABLE, OUTCOME_UNKNOWN -> !e.isAnyOf(SETTINGS);
       default -> false;
     };
   }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import java.util.List;
 
 /**
@@ -31,7 +32,7 @@ public final class Reversals {
     } catch (TallystickException failure) {
       boolean followsLoss = failure.kind() == ErrorKind.OUTCOME_UNKNOWN;
       if ((followsLoss ? failure.getCause() : failure) instanceof TallystickException last
-          && last.code().equals("field_unknown")) {
+          && last.is(ProtocolError.FIELD_UNKNOWN)) {
         return followsLoss ? Outcomes.afterSubmission(() -> unnumbered(true)) : unnumbered(false);
       }
       throw failure;

@@ -1,12 +1,12 @@
 package io.tallystick.client;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Escrows;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.TransferResult;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.protocol.hash.Hash;
 import io.tallystick.protocol.hash.Sha256;
 import io.tallystick.protocol.member.ValueKind;
@@ -97,9 +97,7 @@ public final class SealedBatch {
   }
 
   private static TallystickException damaged(String why) {
-    return TallystickException.of(
-        ErrorKind.DAMAGED,
-        "sealed_batch_damaged",
+    return ProtocolError.SEALED_BATCH_DAMAGED.error(
         "These bytes are not a sealed batch: " + why + ".");
   }
 

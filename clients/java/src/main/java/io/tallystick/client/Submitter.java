@@ -2,8 +2,7 @@ package io.tallystick.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -113,9 +112,7 @@ final class Submitter {
 
   static void checkRows(int rows) {
     if (rows > LedgerClient.ROWS_MAX) {
-      throw TallystickException.of(
-          ErrorKind.TOO_LARGE,
-          "rows_too_many",
+      throw ProtocolError.ROWS_TOO_MANY.error(
           "A list has at most " + LedgerClient.ROWS_MAX + " rows; this one has " + rows + ".");
     }
   }

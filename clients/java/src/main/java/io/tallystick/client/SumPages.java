@@ -1,8 +1,7 @@
 package io.tallystick.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -37,9 +36,7 @@ public final class SumPages {
         sums.merge(List.of(sum.ledger(), sum.group()), sum, Sum::plus);
       }
       if (sums.size() > GROUPS_MAX) {
-        throw TallystickException.of(
-            ErrorKind.UNPROCESSABLE,
-            "groups_too_many",
+        throw ProtocolError.GROUPS_TOO_MANY.error(
             "The sums have more than "
                 + GROUPS_MAX
                 + " groups. Narrow the conditions or choose another grouping.");

@@ -11,8 +11,6 @@ import javax.net.ssl.SSLException;
  * ended during the handshake, as when a server restarts. The JDK throws the same type for both.
  */
 final class TlsFailures {
-  /** Error code if either side refuses the other's certificate. */
-  static final String NOT_TRUSTED = "tls_not_trusted";
 
   /** The alerts of RFC 8446, 6.2, that refuse a certificate. The JDK names them only in text. */
   private static final Pattern REFUSING_ALERT =

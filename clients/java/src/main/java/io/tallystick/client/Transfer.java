@@ -1,10 +1,10 @@
 package io.tallystick.client;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Escrows;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferFlags;
+import io.tallystick.protocol.error.ProtocolError;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -279,8 +279,7 @@ public record Transfer(
     }
 
     private static TallystickException invalid(String field, Object value, String rule) {
-      return TallystickException.field(
-          ErrorKind.INVALID, "number_out_of_range", field, value.toString(), rule);
+      return ProtocolError.NUMBER_OUT_OF_RANGE.field(field, value.toString(), rule);
     }
 
     Builder amountOrNone(long minorUnits) {

@@ -91,15 +91,19 @@ class OutcomeTest {
   @Test
   void theCodesThatProveThatNothingEnteredAreThoseOfTheDocs() throws IOException {
     List<String> rows = Files.readAllLines(Path.of("../../docs/reference/errors.md"));
-    assertThat(codes(rows, "429|503")).containsExactlyInAnyOrderElementsOf(ServerCodes.NOT_ENTERED);
+    List<String> outages =
+        rows.subList(
+            rows.indexOf("## Overload and outages"), rows.indexOf("## Other codes of a node"));
+    assertThat(codes(outages, "429|503"))
+        .containsExactlyInAnyOrderElementsOf(ServerCodes.NOT_ENTERED);
     assertThat(codes(rows, "408")).containsExactlyInAnyOrderElementsOf(ServerCodes.TIMED_OUT);
     assertThat(codes(rows, "404")).containsAll(ServerCodes.ABSENT);
   }
 
   private static List<String> codes(List<String> rows, String statuses) {
+    Pattern row = Pattern.compile("^\\| `(\\w+)` \\| (" + statuses + ") \\|");
     return rows.stream()
-        .filter(row -> row.matches("\\| (" + statuses + ") \\|.*"))
-        .flatMap(row -> Pattern.compile("`(\\w+)`").matcher(row.split("\\|", -1)[2]).results())
+        .flatMap(line -> row.matcher(line).results())
         .map(code -> code.group(1))
         .toList();
   }

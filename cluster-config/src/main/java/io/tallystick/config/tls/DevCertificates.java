@@ -1,9 +1,9 @@
 package io.tallystick.config.tls;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.tls.PemFiles;
+import io.tallystick.config.error.ConfigError;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -100,9 +100,7 @@ public final class DevCertificates {
    */
   public List<Path> make(Path out, int nodes, List<String> names) {
     if (Files.exists(out.resolve("ca.key"))) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "tls_exists",
+      throw ConfigError.TLS_EXISTS.error(
           out + " already contains a CA: remove the folder first, or choose another with --out");
     }
     try {
@@ -122,11 +120,8 @@ public final class DevCertificates {
   }
 
   private static TallystickException notWritten(Path out, Exception problem) {
-    return TallystickException.of(
-        ErrorKind.UNAVAILABLE,
-        "tls_not_written",
-        "Cannot create certificates in " + out + ": " + problem.getMessage(),
-        problem);
+    return ConfigError.TLS_NOT_WRITTEN.error(
+        "Cannot create certificates in " + out + ": " + problem.getMessage(), problem);
   }
 
   /**
@@ -146,17 +141,13 @@ public final class DevCertificates {
     Path ca = authority.resolve("ca.crt");
     Path caKey = authority.resolve("ca.key");
     if (!Files.exists(ca) || !Files.exists(caKey)) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "tls_ca_missing",
+      throw ConfigError.TLS_CA_MISSING.error(
           authority
               + " does not contain ca.crt and ca.key: create them with tls dev, or choose another"
               + " folder");
     }
     if (Files.exists(out)) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "tls_exists",
+      throw ConfigError.TLS_EXISTS.error(
           out + " already exists: remove it first, or choose another file");
     }
     X509Certificate issuer = PemFiles.certificates(ca).get(0);

@@ -6,23 +6,6 @@ import io.tallystick.settlement.Body;
 
 /** Commands and notices to an account's actor. */
 public interface AccountCommand {
-  /** Code of the response to {@link GrantRows} if the account has no policy. */
-  String POLICY_MISSING = "policy_missing";
-
-  /**
-   * Code of the response to {@link GrantRows} if the same rows have been granted and their outcome
-   * is not known yet.
-   */
-  String CHAIN_UNDER_WAY = "chain_under_way";
-
-  /**
-   * Code of the response to {@link GrantRows} if the policy requires approvals that have not been
-   * requested.
-   */
-  String CHAIN_NEEDS_APPROVALS = "chain_needs_approvals";
-
-  /** Code of the response to a request that an approver has declined. */
-  String REQUEST_DECLINED = "request_declined";
 
   /** Commands from outside the actor, from this node or another. */
   sealed interface Sent extends AccountCommand, AccountMessage permits Request, Conclude, EndWait {}

@@ -1,8 +1,8 @@
 package io.tallystick.account;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
+import io.tallystick.query.QueryError;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -31,13 +31,8 @@ public record WaitingCursor(long openedAt, Id what) implements Comparable<Waitin
   public static WaitingCursor parse(String text) {
     Matcher matcher = TEXT.matcher(text);
     if (!matcher.matches()) {
-      throw TallystickException.field(
-          ErrorKind.INVALID,
-          "cursor_invalid",
-          "cursor",
-          text,
-          TallystickException.NO_ROW,
-          "must be a cursor from a previous response");
+      throw QueryError.CURSOR_INVALID.field(
+          "cursor", text, TallystickException.NO_ROW, "must be a cursor from a previous response");
     }
     String id = matcher.group(2);
     return new WaitingCursor(

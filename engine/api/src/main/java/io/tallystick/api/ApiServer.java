@@ -30,7 +30,7 @@ import io.tallystick.api.http.PortBinder;
 import io.tallystick.api.http.RequestHandler;
 import io.tallystick.api.http.Router;
 import io.tallystick.api.http.StageMetrics;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.pipeline.Members;
 import io.tallystick.settlement.ClockReading;
@@ -264,11 +264,8 @@ public final class ApiServer {
   }
 
   private static TallystickException bindFailed(String host, int port, Throwable failure) {
-    return TallystickException.of(
-        ErrorKind.UNAVAILABLE,
-        "port_in_use",
-        "cannot listen on " + host + ":" + port + "; is another node running?",
-        failure);
+    return CommonError.PORT_IN_USE.error(
+        "cannot listen on " + host + ":" + port + "; is another node running?", failure);
   }
 
   /** Whether such a request can change the ledger, a policy or the cluster. */

@@ -10,8 +10,7 @@ import io.tallystick.api.http.PortBinder;
 import io.tallystick.api.http.Response;
 import io.tallystick.api.status.HealthDocument;
 import io.tallystick.api.status.StatusMapper;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.base.CommonError;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -61,11 +60,8 @@ public final class HealthServer {
         .handle(
             (listener, failure) -> {
               if (failure != null) {
-                throw TallystickException.of(
-                    ErrorKind.UNAVAILABLE,
-                    "port_in_use",
-                    "cannot listen on " + host + ":" + port + " for http.health-port",
-                    failure);
+                throw CommonError.PORT_IN_USE.error(
+                    "cannot listen on " + host + ":" + port + " for http.health-port", failure);
               }
               return new HealthServer(listener, connections);
             });

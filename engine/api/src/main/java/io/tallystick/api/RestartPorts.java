@@ -6,8 +6,7 @@ import io.tallystick.api.http.BriefConnections;
 import io.tallystick.api.http.KeptPort;
 import io.tallystick.api.http.Problem;
 import io.tallystick.api.http.Response;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.pipeline.error.RingError;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -30,9 +29,7 @@ public final class RestartPorts {
 
   /** Refuses every request but the liveness probe with 503. */
   public static KeptPort api(ApiSettings.Binding binding) {
-    Response refusal =
-        Problem.from(TallystickException.retry(ErrorKind.UNAVAILABLE, "starting", REASON, RETRY_MS))
-            .toResponse();
+    Response refusal = Problem.from(RingError.STARTING.retry(REASON, RETRY_MS)).toResponse();
     return port(
         path -> path.equals(HealthServer.LIVE) ? HealthServer.live() : refusal, binding.tls());
   }

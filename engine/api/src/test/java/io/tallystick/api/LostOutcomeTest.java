@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.account.actor.Accounts;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.base.TallystickException;
@@ -97,7 +96,7 @@ final class LostOutcomeTest {
         body -> {
           sent.incrementAndGet();
           return CompletableFuture.failedFuture(
-              TallystickException.of(ErrorKind.OUTCOME_UNKNOWN, Accounts.SENT_TO_ACTOR, "lost"));
+              TallystickException.of(ErrorKind.OUTCOME_UNKNOWN, "sent_to_actor", "lost"));
         };
     HttpResponse<String> response = server.post("/v1/transfers", row("with-actor"));
     assertThat(response.statusCode()).isEqualTo(504);

@@ -1,6 +1,6 @@
 package io.tallystick.batch;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
 
 /**
@@ -29,8 +29,8 @@ public record BatchFault(long fromByte, long toByte, String what, String expecte
   }
 
   /** Converts the fault to an error of kind DAMAGED. */
-  public TallystickException damaged(String code) {
-    return TallystickException.of(ErrorKind.DAMAGED, code, toString());
+  public TallystickException damaged(ErrorCode code) {
+    return code.error(toString());
   }
 
   @Override

@@ -9,6 +9,7 @@ import static io.tallystick.batch.BatchLimits.REQUEST_BYTES;
 import static io.tallystick.ledger.LedgerLimits.PENDINGS_MAX_MAX;
 
 import io.tallystick.base.LittleEndian;
+import io.tallystick.batch.error.BatchError;
 import io.tallystick.ledger.format.BatchFormat;
 import io.tallystick.ledger.format.EntryLayout;
 import java.util.Optional;
@@ -22,7 +23,6 @@ import java.util.zip.CRC32C;
  * side section in parallel.
  */
 public final class EntryReader {
-  public static final String DAMAGED_CODE = "entry_damaged";
 
   private final SideReader side = new SideReader();
   private final CRC32C checksum = new CRC32C();
@@ -37,13 +37,13 @@ public final class EntryReader {
   /**
    * Opens and checks an entry, whose bytes must not change while it is read.
    *
-   * @throws io.tallystick.base.TallystickException DAMAGED {@value #DAMAGED_CODE} if it violates
-   *     the format
+   * @throws io.tallystick.base.TallystickException DAMAGED {@code entry_damaged} if it violates the
+   *     format
    */
   public void wrap(byte[] entry, int offset, int length) {
     Optional<BatchFault> fault = check(entry, offset, length);
     if (fault.isPresent()) {
-      throw fault.get().damaged(DAMAGED_CODE);
+      throw fault.get().damaged(BatchError.ENTRY_DAMAGED);
     }
     bytes = entry;
     start = offset;

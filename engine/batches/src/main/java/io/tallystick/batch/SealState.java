@@ -5,9 +5,9 @@ import static io.tallystick.base.LittleEndian.getShort;
 import static io.tallystick.base.LittleEndian.putLong;
 import static io.tallystick.base.LittleEndian.putShort;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.base.TallystickException;
+import io.tallystick.batch.error.BatchError;
 import io.tallystick.batch.merkle.MerkleLog;
 import io.tallystick.batch.merkle.SubtreeStore;
 import io.tallystick.protocol.hash.Hash;
@@ -99,7 +99,7 @@ public record SealState(BatchHead head, byte[] frontier) {
   }
 
   private static TallystickException damaged(String message) {
-    return TallystickException.of(ErrorKind.DAMAGED, "chain_state_damaged", message);
+    return BatchError.CHAIN_STATE_DAMAGED.error(message);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.tallystick.batch;
 
 import io.tallystick.base.Checks;
 import io.tallystick.base.LittleEndian;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.protocol.hash.Hash;
 import java.util.Optional;
 
@@ -11,8 +12,6 @@ import java.util.Optional;
  * change.
  */
 public final class SealedBatch {
-  /** Code of the error for bytes that are not a sealed batch. */
-  public static final String DAMAGED_CODE = "sealed_batch_damaged";
 
   /** Bytes before the records: the header and its hash. */
   public static final int PREAMBLE_BYTES = BatchHeader.BYTES + Hash.BYTES;
@@ -33,12 +32,12 @@ public final class SealedBatch {
    * Checks all fields and returns a view.
    *
    * @param length of exactly one sealed batch
-   * @throws io.tallystick.base.TallystickException DAMAGED {@value #DAMAGED_CODE}
+   * @throws io.tallystick.base.TallystickException DAMAGED {@code sealed_batch_damaged}
    */
   public static SealedBatch decode(byte[] bytes, int offset, int length) {
     Optional<BatchFault> fault = new SealedBatchChecker().check(bytes, offset, length);
     if (fault.isPresent()) {
-      throw fault.get().damaged(DAMAGED_CODE);
+      throw fault.get().damaged(ProtocolError.SEALED_BATCH_DAMAGED);
     }
     return new SealedBatch(bytes, offset);
   }

@@ -1,9 +1,9 @@
 package io.tallystick.batch;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.base.TallystickException;
+import io.tallystick.batch.error.BatchError;
 import io.tallystick.ledger.ValuesBeside;
 import io.tallystick.ledger.format.SideKind;
 import io.tallystick.ledger.member.Authority;
@@ -65,8 +65,7 @@ public final class SideNames implements Names {
    */
   public static int submitterAt(SideReader side) {
     if (side.valueBytes() != SideKind.SUBMITTER_BYTES) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED, "side_submitter", "a submitter of " + side.valueBytes() + " bytes");
+      throw BatchError.SIDE_SUBMITTER.error("a submitter of " + side.valueBytes() + " bytes");
     }
     return LittleEndian.getInt(side.bytes(), side.valueOffset());
   }
@@ -78,8 +77,7 @@ public final class SideNames implements Names {
    */
   public static long grantAt(SideReader side) {
     if (side.valueBytes() != SideKind.GRANT_BYTES) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED, "side_grant", "a grant of " + side.valueBytes() + " bytes");
+      throw BatchError.SIDE_GRANT.error("a grant of " + side.valueBytes() + " bytes");
     }
     return LittleEndian.getLong(side.bytes(), side.valueOffset());
   }

@@ -130,7 +130,7 @@ class EntryPropertyTest {
             TallystickException.class,
             e -> {
               assertThat(e.kind()).isEqualTo(ErrorKind.DAMAGED);
-              assertThat(e.code()).isEqualTo(EntryReader.DAMAGED_CODE);
+              assertThat(e.code()).isEqualTo("entry_damaged");
             });
   }
 

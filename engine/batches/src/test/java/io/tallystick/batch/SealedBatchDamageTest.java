@@ -123,7 +123,7 @@ class SealedBatchDamageTest {
               TallystickException.class,
               e -> {
                 assertThat(e.kind()).isEqualTo(ErrorKind.DAMAGED);
-                assertThat(e.code()).isEqualTo(SealedBatch.DAMAGED_CODE);
+                assertThat(e.code()).isEqualTo("sealed_batch_damaged");
               });
     }
   }

@@ -1,7 +1,7 @@
 package io.tallystick.ledger;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.ledger.error.LedgerError;
 
 /**
  * Finds an account's balance entry by time, with O(log n) reads.
@@ -56,9 +56,7 @@ public final class BalanceEntrySearch {
   }
 
   private static TallystickException damaged(long entry) {
-    return TallystickException.of(
-        ErrorKind.DAMAGED,
-        "balance_entry_damaged",
+    return LedgerError.BALANCE_ENTRY_DAMAGED.error(
         "the links of balance entry " + entry + " do not lead back in time");
   }
 }

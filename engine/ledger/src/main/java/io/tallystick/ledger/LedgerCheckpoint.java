@@ -1,9 +1,8 @@
 package io.tallystick.ledger;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
-import io.tallystick.base.TallystickException;
+import io.tallystick.ledger.error.LedgerError;
 import io.tallystick.ledger.format.BatchFormat;
 import io.tallystick.ledger.state.LedgerState;
 import io.tallystick.ledger.state.PagedLongs;
@@ -131,17 +130,14 @@ public final class LedgerCheckpoint {
         || meta.length != LENGTHS + sections * Long.BYTES
         || LittleEndian.getInt(meta, 0) < BatchFormat.FIRST
         || LittleEndian.getInt(meta, 0) > BatchFormat.NEWEST) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "checkpoint_unknown",
+      throw LedgerError.CHECKPOINT_UNKNOWN.error(
           "not a ledger checkpoint of version 1 … " + BatchFormat.NEWEST);
     }
     long[] lengths = new long[SECTIONS];
     for (int i = 0; i < sections; i++) {
       lengths[i] = LittleEndian.getLong(meta, LENGTHS + i * Long.BYTES);
       if (lengths[i] < 0) {
-        throw TallystickException.of(
-            ErrorKind.DAMAGED, "checkpoint_unknown", "section " + i + " has no length");
+        throw LedgerError.CHECKPOINT_UNKNOWN.error("section " + i + " has no length");
       }
     }
     return lengths;

@@ -4,8 +4,7 @@ import static io.tallystick.protocol.TransferFlags.PENDING;
 import static io.tallystick.protocol.TransferFlags.POST_PENDING_TRANSFER;
 import static io.tallystick.protocol.TransferFlags.VOID_PENDING_TRANSFER;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.ledger.error.LedgerError;
 import io.tallystick.ledger.format.SideKind;
 import io.tallystick.ledger.guard.ClaimResult;
 import io.tallystick.ledger.guard.ClaimRules;
@@ -235,8 +234,7 @@ final class LedgerReplay {
 
   private static void require(boolean condition, long number, String why) {
     if (!condition) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED, "record_damaged", "record " + number + " is invalid: " + why);
+      throw LedgerError.RECORD_DAMAGED.error("record " + number + " is invalid: " + why);
     }
   }
 }

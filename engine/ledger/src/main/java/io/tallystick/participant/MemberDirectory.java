@@ -1,7 +1,8 @@
 package io.tallystick.participant;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
+import io.tallystick.ledger.error.LedgerError;
 import io.tallystick.ledger.member.KeyView;
 import io.tallystick.ledger.member.MemberReads;
 import io.tallystick.ledger.member.ParticipantView;
@@ -34,21 +35,22 @@ public final class MemberDirectory {
      */
     public void requireValid(long nowNanos) {
       if (participant.suspended()) {
-        throw refused("participant_suspended", "The participant of this key is suspended.");
+        throw refused(
+            LedgerError.PARTICIPANT_SUSPENDED, "The participant of this key is suspended.");
       }
       // A key without a start time is valid as soon as it is known, whatever this clock shows.
       if (nowNanos < key.from() && key.from() > key.addedAt()) {
-        throw refused("key_not_yet_valid", "The key is not valid yet.");
+        throw refused(LedgerError.KEY_NOT_YET_VALID, "The key is not valid yet.");
       }
       if (key.until() != 0 && nowNanos >= key.until()) {
         throw key.revoked()
-            ? refused("key_revoked", "The key was revoked.")
-            : refused("key_expired", "The key has expired.");
+            ? refused(LedgerError.KEY_REVOKED, "The key was revoked.")
+            : refused(LedgerError.KEY_EXPIRED, "The key has expired.");
       }
     }
 
-    private static TallystickException refused(String code, String why) {
-      return TallystickException.of(ErrorKind.UNAUTHENTICATED, code, why);
+    private static TallystickException refused(ErrorCode code, String why) {
+      return code.error(why);
     }
   }
 

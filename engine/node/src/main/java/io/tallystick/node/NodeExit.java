@@ -1,9 +1,12 @@
 package io.tallystick.node;
 
+import io.tallystick.base.CommonError;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.base.process.CassandraJava;
-import io.tallystick.cluster.agreement.Agreement;
+import io.tallystick.cluster.error.ClusterError;
+import io.tallystick.ordering.error.OrderingError;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.storage.journal.OtherHistory;
 import java.util.Set;
 
@@ -43,15 +46,15 @@ public final class NodeExit {
   public static final int DOWNED = 16;
 
   /** Codes of file system errors, whatever their kind. */
-  private static final Set<String> STORAGE_CODES =
+  private static final Set<ErrorCode> STORAGE_CODES =
       Set.of(
-          "disk_full",
-          "folder_read_only",
-          "write_failed",
-          "read_failed",
-          "file_missing",
-          "store_failed",
-          "ordering_log_failed");
+          PersistenceError.DISK_FULL,
+          PersistenceError.FOLDER_READ_ONLY,
+          PersistenceError.WRITE_FAILED,
+          PersistenceError.READ_FAILED,
+          PersistenceError.FILE_MISSING,
+          PersistenceError.STORE_FAILED,
+          OrderingError.ORDERING_LOG_FAILED);
 
   private NodeExit() {}
 
@@ -63,8 +66,7 @@ public final class NodeExit {
    * @param otherwise the code for all other failures
    */
   public static int ofRefusedStart(Throwable problem, int otherwise) {
-    if (problem instanceof TallystickException known
-        && known.code().equals(CassandraJava.MISSING)) {
+    if (problem instanceof TallystickException known && known.is(CommonError.JAVA_17_MISSING)) {
       return DEFECT;
     }
     int code = of(problem);
@@ -77,14 +79,13 @@ public final class NodeExit {
         if (OtherHistory.includes(known.code())) {
           return OTHER_HISTORY;
         }
-        if (known.code().equals(Agreement.REPLICAS_DIFFER)) {
+        if (known.is(ClusterError.REPLICAS_DIFFER)) {
           return REPLICAS_DIFFER;
         }
         if (known.kind() == ErrorKind.DAMAGED) {
           return DAMAGED;
         }
-        boolean storage =
-            STORAGE_CODES.contains(known.code()) || known.kind() != ErrorKind.INTERNAL;
+        boolean storage = known.isAnyOf(STORAGE_CODES) || known.kind() != ErrorKind.INTERNAL;
         return storage ? STORAGE_FAILED : DEFECT;
       }
     }

@@ -1,8 +1,7 @@
 package io.tallystick.ordering;
 
 import akka.actor.typed.ActorRef;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.ordering.error.OrderingError;
 import io.tallystick.ordering.log.LogStore;
 import io.tallystick.ordering.raft.LogStart;
 import io.tallystick.ordering.raft.Membership;
@@ -83,9 +82,7 @@ final class LocalReplica implements Ordering {
       throw OrderingErrors.notReady(settings.raft().electionTimeoutMaxMs());
     }
     if (afterIndex < store.firstIndex() - 1 || afterIndex > store.lastIndex()) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "ordering_log_does_not_follow",
+      throw OrderingError.ORDERING_LOG_DOES_NOT_FOLLOW.error(
           "applied up to entry "
               + afterIndex
               + ", but the ordering log contains entries "

@@ -1,7 +1,8 @@
 package io.tallystick.ordering;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
+import io.tallystick.ordering.error.OrderingError;
 import io.tallystick.ordering.raft.ReplicaId;
 
 /** Creates the errors that ordering returns to its callers. */
@@ -9,101 +10,68 @@ final class OrderingErrors {
   private OrderingErrors() {}
 
   static TallystickException notLeader(long retryAfterMs) {
-    return TallystickException.retry(
-        ErrorKind.UNAVAILABLE, "not_leader", "this replica does not lead now", retryAfterMs);
+    return OrderingError.NOT_LEADER.retry("this replica does not lead now", retryAfterMs);
   }
 
   static TallystickException busy(long retryAfterMs) {
-    return TallystickException.retry(
-        ErrorKind.UNAVAILABLE,
-        "ordering_busy",
-        "the limit on proposals waiting for fsync is reached",
-        retryAfterMs);
+    return OrderingError.ORDERING_BUSY.retry(
+        "the limit on proposals waiting for fsync is reached", retryAfterMs);
   }
 
   static TallystickException notReady(long retryAfterMs) {
-    return TallystickException.retry(
-        ErrorKind.UNAVAILABLE,
-        "ordering_not_ready",
-        "the ordering log is being opened",
-        retryAfterMs);
+    return OrderingError.ORDERING_NOT_READY.retry("the ordering log is being opened", retryAfterMs);
   }
 
   static TallystickException stopped() {
-    return TallystickException.of(
-        ErrorKind.UNAVAILABLE, "ordering_stopped", "this replica has stopped");
+    return OrderingError.ORDERING_STOPPED.error("this replica has stopped");
   }
 
   static TallystickException changeLost() {
-    return TallystickException.of(
-        ErrorKind.OUTCOME_UNKNOWN,
-        "outcome_unknown",
+    return CommonError.OUTCOME_UNKNOWN.error(
         "this replica lost leadership before the change of members was settled");
   }
 
   static TallystickException notVoter(ReplicaId target) {
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE, "not_a_voter", "replica " + target + " is not another voter");
+    return OrderingError.NOT_A_VOTER.error("replica " + target + " is not another voter");
   }
 
   static TallystickException transferFailed(ReplicaId target, long retryAfterMs) {
-    return TallystickException.retry(
-        ErrorKind.UNAVAILABLE,
-        "transfer_failed",
-        "replica " + target + " did not take over leadership in time",
-        retryAfterMs);
+    return OrderingError.TRANSFER_FAILED.retry(
+        "replica " + target + " did not take over leadership in time", retryAfterMs);
   }
 
   static TallystickException notSettled(long index, long retryAfterMs) {
-    return TallystickException.retry(
-        ErrorKind.UNAVAILABLE,
-        "entry_not_settled",
-        "entry " + index + " is not settled here, or no longer stored",
-        retryAfterMs);
+    return OrderingError.ENTRY_NOT_SETTLED.retry(
+        "entry " + index + " is not settled here, or no longer stored", retryAfterMs);
   }
 
   static TallystickException readNotConfirmed(long retryAfterMs) {
-    return TallystickException.retry(
-        ErrorKind.UNAVAILABLE,
-        "read_not_confirmed",
-        "no leader confirmed the read in time",
-        retryAfterMs);
+    return OrderingError.READ_NOT_CONFIRMED.retry(
+        "no leader confirmed the read in time", retryAfterMs);
   }
 
   static TallystickException readsBusy(long retryAfterMs) {
-    return TallystickException.retry(
-        ErrorKind.UNAVAILABLE,
-        "ordering_busy",
-        "the limit on waiting read barriers is reached",
-        retryAfterMs);
+    return OrderingError.ORDERING_BUSY.retry(
+        "the limit on waiting read barriers is reached", retryAfterMs);
   }
 
   static TallystickException leads() {
-    return TallystickException.of(
-        ErrorKind.UNAVAILABLE,
-        "ordering_leads",
+    return OrderingError.ORDERING_LEADS.error(
         "this replica leads, so its log already has everything settled");
   }
 
   static TallystickException consumerOpen() {
-    return TallystickException.of(
-        ErrorKind.UNAVAILABLE,
-        "ordering_consumer_open",
+    return OrderingError.ORDERING_CONSUMER_OPEN.error(
         "the settled order is already being read or restarted");
   }
 
   static TallystickException tooLarge(int length, int entryBytesMax) {
-    return TallystickException.of(
-        ErrorKind.TOO_LARGE,
-        "entry_too_large",
+    return OrderingError.ENTRY_TOO_LARGE.error(
         "an entry of " + length + " bytes exceeds the limit of " + entryBytesMax);
   }
 
   static TallystickException outcomeUnknown(Throwable cause) {
-    return TallystickException.of(
-        ErrorKind.OUTCOME_UNKNOWN,
-        "outcome_unknown",
-        "this replica failed while accepting the entry",
-        cause);
+    return CommonError.OUTCOME_UNKNOWN.error(
+        "this replica failed while accepting the entry", cause);
   }
 }

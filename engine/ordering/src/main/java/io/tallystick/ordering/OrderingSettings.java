@@ -1,7 +1,6 @@
 package io.tallystick.ordering;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.ordering.error.OrderingError;
 import io.tallystick.ordering.log.LogOwner;
 import io.tallystick.ordering.log.LogSettings;
 import io.tallystick.ordering.raft.Membership;
@@ -103,8 +102,7 @@ public record OrderingSettings(
       problems.add("barrierTimeoutMs must be at least raft.electionTimeoutMaxMs");
     }
     if (!problems.isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.INVALID, "settings_invalid", String.join("; ", problems));
+      throw OrderingError.SETTINGS_INVALID.error(String.join("; ", problems));
     }
   }
 }

@@ -1,7 +1,8 @@
 package io.tallystick.protocol;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 
@@ -74,7 +75,7 @@ public final class Amounts {
     try {
       minor = new BigDecimal(text).movePointRight(scale).toBigIntegerExact();
     } catch (ArithmeticException e) {
-      throw refused("amount_inexact", text, "at most " + scale + " decimal places");
+      throw refused(ProtocolError.AMOUNT_INEXACT, text, "at most " + scale + " decimal places");
     }
     if (minor.compareTo(MAX) > 0) {
       throw tooLarge(text);
@@ -97,14 +98,14 @@ public final class Amounts {
   }
 
   private static TallystickException malformed(String text, String rule) {
-    return refused("amount_malformed", text, rule);
+    return refused(ProtocolError.AMOUNT_MALFORMED, text, rule);
   }
 
   private static TallystickException tooLarge(String text) {
-    return refused("amount_too_large", text, "at most 9223372036854775807 minor units");
+    return refused(ProtocolError.AMOUNT_TOO_LARGE, text, "at most 9223372036854775807 minor units");
   }
 
-  private static TallystickException refused(String code, String text, String rule) {
-    return TallystickException.field(ErrorKind.INVALID, code, "amount", text, rule);
+  private static TallystickException refused(ErrorCode code, String text, String rule) {
+    return code.field("amount", text, rule);
   }
 }

@@ -1,7 +1,6 @@
 package io.tallystick.protocol;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -34,8 +33,7 @@ final class FlagNames {
         return 1 << bit;
       }
     }
-    throw TallystickException.field(
-        ErrorKind.INVALID, "flag_unknown", "flags", name, "one of " + known());
+    throw ProtocolError.FLAG_UNKNOWN.field("flags", name, "one of " + known());
   }
 
   private String known() {

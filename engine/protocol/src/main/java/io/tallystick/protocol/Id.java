@@ -1,9 +1,9 @@
 package io.tallystick.protocol;
 
 import io.tallystick.base.Digests;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
@@ -132,9 +132,7 @@ public record Id(long high, long low) {
     }
     Form form = form(text);
     if (form == Form.REFERENCE) {
-      throw TallystickException.field(
-          ErrorKind.INVALID,
-          "id_reference",
+      throw ProtocolError.ID_REFERENCE.field(
           "id",
           text,
           "@scope/name can only refer to something that exists; it is not valid as a new id");
@@ -268,6 +266,6 @@ public record Id(long high, long low) {
   }
 
   private static TallystickException malformed(String text, String rule) {
-    return TallystickException.field(ErrorKind.INVALID, "id_malformed", "id", text, rule);
+    return ProtocolError.ID_MALFORMED.field("id", text, rule);
   }
 }

@@ -5,8 +5,7 @@ import static io.tallystick.base.LittleEndian.getLong;
 import static io.tallystick.base.LittleEndian.putInt;
 import static io.tallystick.base.LittleEndian.putLong;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -135,9 +134,7 @@ public final class LedgerRequest {
   public static void write(byte[] b, int at, int number, String code, int scale) {
     byte[] ascii = code.getBytes(StandardCharsets.US_ASCII);
     if (!codeAcceptable(code)) {
-      throw TallystickException.field(
-          ErrorKind.INVALID,
-          "ledger_code_malformed",
+      throw ProtocolError.LEDGER_CODE_MALFORMED.field(
           "code",
           code,
           "a ledger's code is a capital letter followed by up to 15 of A-Z 0-9 . _ -");

@@ -2,8 +2,8 @@ package io.tallystick.protocol;
 
 import static io.tallystick.base.LittleEndian.getLong;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -53,8 +53,7 @@ public final class ParticipantCode {
   }
 
   public static TallystickException malformed(String code) {
-    return TallystickException.field(
-        ErrorKind.INVALID, "participant_code_malformed", "code", code, "1 to 32 of A-Z a-z 0-9 -");
+    return ProtocolError.PARTICIPANT_CODE_MALFORMED.field("code", code, "1 to 32 of A-Z a-z 0-9 -");
   }
 
   /** One of the four 8-byte words of a code. */

@@ -1,7 +1,6 @@
 package io.tallystick.protocol;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import java.util.Arrays;
 import java.util.function.ToIntFunction;
 
@@ -26,8 +25,7 @@ public final class ResultNumbers<R> {
   public R of(int number) {
     R result = number >= 0 && number < results.length ? results[number] : null;
     if (result == null) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED, "result_unknown", "unknown result number " + number);
+      throw ProtocolError.RESULT_UNKNOWN.error("unknown result number " + number);
     }
     return result;
   }

@@ -1,6 +1,5 @@
 package io.tallystick.query;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 
 /**
@@ -35,9 +34,7 @@ final class Cursors {
   }
 
   static TallystickException invalid(String cursor) {
-    return TallystickException.field(
-        ErrorKind.INVALID,
-        "cursor_invalid",
+    return QueryError.CURSOR_INVALID.field(
         "cursor",
         cursor,
         TallystickException.NO_ROW,

@@ -1,7 +1,5 @@
 package io.tallystick.query;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.ledger.AccountView;
 import io.tallystick.ledger.BalanceEntry;
 import io.tallystick.ledger.BalanceEntrySearch;
@@ -10,6 +8,7 @@ import io.tallystick.ledger.StoredRecord;
 import io.tallystick.persistence.segment.CheckedRecords;
 import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.TransferRequest;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.settlement.AmountRange;
 import io.tallystick.settlement.HistoryFilter;
 import io.tallystick.settlement.Views.BalanceRow;
@@ -151,9 +150,7 @@ final class HistoryPages {
   /** A page of stored balances, newest first. */
   Page<BalanceRow> balances(AccountView account, HistoryFilter filter) {
     if ((account.flags() & AccountFlags.HISTORY) == 0) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "history_not_kept",
+      throw ProtocolError.HISTORY_NOT_KEPT.error(
           "the account was created without the flag history, so its past balances are not recorded");
     }
     HistoryWalk walk = new HistoryWalk(records, account.idHigh(), account.idLow());

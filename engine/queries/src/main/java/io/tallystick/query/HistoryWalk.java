@@ -1,9 +1,9 @@
 package io.tallystick.query;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.ledger.StoredRecord;
 import io.tallystick.protocol.TransferRequest;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.settlement.HistoryFilter;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,7 +88,7 @@ final class HistoryWalk {
    */
   static void requireNear(int steps, String tooFar) {
     if (steps == STEPS_MAX) {
-      throw TallystickException.of(ErrorKind.UNPROCESSABLE, "history_not_kept", tooFar);
+      throw ProtocolError.HISTORY_NOT_KEPT.error(tooFar);
     }
   }
 

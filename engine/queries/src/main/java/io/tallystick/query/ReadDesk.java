@@ -1,6 +1,5 @@
 package io.tallystick.query;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.pipeline.Pipelines;
 import io.tallystick.pipeline.commit.ApplyThreadRead;
@@ -76,11 +75,7 @@ record ReadDesk(Pipelines pipelines, ReadThreads threads, boolean behindBarrier)
   }
 
   private static TallystickException timedOut(Exception cause) {
-    return TallystickException.of(
-        ErrorKind.UNAVAILABLE,
-        "read_timed_out",
-        "The ledger did not answer the read in time.",
-        cause);
+    return QueryError.READ_TIMED_OUT.error("The ledger did not answer the read in time.", cause);
   }
 
   private CompletionStage<Long> sealed() {

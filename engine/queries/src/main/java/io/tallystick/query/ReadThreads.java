@@ -1,8 +1,7 @@
 package io.tallystick.query;
 
 import io.tallystick.base.DaemonThreads;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.pipeline.error.RingError;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -49,11 +48,8 @@ final class ReadThreads implements AutoCloseable {
     try {
       pool.execute(work);
     } catch (RejectedExecutionException full) {
-      throw TallystickException.retry(
-          ErrorKind.UNAVAILABLE,
-          "reads_queue_full",
-          "too many reads are waiting; slow down",
-          RETRY_AFTER_MS);
+      throw RingError.READS_QUEUE_FULL.retry(
+          "too many reads are waiting; slow down", RETRY_AFTER_MS);
     }
   }
 

@@ -1,10 +1,10 @@
 package io.tallystick.query;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.ledger.StoredRecord;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.settlement.SumGrouping;
 import io.tallystick.settlement.SumRow;
 import io.tallystick.settlement.Views.AccountRow;
@@ -84,9 +84,7 @@ final class SumTable implements TransferScan.Visitor {
           .add(StoredRecord.actualAmount(bytes, at));
     }
     if (totals.size() > GROUPS_MAX) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "groups_too_many",
+      throw ProtocolError.GROUPS_TOO_MANY.error(
           "The sums have more than "
               + GROUPS_MAX
               + " groups. Narrow the conditions or choose another group_by.");

@@ -1,13 +1,13 @@
 package io.tallystick.recovery;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchHead;
 import io.tallystick.batch.verify.BatchFailure;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.recovery.options.RestoreOptions;
 import io.tallystick.recovery.report.RestoreReport;
 import io.tallystick.recovery.verify.ArchiveBatches;
 import io.tallystick.storage.archive.ArchiveSource;
+import io.tallystick.storage.error.StorageError;
 import io.tallystick.storage.folder.NodeFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,9 +70,7 @@ public final class ArchiveRestore {
     for (Path part :
         List.of(data.identity(), data.cassandra(), data.policies(), data.publicLog())) {
       if (Files.exists(part) && !Files.exists(data.recoveryMark())) {
-        throw TallystickException.of(
-            ErrorKind.UNPROCESSABLE,
-            "data_folder_not_empty",
+        throw StorageError.DATA_FOLDER_NOT_EMPTY.error(
             "A restore requires a new or empty folder, but "
                 + part
                 + " exists. Use recover instead");
@@ -94,9 +92,7 @@ public final class ArchiveRestore {
             .isPresent();
     if (damage.isPresent() && !stopsBefore) {
       long good = damage.get().height() - 1;
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "archive_damaged",
+      throw PersistenceError.ARCHIVE_DAMAGED.error(
           ArchiveBatches.describe(damage.get())
               + ". The last good height is "
               + good

@@ -1,7 +1,5 @@
 package io.tallystick.recovery;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.config.CassandraChoice;
 import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.NodeOptions;
@@ -14,6 +12,7 @@ import io.tallystick.protocol.Restores;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.BodyKind;
 import io.tallystick.settlement.Intake;
+import io.tallystick.storage.error.StorageError;
 import io.tallystick.storage.folder.NodeFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -81,9 +80,7 @@ public final class Drill {
     return (body, deadlineNanos) ->
         confirms(body, epoch)
             ? CompletableFuture.failedFuture(
-                TallystickException.of(
-                    ErrorKind.UNPROCESSABLE,
-                    "drill_folder",
+                StorageError.DRILL_FOLDER.error(
                     "This node runs on the folder of a drill, where pay-outs stay held. Check --url."))
             : intake.submit(body, deadlineNanos);
   }
@@ -99,9 +96,7 @@ public final class Drill {
   static void requireScratch(NodeFolder folder) {
     boolean isFinished = Files.exists(folder.identity()) && !Files.exists(folder.recoveryMark());
     if (folder.isDrill() ? isFinished : hasFiles(folder)) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "data_folder_not_empty",
+      throw StorageError.DATA_FOLDER_NOT_EMPTY.error(
           "A drill requires a new or empty folder, but "
               + folder.root()
               + (folder.isDrill() ? " has an earlier drill" : " has files")

@@ -5,10 +5,10 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigUtil;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.NodeOptions;
+import io.tallystick.config.error.ConfigError;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.file.StorageFailure;
 import io.tallystick.storage.folder.GroupIdentity;
@@ -135,11 +135,8 @@ public final class EpochSettings {
       try {
         apply(file, settings);
       } catch (ConfigException problem) {
-        throw TallystickException.of(
-            ErrorKind.INVALID,
-            "configuration_unreadable",
-            "The settings in " + file + " cannot be applied: " + problem.getMessage(),
-            problem);
+        throw ConfigError.CONFIGURATION_UNREADABLE.error(
+            "The settings in " + file + " cannot be applied: " + problem.getMessage(), problem);
       }
     }
     return settings;

@@ -2,8 +2,6 @@ package io.tallystick.recovery;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import io.tallystick.account.journal.EntityJournal;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.batch.verify.SealedBatchSource;
 import io.tallystick.ledger.guard.GuardView;
 import io.tallystick.persistence.entity.EntityHost;
@@ -17,6 +15,7 @@ import io.tallystick.persistence.journal.UnitRewriter;
 import io.tallystick.persistence.journal.UnitSource;
 import io.tallystick.persistence.journal.WriterLease;
 import io.tallystick.protocol.Id;
+import io.tallystick.recovery.error.RecoveryError;
 import io.tallystick.storage.folder.GroupIdentity;
 import io.tallystick.storage.journal.JournalBatchSource;
 import io.tallystick.storage.journal.JournalFollower;
@@ -78,9 +77,7 @@ final class JournalSource implements Source {
   /** Records a new epoch, which stops every node of an earlier one. */
   void begin(GroupIdentity identity) {
     if (!histories().insertIfAbsent(JournalFollower.historyOf(identity))) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "rebuild_overtaken",
+      throw RecoveryError.REBUILD_OVERTAKEN.error(
           "another recovery of the group started epoch "
               + identity.epoch()
               + " meanwhile; use its folder");

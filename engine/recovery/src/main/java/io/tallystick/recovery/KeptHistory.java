@@ -1,11 +1,11 @@
 package io.tallystick.recovery;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchHead;
 import io.tallystick.batch.SealState;
 import io.tallystick.ordering.raft.LogEntry;
 import io.tallystick.protocol.Restores;
+import io.tallystick.recovery.error.RecoveryError;
 import io.tallystick.recovery.options.RestoreOptions;
 import io.tallystick.recovery.report.RecoveryReport;
 import io.tallystick.recovery.verify.ArchiveBatches;
@@ -89,7 +89,7 @@ final class KeptHistory {
   }
 
   private static TallystickException outOfRange(String message) {
-    return TallystickException.of(ErrorKind.UNPROCESSABLE, "until_out_of_range", message);
+    return RecoveryError.UNTIL_OUT_OF_RANGE.error(message);
   }
 
   Line line() {

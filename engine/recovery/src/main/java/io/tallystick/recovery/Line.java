@@ -1,6 +1,5 @@
 package io.tallystick.recovery;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchHead;
 import io.tallystick.batch.SealState;
@@ -11,6 +10,7 @@ import io.tallystick.batch.verify.SourcedBatch;
 import io.tallystick.batch.verify.VerifyListener;
 import io.tallystick.batch.verify.VerifyPlan;
 import io.tallystick.batch.verify.VerifyResult;
+import io.tallystick.recovery.error.RecoveryError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -106,9 +106,7 @@ final class Line {
     Batches batches = new Batches(from.head().height(), lastHeight);
     VerifyResult result = new BatchVerifier(plan.reaches(lastHeight), batches).verify();
     if (result.failure().isPresent()) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "history_damaged",
+      throw RecoveryError.HISTORY_DAMAGED.error(
           "The history cannot be replayed at "
               + result.failure().get()
               + ". Run the command again, or go back with --until "

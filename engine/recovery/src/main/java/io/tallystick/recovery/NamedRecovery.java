@@ -1,13 +1,13 @@
 package io.tallystick.recovery;
 
 import com.datastax.oss.driver.api.core.DriverException;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchHead;
 import io.tallystick.config.CassandraChoice;
 import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.persistence.file.DataFolderLock;
+import io.tallystick.recovery.error.RecoveryError;
 import io.tallystick.recovery.options.EpochConsent;
 import io.tallystick.recovery.options.RestoreOptions;
 import io.tallystick.recovery.report.RebuildReport;
@@ -116,8 +116,7 @@ public final class NamedRecovery {
   static KeptHistory keep(Examination found, Source source) {
     List<Line> lines = found.survey().newestWith(source);
     if (lines.isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE, "until_out_of_range", source.place() + " has no batch yet");
+      throw RecoveryError.UNTIL_OUT_OF_RANGE.error(source.place() + " has no batch yet");
     }
     return new KeptHistory(found, lines.get(0));
   }
@@ -168,10 +167,7 @@ public final class NamedRecovery {
               peer ->
                   sentences.add(
                       "Node %d at %s: %s.".formatted(peer.node(), peer.address(), peer.state())));
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "epoch_refused",
-          "No epoch was begun. " + String.join(" ", sentences));
+      throw RecoveryError.EPOCH_REFUSED.error("No epoch was begun. " + String.join(" ", sentences));
     }
   }
 

@@ -6,9 +6,11 @@ import io.tallystick.batch.BatchHead;
 import io.tallystick.config.CassandraChoice;
 import io.tallystick.persistence.journal.HistoryRow;
 import io.tallystick.persistence.journal.HistoryVerdict;
+import io.tallystick.recovery.error.RecoveryError;
 import io.tallystick.recovery.options.RebuildOptions;
 import io.tallystick.recovery.options.RestoreOptions;
 import io.tallystick.recovery.report.RebuildReport;
+import io.tallystick.storage.error.StorageError;
 import io.tallystick.storage.folder.GroupIdentity;
 import io.tallystick.storage.folder.NodeFolder;
 import io.tallystick.storage.journal.DataFolders;
@@ -38,9 +40,7 @@ public final class Rebuild {
             options.cassandra(),
             "there is no Cassandra in " + data.cassandra() + "; set --cassandra HOST:PORT");
     if (journal.newest().isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.NOT_FOUND,
-          "history_missing",
+      throw RecoveryError.HISTORY_MISSING.error(
           "Cassandra has no history of the group " + run.settings().group().name());
     }
     Examination found = run.examine(sources, RestoreOptions.Until.END, false);
@@ -72,9 +72,7 @@ public final class Rebuild {
   public RebuildReport fromSurvivor(RebuildOptions options) {
     CassandraChoice cassandra = options.cassandra();
     if (!Files.exists(data.identity()) && !Files.exists(data.recoveryMark())) {
-      throw TallystickException.of(
-          ErrorKind.NOT_FOUND,
-          "survivor_missing",
+      throw RecoveryError.SURVIVOR_MISSING.error(
           data.root() + " is no data folder of a node; set --data to the folder that survived");
     }
     Sources sources = run.sources(RestoreOptions.Until.END);
@@ -137,9 +135,7 @@ public final class Rebuild {
     }
     long height = survey.newest().stream().mapToLong(line -> line.head().height()).max().orElse(0);
     if (height == 0 || height < old.map(GroupIdentity::restoredHeight).orElse(0L)) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "survivor_incomplete",
+      throw RecoveryError.SURVIVOR_INCOMPLETE.error(
           data.root()
               + " ends at height "
               + height
@@ -147,9 +143,7 @@ public final class Rebuild {
     }
     KeptHistory kept = new KeptHistory(found, survey.newest().get(0));
     if (!kept.cutShort().isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "segments_damaged",
+      throw StorageError.SEGMENTS_DAMAGED.error(
           kept.warnings().get(0) + " Run recover with the other sources");
     }
     return kept;
@@ -182,14 +176,11 @@ public final class Rebuild {
         .orElseThrow(
             () ->
                 NamedRecovery.problemOf(sources, JournalSource.NAME)
-                    .orElse(
-                        TallystickException.of(ErrorKind.NOT_FOUND, "journal_missing", ifMissing)));
+                    .orElse(RecoveryError.JOURNAL_MISSING.error(ifMissing)));
   }
 
   private static TallystickException journalDamaged(String why) {
-    return TallystickException.of(
-        ErrorKind.DAMAGED,
-        "journal_damaged",
+    return RecoveryError.JOURNAL_DAMAGED.error(
         "the journal in Cassandra is damaged, and nothing was rebuilt: "
             + why
             + ". Run recover, which compares it with the other sources");

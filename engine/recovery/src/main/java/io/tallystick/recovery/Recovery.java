@@ -1,11 +1,12 @@
 package io.tallystick.recovery;
 
 import com.datastax.oss.driver.api.core.DriverException;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.persistence.childprocess.RunningChild;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.file.DataFolderLock;
+import io.tallystick.recovery.error.RecoveryError;
 import io.tallystick.recovery.options.RecoverOptions;
 import io.tallystick.recovery.report.RecoveryReport;
 import io.tallystick.storage.archive.RestoreSpace;
@@ -109,7 +110,7 @@ public final class Recovery {
       }
       return true;
     } catch (TallystickException problem) {
-      if (!problem.code().equals("data_folder_in_use")) {
+      if (!problem.is(PersistenceError.DATA_FOLDER_IN_USE)) {
         throw problem;
       }
       return false;
@@ -119,9 +120,7 @@ public final class Recovery {
   private NodeFolder usable(NodeFolder folder) {
     if (Stream.of(folder.identity(), folder.segments(), folder.cassandra())
         .noneMatch(Files::exists)) {
-      throw TallystickException.of(
-          ErrorKind.NOT_FOUND,
-          "no_history",
+      throw RecoveryError.NO_HISTORY.error(
           "--other-data " + folder.root() + " is no data folder of a node. Is its disk mounted?");
     }
     DataFolders.requireNoDrill(folder);
@@ -212,9 +211,7 @@ public final class Recovery {
             .or(() -> sources.named(Path.of(name).toAbsolutePath().normalize().toString()))
             .orElseThrow(
                 () ->
-                    TallystickException.of(
-                        ErrorKind.INVALID,
-                        "source_unknown",
+                    RecoveryError.SOURCE_UNKNOWN.error(
                         "--keep-source "
                             + name
                             + " is none of the readable sources: "

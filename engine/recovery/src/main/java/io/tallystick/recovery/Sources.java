@@ -2,7 +2,6 @@ package io.tallystick.recovery;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.CassandraChoice;
 import io.tallystick.config.NodeConfiguration;
@@ -14,6 +13,7 @@ import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.journal.JournalSessions;
 import io.tallystick.persistence.journal.JournalSettings;
 import io.tallystick.protocol.Restores;
+import io.tallystick.recovery.error.RecoveryError;
 import io.tallystick.recovery.options.RestoreOptions;
 import io.tallystick.storage.archive.ArchiveSource;
 import io.tallystick.storage.archive.EpochArchives;
@@ -163,11 +163,8 @@ final class Sources implements AutoCloseable {
   }
 
   static TallystickException unreadable(DriverException problem) {
-    return TallystickException.of(
-        ErrorKind.UNAVAILABLE,
-        "journal_unreadable",
-        "the journal cannot be read: " + problem.getMessage(),
-        problem);
+    return RecoveryError.JOURNAL_UNREADABLE.error(
+        "the journal cannot be read: " + problem.getMessage(), problem);
   }
 
   private JournalSource journalIn(String name, JournalSettings keyspaces) {

@@ -7,6 +7,7 @@ import io.tallystick.batch.BatchHead;
 import io.tallystick.batch.BatchHeader;
 import io.tallystick.batch.SealState;
 import io.tallystick.batch.SealedBatchChecker;
+import io.tallystick.batch.error.BatchError;
 import io.tallystick.batch.verify.BatchFailure;
 import io.tallystick.batch.verify.BatchVerifier;
 import io.tallystick.batch.verify.SealedBatchSource;
@@ -228,7 +229,8 @@ final class Survey {
         stop(
             reading,
             height,
-            new BatchFault(0, 0, "cut_end", "height " + source.statedHeight(), end));
+            new BatchFault(
+                0, 0, BatchError.CUT_END.code(), "height " + source.statedHeight(), end));
       } else {
         reading.batches = Optional.empty();
       }

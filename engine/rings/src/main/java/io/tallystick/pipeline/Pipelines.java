@@ -3,7 +3,6 @@ package io.tallystick.pipeline;
 import com.lmax.disruptor.WaitStrategy;
 import com.lmax.disruptor.YieldingWaitStrategy;
 import io.tallystick.base.DaemonThreads;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchHeader;
 import io.tallystick.ledger.LedgerReads;
@@ -28,6 +27,7 @@ import io.tallystick.pipeline.thread.ParkingWaitStrategy;
 import io.tallystick.pipeline.thread.RingThreads;
 import io.tallystick.pipeline.thread.SleepTime;
 import io.tallystick.settlement.HoldShares;
+import io.tallystick.settlement.SettlementError;
 import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -303,8 +303,7 @@ public final class Pipelines implements AutoCloseable {
         .admission()
         .set(
             Admission.Watcher.RECOVERY,
-            TallystickException.retry(
-                ErrorKind.UNAVAILABLE, "node_stopping", "the node is stopping", 1_000));
+            SettlementError.NODE_STOPPING.retry("the node is stopping", 1_000));
     await(() -> stages.flight.isEmpty() && ingress.queuedBytes() == 0);
     ingress.close();
     stages.flight.failAll("the node stopped", true);

@@ -1,11 +1,13 @@
 package io.tallystick.pipeline;
 
 import io.tallystick.base.Checks;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.ordering.CommittedEntries;
 import io.tallystick.participant.MemberDirectory;
 import io.tallystick.pipeline.commit.CommitSlot;
+import io.tallystick.pipeline.error.RingError;
 import io.tallystick.pipeline.ingress.Admission;
 import io.tallystick.pipeline.ingress.IngressSlot;
 import io.tallystick.pipeline.ingress.LedgerGauge;
@@ -61,9 +63,7 @@ public final class SteppedPipelines {
             failures);
     entries = parts.ordering().committed(parts.recovered().logIndex());
     admission.set(
-        Admission.Watcher.LEADERSHIP,
-        TallystickException.retry(
-            ErrorKind.UNAVAILABLE, "starting", "the node is starting", 1_000));
+        Admission.Watcher.LEADERSHIP, RingError.STARTING.retry("the node is starting", 1_000));
     stages.leadWith(admission, new DutySwitch(), new TakingOver());
   }
 
@@ -82,9 +82,7 @@ public final class SteppedPipelines {
     CompletableFuture<Outcome> reply = new CompletableFuture<>();
     TallystickException refusal = admission.refusal();
     if (refusal == null && waiting.size() >= parts.settings().bodiesWaitingMax()) {
-      refusal =
-          TallystickException.retry(
-              ErrorKind.TOO_MANY, "queue_full", "too many bodies are waiting to be batched", 1_000);
+      refusal = RingError.QUEUE_FULL.retry("too many bodies are waiting to be batched", 1_000);
     }
     if (refusal != null) {
       reply.completeExceptionally(refusal);
@@ -125,7 +123,7 @@ public final class SteppedPipelines {
         stages.batcher.onEvent(waiting.poll(), 0, left == 1);
       }
     } catch (InterruptedException e) {
-      throw TallystickException.of(ErrorKind.INTERNAL, "interrupted", "a step never waits", e);
+      throw CommonError.INTERRUPTED.as(ErrorKind.INTERNAL).error("a step never waits", e);
     }
   }
 
@@ -146,7 +144,7 @@ public final class SteppedPipelines {
     try {
       slot.set(entries.take(0));
     } catch (InterruptedException e) {
-      throw TallystickException.of(ErrorKind.INTERNAL, "interrupted", "a step never waits", e);
+      throw CommonError.INTERRUPTED.as(ErrorKind.INTERNAL).error("a step never waits", e);
     }
     stages.apply.onEvent(slot, applied, true);
     applied++;

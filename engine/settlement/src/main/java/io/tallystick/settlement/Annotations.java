@@ -1,6 +1,5 @@
 package io.tallystick.settlement;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.SideReader;
 import io.tallystick.batch.SideWriter;
@@ -8,6 +7,7 @@ import io.tallystick.ledger.format.SideKind;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.Escrows;
 import io.tallystick.protocol.Notes;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.settlement.Body.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -113,17 +113,14 @@ public record Annotations(List<String> names, List<Value> values) {
   private static byte[] note(SideReader side) {
     byte[] note = side.value();
     if (!Notes.acceptable(note)) {
-      throw TallystickException.field(
-          ErrorKind.INVALID, "note_malformed", "note", null, side.index(), Notes.RULE);
+      throw ProtocolError.NOTE_MALFORMED.field("note", null, side.index(), Notes.RULE);
     }
     return note;
   }
 
   /** The refusal of items that a client must not send. */
   public static TallystickException malformed() {
-    return TallystickException.of(
-        ErrorKind.INVALID,
-        "annotations_malformed",
+    return SettlementError.ANNOTATIONS_MALFORMED.error(
         "After the records only names, notes and 32-byte fulfilments are allowed, in the order of"
             + " their rows.");
   }

@@ -1,6 +1,5 @@
 package io.tallystick.settlement;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchLimits;
 import io.tallystick.batch.SideWriter;
@@ -8,6 +7,7 @@ import io.tallystick.ledger.format.BatchFormat;
 import io.tallystick.ledger.format.SideKind;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.error.ProtocolError;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -56,9 +56,7 @@ public record Body(
     // Names alone never reach the limit, and counting their bytes would slow down every body.
     int bytes = values.isEmpty() ? 0 : sideBytes(names, values, submitter);
     if (bytes > BatchLimits.SIDE_BYTES_MAX) {
-      throw TallystickException.of(
-          ErrorKind.TOO_LARGE,
-          "values_too_large",
+      throw SettlementError.VALUES_TOO_LARGE.error(
           "names, notes and signatures of one body can have at most "
               + BatchLimits.SIDE_BYTES_MAX
               + " bytes, including "
@@ -130,9 +128,7 @@ public record Body(
 
   /** The refusal of something that a member of the group cannot read yet. */
   public static TallystickException upgradeUnfinished(String what) {
-    return TallystickException.retry(
-        ErrorKind.UNAVAILABLE,
-        "upgrade_unfinished",
+    return ProtocolError.UPGRADE_UNFINISHED.retry(
         what
             + " can be stored once all nodes of the group run this release; GET /v1/status lists"
             + " those that do not",

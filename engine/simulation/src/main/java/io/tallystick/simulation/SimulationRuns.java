@@ -1,8 +1,8 @@
 package io.tallystick.simulation;
 
+import io.tallystick.base.CommonError;
 import io.tallystick.base.DaemonThreads;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.simulation.error.SimulationError;
 import io.tallystick.simulation.node.NodeBuild;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,11 +64,9 @@ public final class SimulationRuns {
       return totals;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, "interrupted", "the simulation was interrupted", e);
+      throw CommonError.INTERRUPTED.error("the simulation was interrupted", e);
     } catch (ExecutionException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, "simulation_failed", "the simulation itself failed", e.getCause());
+      throw SimulationError.SIMULATION_FAILED.error("the simulation itself failed", e.getCause());
     } finally {
       workers.shutdownNow();
     }

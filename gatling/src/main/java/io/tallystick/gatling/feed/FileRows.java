@@ -1,7 +1,7 @@
 package io.tallystick.gatling.feed;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.gatling.error.GatlingError;
 import io.tallystick.gatling.ledger.Ledgers;
 import io.tallystick.gatling.ledger.NoServerException;
 import io.tallystick.gatling.transfer.Details;
@@ -287,7 +287,7 @@ public final class FileRows implements Supplier<List<Transfer>> {
   }
 
   private static TallystickException invalid(String problem) {
-    return TallystickException.of(ErrorKind.INVALID, "feed_invalid", problem);
+    return GatlingError.FEED_INVALID.error(problem);
   }
 
   private long whole(Row row, String column, long max) {

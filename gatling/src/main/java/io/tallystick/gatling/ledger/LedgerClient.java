@@ -1,11 +1,13 @@
 package io.tallystick.gatling.ledger;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.Retries;
+import io.tallystick.client.error.ClientError;
 import io.tallystick.gatling.signing.ClientTls;
 import io.tallystick.gatling.signing.RequestSigner;
 import java.io.IOException;
@@ -20,8 +22,8 @@ import java.util.function.Supplier;
 final class LedgerClient {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final long RETRY_FOR_MS = 15_000;
-  private static final Set<String> NO_CONNECTION =
-      Set.of("unreachable", "connection_broken", "tls_not_trusted");
+  private static final Set<ErrorCode> NO_CONNECTION =
+      Set.of(ClientError.UNREACHABLE, ClientError.CONNECTION_BROKEN, ClientError.TLS_NOT_TRUSTED);
 
   private final ApiClient api;
 
@@ -90,12 +92,12 @@ final class LedgerClient {
   }
 
   private static boolean isNoConnection(TallystickException failure) {
-    return NO_CONNECTION.contains(failure.code()) || failure.getCause() instanceof IOException;
+    return failure.isAnyOf(NO_CONNECTION) || failure.getCause() instanceof IOException;
   }
 
   private static NoServerException noServer(TallystickException failure) {
     String remedy =
-        failure.code().equals("unreachable") || !failure.getMessage().contains("https:")
+        failure.is(ClientError.UNREACHABLE) || !failure.getMessage().contains("https:")
             ? "Check the address, and that the node is running."
             : "--tls DIR takes the server's ca.crt, and tls.crt and tls.key if it requires a client"
                 + " certificate.";

@@ -3,6 +3,7 @@ package io.tallystick.load.compare;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Launcher;
+import io.tallystick.load.error.LoadError;
 import io.tallystick.load.process.Required;
 import io.tallystick.load.process.RunFiles;
 import io.tallystick.load.process.RunFolder;
@@ -65,7 +66,7 @@ public final class CompareCommand extends Tool {
       return measure(seed, checkout, folder);
     } catch (TallystickException e) {
       report(e);
-      return e.code().equals(PeerCheck.FAILED) ? CHECK_FAILED : RUN_FAILED;
+      return e.is(LoadError.CHECK_FAILED) ? CHECK_FAILED : RUN_FAILED;
     } catch (IOException e) {
       err().println("a run failed: " + e.getMessage());
       return RUN_FAILED;
@@ -111,7 +112,7 @@ public final class CompareCommand extends Tool {
       Path program = Path.of(tigerBeetle).toAbsolutePath();
       Required.that(
           Files.isExecutable(program),
-          "tigerbeetle_missing",
+          LoadError.TIGERBEETLE_MISSING,
           TigerBeetlePeer.VARIABLE + " names " + program + ", which is not an executable file");
       peers.put(
           Peer.TIGERBEETLE,

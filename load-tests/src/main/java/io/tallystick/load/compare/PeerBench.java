@@ -15,8 +15,8 @@ final class PeerBench {
   /** Starts a database on new files, applies the load, checks its contents, and removes it. */
   interface Measurement {
     /**
-     * @throws io.tallystick.base.TallystickException {@link PeerCheck#FAILED} if its contents
-     *     differ from what it acknowledged
+     * @throws io.tallystick.base.TallystickException {@code check_failed} if its contents differ
+     *     from what it acknowledged
      */
     PeerRun measure(Workload workload, int repetition) throws IOException;
 

@@ -1,21 +1,16 @@
 package io.tallystick.load.compare;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.load.error.LoadError;
 
 /** Checks that a database contains what it acknowledged. */
 final class PeerCheck {
-  /** Error code if the contents differ. */
-  static final String FAILED = "check_failed";
 
   private PeerCheck() {}
 
-  /** Fails with {@link #FAILED} unless both values are equal. */
+  /** Fails with {@code check_failed} unless both values are equal. */
   static void same(Peer peer, String what, String found, String expected) {
     if (!found.equals(expected)) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          FAILED,
+      throw LoadError.CHECK_FAILED.error(
           peer.title() + ": " + what + " is " + found + ", but should be " + expected);
     }
   }

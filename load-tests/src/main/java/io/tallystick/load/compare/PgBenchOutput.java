@@ -1,6 +1,6 @@
 package io.tallystick.load.compare;
 
-import io.tallystick.load.process.Required;
+import io.tallystick.load.error.LoadError;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -33,7 +33,7 @@ record PgBenchOutput(long transactions, long failed, double perSecond) {
   private static String found(Pattern pattern, String text) {
     Matcher matcher = pattern.matcher(text);
     if (!matcher.find()) {
-      throw Required.failed("pgbench_not_understood", "pgbench printed: " + text);
+      throw LoadError.PGBENCH_NOT_UNDERSTOOD.error("pgbench printed: " + text);
     }
     return matcher.group(1);
   }

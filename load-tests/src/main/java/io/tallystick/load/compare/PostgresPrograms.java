@@ -1,7 +1,7 @@
 package io.tallystick.load.compare;
 
+import io.tallystick.load.error.LoadError;
 import io.tallystick.load.process.Programs;
-import io.tallystick.load.process.Required;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,8 +43,7 @@ record PostgresPrograms(Path bin, String user) {
     return find(DEBIAN)
         .orElseThrow(
             () ->
-                Required.failed(
-                    "postgresql_missing",
+                LoadError.POSTGRESQL_MISSING.error(
                     "no PostgreSQL under " + DEBIAN + ": apt-get install postgresql"));
   }
 

@@ -1,6 +1,7 @@
 package io.tallystick.load.compare;
 
 import io.tallystick.base.process.Waiting;
+import io.tallystick.load.error.LoadError;
 import io.tallystick.load.process.Programs;
 import io.tallystick.load.process.Required;
 import io.tallystick.persistence.file.FileTree;
@@ -78,7 +79,7 @@ final class PostgresServer implements AutoCloseable {
     Path sockets = Files.createTempDirectory("pg");
     Required.that(
         sockets.toString().length() <= SOCKET_FOLDER_CHARS_MAX,
-        "path_too_long",
+        LoadError.PATH_TOO_LONG,
         "a socket cannot be in " + sockets);
     programs.makeFolder(sockets);
     Files.writeString(
@@ -105,7 +106,7 @@ final class PostgresServer implements AutoCloseable {
             && process.isAlive();
     if (!ready) {
       kill();
-      throw Required.failed("postgresql_not_ready", "PostgreSQL did not start; see " + log);
+      throw LoadError.POSTGRESQL_NOT_READY.error("PostgreSQL did not start; see " + log);
     }
   }
 

@@ -11,6 +11,7 @@ import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.config.tls.ClientTls;
 import io.tallystick.load.driver.DriverFigures;
+import io.tallystick.load.error.LoadError;
 import io.tallystick.load.process.GroupCertificates;
 import io.tallystick.load.process.GroupPlan;
 import io.tallystick.load.process.Network;
@@ -72,7 +73,9 @@ final class TallystickPeer implements PeerBench.Measurement {
     Path output = folder.resolve(workload.word() + "-" + repetition + ".log");
     try (NodeProcess node = NodeProcess.start(command, data, 0, output, List.of()).requireReady()) {
       Required.that(
-          ProcFs.cassandraOf(node.pid()).isPresent(), "no_journal", "the node has no Cassandra");
+          ProcFs.cassandraOf(node.pid()).isPresent(),
+          LoadError.NO_JOURNAL,
+          "the node has no Cassandra");
       JsonNode figures = drive(workload, repetition, node.url(), node.pid(), List.of());
       try (LedgerClient client = LedgerClient.connect(ClientOptions.of(node.url()))) {
         check(client.api(), workload, figures, 0);

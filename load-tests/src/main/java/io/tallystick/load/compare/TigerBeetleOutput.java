@@ -1,6 +1,6 @@
 package io.tallystick.load.compare;
 
-import io.tallystick.load.process.Required;
+import io.tallystick.load.error.LoadError;
 import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,7 +18,7 @@ record TigerBeetleOutput(double perSecond, double p50Ms, double p99Ms) {
   static TigerBeetleOutput of(String text) {
     Matcher accepted = ACCEPTED.matcher(text);
     if (!accepted.find()) {
-      throw Required.failed("tigerbeetle_not_understood", "tigerbeetle printed: " + text);
+      throw LoadError.TIGERBEETLE_NOT_UNDERSTOOD.error("tigerbeetle printed: " + text);
     }
     return new TigerBeetleOutput(
         Double.parseDouble(accepted.group(1)),

@@ -6,6 +6,7 @@ import io.tallystick.client.LedgerClient;
 import io.tallystick.client.RowResult;
 import io.tallystick.client.Submission;
 import io.tallystick.client.Transfer;
+import io.tallystick.load.error.LoadError;
 import io.tallystick.protocol.signature.RequestSigner;
 import java.net.URI;
 import java.time.Duration;
@@ -137,7 +138,7 @@ final class ClientLoop implements Runnable {
       stats.problem(
           call.failure().getCause() instanceof TallystickException known
               ? known.code()
-              : "client_failed");
+              : LoadError.CLIENT_FAILED.code());
       stats.unanswered(startNanos, startNanos, call.doneNanos(), 1);
       return;
     }

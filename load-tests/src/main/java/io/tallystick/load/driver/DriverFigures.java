@@ -2,6 +2,7 @@ package io.tallystick.load.driver;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.tallystick.load.error.LoadError;
 import io.tallystick.load.process.Required;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -33,7 +34,9 @@ public final class DriverFigures {
         new DriverCommand()
             .execute(new PrintWriter(figures), new PrintWriter(told), words.toArray(new String[0]));
     Required.that(
-        exit == 0, "load_failed", "the load driver ended with " + exit + ": " + told + more);
+        exit == 0,
+        LoadError.LOAD_FAILED,
+        "the load driver ended with " + exit + ": " + told + more);
     return MAPPER.readTree(figures.toString());
   }
 
@@ -47,7 +50,7 @@ public final class DriverFigures {
     JsonNode figures = of(options, more);
     Required.that(
         figures.path("refused").isEmpty() && figures.path("transfers_per_s").asDouble() > 0,
-        "load_refused",
+        LoadError.LOAD_REFUSED,
         "not every transfer was created: " + figures.path("refused") + more);
     return figures;
   }

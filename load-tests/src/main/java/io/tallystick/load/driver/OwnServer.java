@@ -1,10 +1,9 @@
 package io.tallystick.load.driver;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Launcher;
 import io.tallystick.base.process.NodeProcess;
 import io.tallystick.config.tls.ClientTls;
+import io.tallystick.load.error.LoadError;
 import io.tallystick.load.process.GroupCertificates;
 import io.tallystick.load.process.GroupPlan;
 import io.tallystick.load.process.Network;
@@ -45,7 +44,7 @@ final class OwnServer implements AutoCloseable {
     this.folder = folder;
     String problem = RunFolder.problem(folder);
     if (problem != null) {
-      throw TallystickException.of(ErrorKind.UNPROCESSABLE, "folder_exists", problem);
+      throw LoadError.FOLDER_EXISTS.error(problem);
     }
     files = RunFiles.of(folder);
   }

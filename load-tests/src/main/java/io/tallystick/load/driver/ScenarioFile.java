@@ -3,10 +3,10 @@ package io.tallystick.load.driver;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.load.driver.Scenario.Encoding;
 import io.tallystick.load.driver.Scenario.Shape;
+import io.tallystick.load.error.LoadError;
 import io.tallystick.settlement.Body;
 import java.io.File;
 import java.util.Arrays;
@@ -92,9 +92,7 @@ public final class ScenarioFile {
     }
     File file = new File(nameOrFile);
     if (!nameOrFile.endsWith(SUFFIX) || !file.isFile()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "scenario_unknown",
+      throw LoadError.SCENARIO_UNKNOWN.error(
           "no scenario is named "
               + nameOrFile
               + ", and no such file ends in .conf; there are "
@@ -218,7 +216,6 @@ public final class ScenarioFile {
   }
 
   private static TallystickException wrong(String where, String problem) {
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE, "scenario_wrong", "scenario " + where + ": " + problem);
+    return LoadError.SCENARIO_WRONG.error("scenario " + where + ": " + problem);
   }
 }

@@ -3,6 +3,7 @@ package io.tallystick.load.driver;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.account.error.AccountError;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Waiting;
@@ -12,7 +13,7 @@ import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.NewAccount;
 import io.tallystick.client.Retries;
 import io.tallystick.client.RowResult;
-import io.tallystick.load.process.Required;
+import io.tallystick.load.error.LoadError;
 import io.tallystick.protocol.signature.RequestSigner;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -100,7 +101,7 @@ final class Setup {
         .filter(known -> known.code().equals(code))
         .map(LedgerInfo::number)
         .findFirst()
-        .orElseThrow(() -> Required.failed("ledger_missing", "/v1/ledgers does not show " + code));
+        .orElseThrow(() -> LoadError.LEDGER_MISSING.error("/v1/ledgers does not show " + code));
   }
 
   private void accounts() {
@@ -153,7 +154,7 @@ final class Setup {
       retries.run(() -> client.api().post("/v1/accounts/" + account + "/policy", policy));
     } catch (TallystickException refused) {
       // An earlier run or another generator has set it.
-      if (!refused.code().equals("version_conflict")) {
+      if (!refused.is(AccountError.VERSION_CONFLICT)) {
         throw refused;
       }
     }
@@ -161,8 +162,9 @@ final class Setup {
 
   private static void accept(String result, String what) {
     if (!result.equals("created") && !result.equals("exists")) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE, "setup_refused", "creating " + what + ": " + result);
+      throw LoadError.SETUP_REFUSED
+          .as(ErrorKind.UNPROCESSABLE)
+          .error("creating " + what + ": " + result);
     }
   }
 }

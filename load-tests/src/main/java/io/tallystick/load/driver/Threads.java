@@ -1,7 +1,6 @@
 package io.tallystick.load.driver;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.base.CommonError;
 
 /** Waiting for threads without checked exceptions. */
 final class Threads {
@@ -13,7 +12,7 @@ final class Threads {
         thread.join();
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        throw TallystickException.of(ErrorKind.UNAVAILABLE, "interrupted", "interrupted", e);
+        throw CommonError.INTERRUPTED.error("interrupted", e);
       }
     }
   }

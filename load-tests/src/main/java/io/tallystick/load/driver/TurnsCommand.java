@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.tallystick.base.TallystickException;
+import io.tallystick.load.error.LoadError;
 import io.tallystick.load.process.Required;
 import io.tallystick.load.process.RunFolder;
 import io.tallystick.load.process.Tool;
@@ -163,7 +164,8 @@ public final class TurnsCommand extends Tool {
         new Run(options, server.target(options.temporary.spread), new Interruption(), progress())) {
       RunReport report = run.report(seed++);
       List<String> problems = report.problems();
-      Required.that(problems.isEmpty(), "turn_failed", name + ": " + String.join("; ", problems));
+      Required.that(
+          problems.isEmpty(), LoadError.TURN_FAILED, name + ": " + String.join("; ", problems));
       JsonNode figures = report.json();
       say(
           "%-20s %,10.0f transfers/s  p50 %s  p99 %s  HTTP %s",

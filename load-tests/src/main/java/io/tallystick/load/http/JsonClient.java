@@ -3,7 +3,7 @@ package io.tallystick.load.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.tallystick.load.process.Required;
+import io.tallystick.load.error.LoadError;
 import io.tallystick.load.process.Sleep;
 import io.tallystick.protocol.signature.RequestSigner;
 import java.io.IOException;
@@ -99,8 +99,7 @@ public final class JsonClient implements AutoCloseable {
       answer = get(path);
     }
     if (!answer.ok()) {
-      throw Required.failed(
-          "unexpected_status",
+      throw LoadError.UNEXPECTED_STATUS.error(
           "GET " + path + " answered " + answer.status() + " " + answer.body());
     }
     return answer.body();

@@ -1,7 +1,7 @@
 package io.tallystick.load.http;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.load.error.LoadError;
 import java.io.EOFException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -312,6 +312,6 @@ public final class ResponseParser {
   }
 
   private static TallystickException malformed(String what) {
-    return TallystickException.of(ErrorKind.INVALID, "http_response_malformed", what);
+    return LoadError.HTTP_RESPONSE_MALFORMED.error(what);
   }
 }

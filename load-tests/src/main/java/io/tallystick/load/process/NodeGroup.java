@@ -17,6 +17,8 @@ import io.tallystick.client.ApiClient;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.config.tls.ClientTls;
+import io.tallystick.load.error.LoadError;
+import io.tallystick.settlement.SettlementError;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -128,7 +130,7 @@ public final class NodeGroup implements AutoCloseable {
       plan.numbers().forEach(group::launch);
       Required.that(
           group.awaitHealthy(START_MS_MAX),
-          "group_not_ready",
+          LoadError.GROUP_NOT_READY,
           "not all nodes became ready: " + group.describe());
       return group;
     } catch (RuntimeException failed) {
@@ -229,8 +231,8 @@ public final class NodeGroup implements AutoCloseable {
   public int awaitLeader() {
     int[] found = {0};
     if (!Waiting.until(() -> (found[0] = leader()) != 0, LEADER_MS_MAX)) {
-      throw Required.failed(
-          "no_leader", "no node led within " + LEADER_MS_MAX + " ms: " + describe());
+      throw SettlementError.NO_LEADER.error(
+          "no node led within " + LEADER_MS_MAX + " ms: " + describe());
     }
     return found[0];
   }

@@ -1,6 +1,7 @@
 package io.tallystick.load.process;
 
 import io.tallystick.base.process.Waiting;
+import io.tallystick.load.error.LoadError;
 import io.tallystick.persistence.childprocess.CassandraChild;
 import io.tallystick.persistence.childprocess.CassandraChildSettings;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ public final class SharedCassandra implements AutoCloseable {
   /** Waits until it responds after a kill. */
   public void awaitUp(long timeoutMs) {
     boolean up = Waiting.until(() -> child.isAlive() && child.trouble().isEmpty(), timeoutMs);
-    Required.that(up, "cassandra_not_up", "The Cassandra " + child.trouble());
+    Required.that(up, LoadError.CASSANDRA_NOT_UP, "The Cassandra " + child.trouble());
   }
 
   @Override

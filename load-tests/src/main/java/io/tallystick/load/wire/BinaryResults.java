@@ -1,8 +1,7 @@
 package io.tallystick.load.wire;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
-import io.tallystick.base.TallystickException;
+import io.tallystick.load.error.LoadError;
 
 /**
  * The binary answer to a bulk request: one entry of 16 bytes for each row that is not {@code
@@ -18,8 +17,7 @@ public final class BinaryResults {
   /** How many entries a body of {@code bodyBytes} holds. */
   public static int entries(int bodyBytes) {
     if (bodyBytes % ENTRY_BYTES != 0) {
-      throw TallystickException.of(
-          ErrorKind.INVALID, "results_malformed", "an answer of " + bodyBytes + " bytes");
+      throw LoadError.RESULTS_MALFORMED.error("an answer of " + bodyBytes + " bytes");
     }
     return bodyBytes / ENTRY_BYTES;
   }

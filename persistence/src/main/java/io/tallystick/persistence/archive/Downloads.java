@@ -1,7 +1,7 @@
 package io.tallystick.persistence.archive;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.segment.BatchStoreSettings;
 import java.util.List;
 import java.util.Optional;
@@ -62,9 +62,7 @@ final class Downloads implements PackStore {
     for (long number = 1; number <= newest; number++) {
       Optional<WholePack> pack = verified(number, packs.read(number));
       if (pack.isEmpty()) {
-        throw TallystickException.of(
-            ErrorKind.DAMAGED,
-            "archive_damaged",
+        throw PersistenceError.ARCHIVE_DAMAGED.error(
             "The pack %s is missing or damaged. The last good height is %d, and nothing was restored."
                     .formatted(place(number), height)
                 + " Take that pack from another copy of the archive, or use --until");

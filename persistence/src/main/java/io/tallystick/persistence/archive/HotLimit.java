@@ -1,8 +1,7 @@
 package io.tallystick.persistence.archive;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.persistence.segment.Damage;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.segment.FixedSegments;
 import io.tallystick.persistence.segment.StoreEnd;
 import io.tallystick.persistence.segment.StoreFamilies;
@@ -79,9 +78,7 @@ public final class HotLimit {
       archive.read(family, first, count, archived, 0);
       int at = Arrays.mismatch(local, 0, count * entryBytes, archived, 0, count * entryBytes);
       if (at >= 0) {
-        throw TallystickException.of(
-            ErrorKind.DAMAGED,
-            Damage.CODE,
+        throw PersistenceError.SEGMENT_DAMAGED.error(
             segments.fileOf(first)
                 + " differs from the archive at byte "
                 + (segments.positionOf(first) + at)

@@ -1,7 +1,7 @@
 package io.tallystick.persistence.archive;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.file.ChecksummedFile;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.file.StorageFailure;
@@ -109,9 +109,7 @@ public final class KnownArchive {
           "it has no packs, but this node had an archive" + where + REMEDY + folder.address());
     }
     if (!isSame.orElse(true)) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          PackStore.DIFFERS,
+      throw PersistenceError.ARCHIVE_DIFFERS.error(
           folder.address() + " is not the archive that this node had" + where + REMEDY + "DIR");
     }
   }

@@ -1,8 +1,8 @@
 package io.tallystick.persistence.archive;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.segment.BatchStoreSettings;
 import io.tallystick.persistence.segment.StoreEnd;
 import java.nio.BufferUnderflowException;
@@ -13,10 +13,10 @@ import java.util.Optional;
 
 /**
  * Reads one pack: single blocks, each verified by its checksum, or the whole file, verified by its
- * digest. Thread-safe. All damage is a {@link TallystickException} with the code {@value #DAMAGED}.
+ * digest. Thread-safe. All damage is a {@link TallystickException} with the code {@code
+ * pack_damaged}.
  */
 public final class Pack {
-  public static final String DAMAGED = "pack_damaged";
 
   /** Limit of a pack's file, in bytes. */
   public static final int FILE_BYTES_MAX = 512 << 20;
@@ -176,7 +176,6 @@ public final class Pack {
   }
 
   public static TallystickException damaged(String place, String how) {
-    return TallystickException.of(
-        ErrorKind.DAMAGED, DAMAGED, "The pack " + place + " is damaged: " + how);
+    return PersistenceError.PACK_DAMAGED.error("The pack " + place + " is damaged: " + how);
   }
 }

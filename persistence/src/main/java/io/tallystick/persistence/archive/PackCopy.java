@@ -1,7 +1,7 @@
 package io.tallystick.persistence.archive;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.segment.BatchStoreSettings;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -120,9 +120,7 @@ public final class PackCopy {
   }
 
   private TallystickException differs(String how) {
-    return TallystickException.of(
-        ErrorKind.DAMAGED,
-        PackStore.DIFFERS,
+    return PersistenceError.ARCHIVE_DIFFERS.error(
         "The copy "
             + copy.address()
             + " belongs to another archive: "

@@ -1,7 +1,6 @@
 package io.tallystick.persistence.archive;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.base.CommonError;
 import io.tallystick.persistence.file.Checksum;
 import io.tallystick.persistence.segment.BatchStoreSettings;
 import io.tallystick.persistence.segment.FamilySettings;
@@ -67,7 +66,7 @@ public record PackHead(
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw TallystickException.of(ErrorKind.INTERNAL, "digest_missing", "no SHA-256 here", e);
+      throw CommonError.DIGEST_MISSING.error("no SHA-256 here", e);
     }
   }
 

@@ -1,7 +1,7 @@
 package io.tallystick.persistence.archive;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.segment.BatchStoreSettings;
 import io.tallystick.persistence.segment.StoreEnd;
 import io.tallystick.persistence.segment.StoreFamilies;
@@ -116,9 +116,7 @@ public final class PackRepair {
       return;
     }
     if (store.hasColdFiles()) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "archive_required",
+      throw PersistenceError.ARCHIVE_REQUIRED.error(
           "Old batches of this node are only in its former archive, so it cannot begin a new one."
               + " Put that archive or a download of its copy in "
               + folder.address());

@@ -3,6 +3,7 @@ package io.tallystick.persistence.archive;
 import io.tallystick.base.Checks;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.segment.BatchStoreSettings;
 import io.tallystick.persistence.segment.CopiedBatches;
 import io.tallystick.persistence.segment.FamilyReader;
@@ -140,9 +141,7 @@ public final class PackSequence implements FamilyReader {
     String place = store.place(packNumber);
     byte[] bytes =
         found.orElseThrow(
-            () ->
-                TallystickException.of(
-                    ErrorKind.DAMAGED, "pack_missing", "The pack " + place + " is missing"));
+            () -> PersistenceError.PACK_MISSING.error("The pack " + place + " is missing"));
     return Pack.whole(settings, packNumber, place, bytes);
   }
 

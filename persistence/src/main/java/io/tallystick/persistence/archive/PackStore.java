@@ -1,7 +1,7 @@
 package io.tallystick.persistence.archive;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -12,12 +12,10 @@ import java.util.regex.Pattern;
 /**
  * A place with packs: an archive's folder, or its copy. A pack's name is {@code
  * packs/GGGGGGGG/NNNNNNNNNNNN.pack}, where N is its number and G that number without its last four
- * digits, so that no folder has more than 10,000. Methods fail with UNAVAILABLE ({@value
- * #UNAVAILABLE}) if the place cannot be reached.
+ * digits, so that no folder has more than 10,000. Methods fail with UNAVAILABLE ({@code
+ * archive_unavailable}) if the place cannot be reached.
  */
 public interface PackStore extends AutoCloseable {
-  String UNAVAILABLE = "archive_unavailable";
-  String DIFFERS = "archive_differs";
 
   /** The folder of all packs. */
   String PACKS = "packs";
@@ -85,18 +83,13 @@ public interface PackStore extends AutoCloseable {
   }
 
   static TallystickException unavailable(String address, String why) {
-    return TallystickException.retry(
-        ErrorKind.UNAVAILABLE,
-        UNAVAILABLE,
-        "The archive " + address + " is unavailable: " + why,
-        5_000);
+    return PersistenceError.ARCHIVE_UNAVAILABLE.retry(
+        "The archive " + address + " is unavailable: " + why, 5_000);
   }
 
   /** The error if an archive and its writer have different histories. */
   static TallystickException differs(String address, String how) {
-    return TallystickException.of(
-        ErrorKind.DAMAGED,
-        DIFFERS,
+    return PersistenceError.ARCHIVE_DIFFERS.error(
         "The archive "
             + address
             + " has another history: "

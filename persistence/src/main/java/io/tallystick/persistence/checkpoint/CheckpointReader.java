@@ -1,7 +1,7 @@
 package io.tallystick.persistence.checkpoint;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.file.Checksum;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.file.FileReads;
@@ -109,9 +109,7 @@ public final class CheckpointReader implements AutoCloseable {
   }
 
   private static TallystickException damaged(Path file, long from, long bytes, String what) {
-    return TallystickException.of(
-        ErrorKind.DAMAGED,
-        "checkpoint_damaged",
+    return PersistenceError.CHECKPOINT_DAMAGED.error(
         "The checkpoint "
             + file
             + " is damaged: "
@@ -139,8 +137,7 @@ public final class CheckpointReader implements AutoCloseable {
   public byte[] blob(String name) {
     byte[] bytes = blobs.get(name);
     if (bytes == null) {
-      throw TallystickException.of(
-          ErrorKind.NOT_FOUND, "blob_not_found", file + " has no blob " + name);
+      throw PersistenceError.BLOB_NOT_FOUND.error(file + " has no blob " + name);
     }
     return bytes.clone();
   }

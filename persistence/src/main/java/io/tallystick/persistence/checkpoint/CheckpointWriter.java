@@ -1,8 +1,8 @@
 package io.tallystick.persistence.checkpoint;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.file.AppendedFile;
 import io.tallystick.persistence.file.ChannelWriter;
 import io.tallystick.persistence.file.FileAccess;
@@ -174,9 +174,7 @@ public final class CheckpointWriter implements AutoCloseable {
       try {
         return filled.take();
       } catch (InterruptedException e) {
-        failure =
-            TallystickException.of(
-                ErrorKind.INTERNAL, "write_interrupted", "Writing " + file + " was interrupted");
+        failure = PersistenceError.WRITE_INTERRUPTED.error("Writing " + file + " was interrupted");
       }
     }
   }

@@ -1,9 +1,9 @@
 package io.tallystick.persistence.childprocess;
 
 import io.tallystick.base.DaemonThreads;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.CassandraJava;
+import io.tallystick.persistence.error.PersistenceError;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -120,11 +120,8 @@ public final class CassandraChild implements AutoCloseable {
     }
     return e instanceof TallystickException known
         ? known
-        : TallystickException.of(
-            ErrorKind.UNAVAILABLE,
-            "cassandra_start_failed",
-            "The Cassandra child in " + folder.root() + " did not start: " + e,
-            e);
+        : PersistenceError.CASSANDRA_START_FAILED.error(
+            "The Cassandra child in " + folder.root() + " did not start: " + e, e);
   }
 
   private static void endOrphan(ChildFolder folder, StartProgress progress) {
@@ -145,7 +142,7 @@ public final class CassandraChild implements AutoCloseable {
         ports.write(folder.run("ports.properties"));
         return;
       } catch (TallystickException e) {
-        if (!e.code().equals(StartFailure.PORT_IN_USE) || attempt == PORT_TRIES_MAX) {
+        if (!e.is(PersistenceError.CASSANDRA_PORT_IN_USE) || attempt == PORT_TRIES_MAX) {
           throw e;
         }
         LOG.info("A port was taken in the meantime; trying others");
@@ -230,8 +227,7 @@ public final class CassandraChild implements AutoCloseable {
    */
   public InetSocketAddress contactPoint() {
     if (up.getCount() > 0) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, "cassandra_unreachable", "The Cassandra child " + trouble);
+      throw PersistenceError.CASSANDRA_UNREACHABLE.error("The Cassandra child " + trouble);
     }
     return new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.nativePort());
   }
@@ -293,11 +289,8 @@ public final class CassandraChild implements AutoCloseable {
       OrphanProcess.find(root.resolve("run/child.properties"), root).ifPresent(OrphanProcess::end);
       ChildFolder.removeTree(root);
     } catch (IOException e) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "cassandra_folder_unusable",
-          "The folder " + root + " cannot be removed: " + e,
-          e);
+      throw PersistenceError.CASSANDRA_FOLDER_UNUSABLE.error(
+          "The folder " + root + " cannot be removed: " + e, e);
     }
   }
 }

@@ -1,7 +1,6 @@
 package io.tallystick.persistence.childprocess;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
@@ -36,9 +35,7 @@ public final class CassandraJars {
         return jars;
       }
     }
-    throw TallystickException.of(
-        ErrorKind.UNAVAILABLE,
-        "cassandra_jars_missing",
+    throw PersistenceError.CASSANDRA_JARS_MISSING.error(
         "No folder with "
             + SERVER
             + "*.jar among "

@@ -2,6 +2,7 @@ package io.tallystick.persistence.childprocess;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -56,20 +57,15 @@ final class ChildFolder implements AutoCloseable {
         throw e;
       }
     } catch (IOException e) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "cassandra_folder_unusable",
-          "The folder " + root + " cannot be written: " + e,
-          e);
+      throw PersistenceError.CASSANDRA_FOLDER_UNUSABLE.error(
+          "The folder " + root + " cannot be written: " + e, e);
     }
   }
 
   private static FileChannel lock(Path root) throws IOException {
     FileChannel channel = tryLock(root.resolve("lock"));
     if (channel == null) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "cassandra_folder_in_use",
+      throw PersistenceError.CASSANDRA_FOLDER_IN_USE.error(
           "Another node uses " + root + "; choose another folder with --data");
     }
     return channel;
@@ -97,9 +93,7 @@ final class ChildFolder implements AutoCloseable {
     }
     try (Stream<Path> entries = Files.list(root)) {
       if (entries.findAny().isPresent()) {
-        throw TallystickException.of(
-            ErrorKind.UNAVAILABLE,
-            "cassandra_folder_foreign",
+        throw PersistenceError.CASSANDRA_FOLDER_FOREIGN.error(
             root + " contains files that no Cassandra child wrote; choose an empty folder");
       }
     }
@@ -110,9 +104,7 @@ final class ChildFolder implements AutoCloseable {
     if (Files.exists(version)) {
       String found = Files.readString(version).strip();
       if (!found.equals(VERSION)) {
-        throw TallystickException.of(
-            ErrorKind.UNAVAILABLE,
-            "cassandra_folder_version",
+        throw PersistenceError.CASSANDRA_FOLDER_VERSION.error(
             root
                 + " was written by Cassandra "
                 + found
@@ -138,9 +130,7 @@ final class ChildFolder implements AutoCloseable {
   void checkSpace() throws IOException {
     long free = Files.getFileStore(root).getUsableSpace();
     if (free < FREE_BYTES_MIN) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "disk_full",
+      throw PersistenceError.DISK_FULL.error(
           "Only "
               + free
               + " bytes are free on the disk of "
@@ -180,8 +170,9 @@ final class ChildFolder implements AutoCloseable {
     try {
       lockChannel.close();
     } catch (IOException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, "cassandra_folder_unusable", "Closing the lock of " + root, e);
+      throw PersistenceError.CASSANDRA_FOLDER_UNUSABLE
+          .as(ErrorKind.INTERNAL)
+          .error("Closing the lock of " + root, e);
     }
   }
 

@@ -1,8 +1,8 @@
 package io.tallystick.persistence.childprocess;
 
 import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.base.WholeFile;
+import io.tallystick.persistence.error.PersistenceError;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,8 +43,9 @@ final class ChildMainJar {
     try (InputStream type = ChildMain.class.getClassLoader().getResourceAsStream(ENTRY);
         JarOutputStream jar = new JarOutputStream(out)) {
       if (type == null) {
-        throw TallystickException.of(
-            ErrorKind.INTERNAL, "cassandra_start_failed", "Class file not found: " + ENTRY);
+        throw PersistenceError.CASSANDRA_START_FAILED
+            .as(ErrorKind.INTERNAL)
+            .error("Class file not found: " + ENTRY);
       }
       ZipEntry entry = new JarEntry(ENTRY);
       entry.setLastModifiedTime(FileTime.fromMillis(0));

@@ -1,7 +1,7 @@
 package io.tallystick.persistence.childprocess;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -58,9 +58,7 @@ record ChildPorts(int nativePort, int storagePort) {
   }
 
   private static TallystickException inUse(int port, String what) {
-    return TallystickException.of(
-        ErrorKind.UNAVAILABLE,
-        "cassandra_port_in_use",
+    return PersistenceError.CASSANDRA_PORT_IN_USE.error(
         "The " + what + " port " + port + " of the Cassandra child is in use by another process");
   }
 

@@ -1,7 +1,6 @@
 package io.tallystick.persistence.childprocess;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -79,9 +78,7 @@ final class OrphanProcess {
     if (!ended(orphan)) {
       orphan.destroyForcibly();
       if (!ended(orphan)) {
-        throw TallystickException.of(
-            ErrorKind.UNAVAILABLE,
-            "cassandra_orphan",
+        throw PersistenceError.CASSANDRA_ORPHAN.error(
             "Process "
                 + orphan.pid()
                 + ", a Cassandra left behind by an earlier node, does not end");

@@ -1,8 +1,7 @@
 package io.tallystick.persistence.entity;
 
 import akka.serialization.SerializerWithStringManifest;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 
 /**
  * Stores the bytes of events and snapshots unchanged. Identifier and manifest are stored with each
@@ -40,9 +39,7 @@ public final class EntityEventSerializer extends SerializerWithStringManifest {
     return switch (manifest) {
       case MANIFEST -> new EntityEvent(bytes);
       case SNAPSHOT_MANIFEST -> new EntityState(bytes);
-      default ->
-          throw TallystickException.of(
-              ErrorKind.DAMAGED, "journal_foreign_event", "Unknown manifest " + manifest);
+      default -> throw PersistenceError.JOURNAL_FOREIGN_EVENT.error("Unknown manifest " + manifest);
     };
   }
 }

@@ -12,8 +12,8 @@ import akka.stream.alpakka.cassandra.javadsl.CassandraSession;
 import akka.stream.alpakka.cassandra.javadsl.CassandraSessionRegistry;
 import com.datastax.oss.driver.api.core.CqlSession;
 import io.tallystick.base.DaemonThreads;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.journal.JournalConfig;
 import io.tallystick.persistence.journal.JournalSchema;
 import io.tallystick.persistence.journal.JournalSessions;
@@ -347,13 +347,11 @@ public final class EntityHost implements AutoCloseable {
   }
 
   private static TallystickException unavailable(Throwable cause) {
-    return cause instanceof TallystickException known && known.code().equals("policy_unavailable")
+    return cause instanceof TallystickException known
+            && known.is(PersistenceError.POLICY_UNAVAILABLE)
         ? known
-        : TallystickException.retry(
-            ErrorKind.UNAVAILABLE,
-            "policy_unavailable",
-            "the journal of policies is not reachable: " + cause.getMessage(),
-            RETRY_AFTER_MS);
+        : PersistenceError.POLICY_UNAVAILABLE.retry(
+            "the journal of policies is not reachable: " + cause.getMessage(), RETRY_AFTER_MS);
   }
 
   @Override

@@ -1,8 +1,8 @@
 package io.tallystick.persistence.file;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -32,8 +32,7 @@ public final class ChecksummedFile {
   /** Replaces the file's payload; durable on return. */
   public static void write(FileAccess files, Path file, byte[] payload) {
     if (payload.length > PAYLOAD_BYTES_MAX) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, "payload_too_large", file + ": " + payload.length + " bytes");
+      throw PersistenceError.PAYLOAD_TOO_LARGE.error(file + ": " + payload.length + " bytes");
     }
     byte[] bytes = encode(payload);
     Path beside = file.resolveSibling(file.getFileName() + ".tmp");
@@ -103,7 +102,6 @@ public final class ChecksummedFile {
   }
 
   private static TallystickException damaged(Path file, String how) {
-    return TallystickException.of(
-        ErrorKind.DAMAGED, "file_damaged", "The file " + file + " is damaged: " + how);
+    return PersistenceError.FILE_DAMAGED.error("The file " + file + " is damaged: " + how);
   }
 }

@@ -1,7 +1,7 @@
 package io.tallystick.persistence.file;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -132,9 +132,7 @@ public final class DataFolderLock implements AutoCloseable {
     String owner = owner(folder);
     int space = owner.indexOf(' ');
     String pid = space < 0 ? "unknown" : owner.substring(0, space);
-    return TallystickException.of(
-        ErrorKind.UNAVAILABLE,
-        "data_folder_in_use",
+    return PersistenceError.DATA_FOLDER_IN_USE.error(
         "The data folder " + folder + " is in use by the running process " + pid);
   }
 

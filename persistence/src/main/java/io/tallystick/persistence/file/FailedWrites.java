@@ -1,7 +1,7 @@
 package io.tallystick.persistence.file;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -24,9 +24,7 @@ public final class FailedWrites {
   public void check() {
     TallystickException failure = first.get();
     if (failure != null) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL,
-          "store_failed",
+      throw PersistenceError.STORE_FAILED.error(
           "The " + store + " accepts nothing after a failed write: " + failure.getMessage(),
           failure);
     }

@@ -1,7 +1,7 @@
 package io.tallystick.persistence.file;
 
 import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,10 +23,10 @@ public final class FreeSpace {
   public static void require(Path folder, long bytesMin) {
     long usable = usableBytes(folder);
     if (usable < bytesMin) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL,
-          "disk_full",
-          "Only " + usable + " bytes are free in " + folder + "; " + bytesMin + " are needed");
+      throw PersistenceError.DISK_FULL
+          .as(ErrorKind.INTERNAL)
+          .error(
+              "Only " + usable + " bytes are free in " + folder + "; " + bytesMin + " are needed");
     }
   }
 }

@@ -1,7 +1,6 @@
 package io.tallystick.persistence.file;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
@@ -123,8 +122,7 @@ public final class ReadChannels implements AutoCloseable {
       return present;
     }
     if (closed) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, "store_closed", "The store is closed: " + pathOf.apply(file));
+      throw PersistenceError.STORE_CLOSED.error("The store is closed: " + pathOf.apply(file));
     }
     Open fresh = new Open(file, opener.open(pathOf.apply(file)));
     Open old = slots.getAndSet(slot, fresh);

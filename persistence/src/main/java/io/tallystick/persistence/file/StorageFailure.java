@@ -2,6 +2,7 @@ package io.tallystick.persistence.file;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.AccessDeniedException;
@@ -21,29 +22,25 @@ public final class StorageFailure {
   public static TallystickException writing(Path path, Throwable cause) {
     String reason = String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
     if (reason.contains("no space left") || reason.contains("quota exceeded")) {
-      return of("disk_full", "No space left on the device while writing " + path, cause);
+      return PersistenceError.DISK_FULL
+          .as(ErrorKind.INTERNAL)
+          .error("No space left on the device while writing " + path, cause);
     }
     if (cause instanceof AccessDeniedException || reason.contains("read-only file system")) {
-      return of(
-          "folder_read_only",
-          "Cannot write " + path + ": the folder or file is read-only for this user",
-          cause);
+      return PersistenceError.FOLDER_READ_ONLY.error(
+          "Cannot write " + path + ": the folder or file is read-only for this user", cause);
     }
     if (cause instanceof ClosedByInterruptException) {
-      return of("write_interrupted", "The thread writing " + path + " was interrupted", cause);
+      return PersistenceError.WRITE_INTERRUPTED.error(
+          "The thread writing " + path + " was interrupted", cause);
     }
-    return of("write_failed", "Cannot write " + path + ": " + cause, cause);
+    return PersistenceError.WRITE_FAILED.error("Cannot write " + path + ": " + cause, cause);
   }
 
   public static TallystickException reading(Path path, IOException cause) {
     if (cause instanceof NoSuchFileException) {
-      return TallystickException.of(
-          ErrorKind.DAMAGED, "file_missing", "The file " + path + " is missing", cause);
+      return PersistenceError.FILE_MISSING.error("The file " + path + " is missing", cause);
     }
-    return of("read_failed", "Cannot read " + path + ": " + cause, cause);
-  }
-
-  private static TallystickException of(String code, String message, Throwable cause) {
-    return TallystickException.of(ErrorKind.INTERNAL, code, message, cause);
+    return PersistenceError.READ_FAILED.error("Cannot read " + path + ": " + cause, cause);
   }
 }

@@ -1,8 +1,7 @@
 package io.tallystick.persistence.index;
 
 import io.tallystick.base.DaemonThreads;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -44,8 +43,7 @@ final class BackgroundThread implements AutoCloseable {
       Thread.currentThread().interrupt();
     }
     if (!ended) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, "background_not_ended", "The thread " + name + " did not end");
+      throw PersistenceError.BACKGROUND_NOT_ENDED.error("The thread " + name + " did not end");
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.tallystick.persistence.index;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.file.Pacer;
 import java.nio.file.Path;
@@ -333,7 +333,7 @@ public final class IdIndex implements IdTable, AutoCloseable {
     TallystickException known =
         e instanceof TallystickException tallystick
             ? tallystick
-            : TallystickException.of(ErrorKind.INTERNAL, "index_failed", "" + e, e);
+            : PersistenceError.INDEX_FAILED.error("" + e, e);
     boolean first;
     synchronized (lock) {
       first = failure == null && !closing;
@@ -393,8 +393,7 @@ public final class IdIndex implements IdTable, AutoCloseable {
     mergeThread.close();
     synchronized (lock) {
       if (failure == null) {
-        failure =
-            TallystickException.of(ErrorKind.UNAVAILABLE, "store_closed", "The id index is closed");
+        failure = PersistenceError.STORE_CLOSED.error("The id index is closed");
       }
       lock.notifyAll();
     }

@@ -1,8 +1,7 @@
 package io.tallystick.persistence.index;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
-import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -54,8 +53,8 @@ record IndexManifest(long seed0, long seed1, long nextId, List<Entry> runs) {
     if (bytes.length < HEAD_BYTES
         || LittleEndian.getInt(bytes, 0) != VERSION
         || bytes.length != HEAD_BYTES + (long) LittleEndian.getInt(bytes, 4) * RUN_BYTES) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED, "index_manifest_damaged", "The index manifest has an unknown format");
+      throw PersistenceError.INDEX_MANIFEST_DAMAGED.error(
+          "The index manifest has an unknown format");
     }
     List<Entry> runs = new ArrayList<>();
     for (int at = HEAD_BYTES; at < bytes.length; at += RUN_BYTES) {

@@ -1,7 +1,6 @@
 package io.tallystick.persistence.index;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
@@ -51,11 +50,8 @@ final class OffHeapBlocks {
           .alignedSlice(CACHE_LINE_BYTES)
           .order(ByteOrder.LITTLE_ENDIAN);
     } catch (OutOfMemoryError e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL,
-          "off_heap_memory_exhausted",
-          "No off-heap memory is left for the id index; raise -XX:MaxDirectMemorySize",
-          e);
+      throw PersistenceError.OFF_HEAP_MEMORY_EXHAUSTED.error(
+          "No off-heap memory is left for the id index; raise -XX:MaxDirectMemorySize", e);
     }
   }
 

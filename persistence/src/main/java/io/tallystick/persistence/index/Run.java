@@ -3,9 +3,9 @@ package io.tallystick.persistence.index;
 import static io.tallystick.persistence.index.EntryFormat.NONE;
 import static io.tallystick.persistence.index.EntryFormat.RETRY;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.file.Checksum;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.file.FileReads;
@@ -122,9 +122,7 @@ final class Run {
   }
 
   private static TallystickException damaged(Path file, long from, long bytes, String what) {
-    return TallystickException.of(
-        ErrorKind.DAMAGED,
-        "index_run_damaged",
+    return PersistenceError.INDEX_RUN_DAMAGED.error(
         "The index run "
             + file
             + " is damaged: "

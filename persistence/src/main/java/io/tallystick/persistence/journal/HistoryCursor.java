@@ -1,8 +1,7 @@
 package io.tallystick.persistence.journal;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -55,9 +54,7 @@ public final class HistoryCursor implements Iterator<JournalUnit> {
     JournalPosition reached = cursor.returned();
     if (reached.height() != following.restoredHeight()
         || !Arrays.equals(reached.hash(), following.restoredHash())) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "journal_broken",
+      throw PersistenceError.JOURNAL_BROKEN.error(
           "Epoch " + epoch().epoch() + " in Cassandra reaches " + reached + ", but " + following);
     }
   }

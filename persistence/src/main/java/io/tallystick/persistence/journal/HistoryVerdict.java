@@ -1,7 +1,7 @@
 package io.tallystick.persistence.journal;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,9 +19,6 @@ public enum HistoryVerdict {
   NEWER_EPOCH,
   /** The same epoch was restored to another height or hash. */
   OTHER_RESTORE;
-
-  /** Code of every failure that proves a later epoch of the node's own group, and of no other. */
-  public static final String LATER_EPOCH = "history_newer_epoch";
 
   /** Compares with all rows of the group's name, in any order. */
   public static HistoryVerdict of(List<HistoryRow> rows, HistoryRow own) {
@@ -44,8 +41,7 @@ public enum HistoryVerdict {
     switch (this) {
       case ABSENT, OURS -> {}
       case OTHER_GROUP ->
-          throw refused(
-              "history_other_group",
+          throw PersistenceError.HISTORY_OTHER_GROUP.error(
               what + ": another group of the same name; use another name, keyspace or data folder");
       case NEWER_EPOCH -> throw laterEpoch(what);
       case OTHER_RESTORE -> throw twoRecoveries(what);
@@ -56,8 +52,7 @@ public enum HistoryVerdict {
    * @param proof shows that the node's group has continued in a later epoch
    */
   public static TallystickException laterEpoch(String proof) {
-    return refused(
-        LATER_EPOCH,
+    return PersistenceError.HISTORY_NEWER_EPOCH.error(
         proof
             + ": the group has continued in a later epoch. Keep this node's folder, which may have"
             + " transfers that the later epoch lacks. To join that epoch, run recover --apply with this"
@@ -68,14 +63,9 @@ public enum HistoryVerdict {
    * @param proof shows that another recovery began the node's epoch too
    */
   public static TallystickException twoRecoveries(String proof) {
-    return refused(
-        "history_other_restore",
+    return PersistenceError.HISTORY_OTHER_RESTORE.error(
         proof
             + ": two recoveries began the same epoch, and only one can continue. Keep this node's"
             + " folder, and see Two recoveries in docs/guides/recovery.md");
-  }
-
-  private static TallystickException refused(String code, String message) {
-    return TallystickException.of(ErrorKind.DAMAGED, code, message);
   }
 }

@@ -2,8 +2,7 @@ package io.tallystick.persistence.journal;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -137,18 +136,14 @@ final class JournalConnection implements AutoCloseable {
     Optional<byte[]> local = source.hashAt(position.height());
     if (local.isEmpty()) {
       WriterLease.requireUnsettled(source, position);
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "journal_ahead",
+      throw PersistenceError.JOURNAL_AHEAD.error(
           "The journal in Cassandra reaches "
               + position
               + ", beyond this node's history: the data folder lost its latest batches or is an old"
               + " copy; rebuild it");
     }
     if (!Arrays.equals(local.get(), position.hash())) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "journal_differs",
+      throw PersistenceError.JOURNAL_DIFFERS.error(
           "The journal in Cassandra differs from this node's history at or before " + position);
     }
   }
@@ -194,11 +189,8 @@ final class JournalConnection implements AutoCloseable {
     } catch (ExecutionException e) {
       throw new CompletionException(e.getCause());
     } catch (TimeoutException e) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "cassandra_unreachable",
-          "The journal plugin did not respond within " + timeoutMs + " ms",
-          e);
+      throw PersistenceError.CASSANDRA_UNREACHABLE.error(
+          "The journal plugin did not respond within " + timeoutMs + " ms", e);
     }
   }
 

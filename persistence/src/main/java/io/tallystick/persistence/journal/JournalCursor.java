@@ -3,8 +3,7 @@ package io.tallystick.persistence.journal;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.concurrent.CompletionException;
@@ -137,9 +136,7 @@ public final class JournalCursor implements Iterator<JournalUnit> {
   private void checkNothingBehind() {
     long last = table.lastPartition(persistenceId);
     if (last > partition) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "journal_hole",
+      throw PersistenceError.JOURNAL_HOLE.error(
           "Units after "
               + position
               + " are missing from "

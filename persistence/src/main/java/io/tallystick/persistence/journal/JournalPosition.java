@@ -1,8 +1,9 @@
 package io.tallystick.persistence.journal;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
@@ -49,20 +50,21 @@ public record JournalPosition(long unit, long height, byte[] hash) {
         return this;
       }
       throw damaged(
-          "journal_differs",
+          PersistenceError.JOURNAL_DIFFERS,
           "two different units have number " + unit + ": " + this + " and " + next);
     }
     if (next.number() > unit + 1) {
-      throw damaged("journal_hole", "units are missing between " + this + " and " + next);
+      throw damaged(
+          PersistenceError.JOURNAL_HOLE, "units are missing between " + this + " and " + next);
     }
     if (next.number() <= unit || next.firstHeight() != height + 1) {
-      throw damaged("journal_broken", "unit " + next + " does not continue " + this);
+      throw damaged(PersistenceError.JOURNAL_BROKEN, "unit " + next + " does not continue " + this);
     }
     return new JournalPosition(next.number(), next.lastHeight(), next.lastHash());
   }
 
-  private static TallystickException damaged(String code, String what) {
-    return TallystickException.of(ErrorKind.DAMAGED, code, "Journal in Cassandra: " + what);
+  private static TallystickException damaged(ErrorCode code, String what) {
+    return code.error("Journal in Cassandra: " + what);
   }
 
   @Override

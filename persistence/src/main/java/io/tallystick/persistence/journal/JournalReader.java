@@ -1,8 +1,8 @@
 package io.tallystick.persistence.journal;
 
 import com.datastax.oss.driver.api.core.CqlSession;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.util.List;
 import java.util.Optional;
 
@@ -73,9 +73,7 @@ public final class JournalReader {
       long middle = low + (high - low) / 2;
       Optional<JournalUnit> first = table.firstOf(persistenceId, middle);
       if (first.isEmpty()) {
-        throw TallystickException.of(
-            ErrorKind.DAMAGED,
-            "journal_hole",
+        throw PersistenceError.JOURNAL_HOLE.error(
             "Partition " + middle + " of " + persistenceId + " in Cassandra is empty");
       }
       if (first.get().firstHeight() <= height) {

@@ -1,7 +1,7 @@
 package io.tallystick.persistence.journal;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -164,8 +164,8 @@ final class JournalRepair {
   }
 
   private static TallystickException differs(JournalUnit unit, String what) {
-    return TallystickException.of(
-        ErrorKind.DAMAGED, "journal_differs", "Journal in Cassandra: unit " + unit + " " + what);
+    return PersistenceError.JOURNAL_DIFFERS.error(
+        "Journal in Cassandra: unit " + unit + " " + what);
   }
 
   /**
@@ -175,9 +175,7 @@ final class JournalRepair {
   static JournalUnit required(long number, Optional<JournalUnit> unit) {
     return unit.orElseThrow(
         () ->
-            TallystickException.of(
-                ErrorKind.DAMAGED,
-                "journal_hole",
+            PersistenceError.JOURNAL_HOLE.error(
                 "Unit "
                     + number
                     + " is missing in Cassandra and in this node's segments; start a node that has them,"

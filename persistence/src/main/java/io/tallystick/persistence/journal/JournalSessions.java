@@ -7,14 +7,12 @@ import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.auth.AuthenticationException;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.util.List;
 import java.util.Optional;
 
 public final class JournalSessions {
-  /** The error code if Cassandra responds, but does not accept the credentials or their absence. */
-  public static final String LOGIN_REFUSED = "cassandra_login_refused";
 
   private static final String DRIVER = "datastax-java-driver";
   private static final Config FAIL_AT_ONCE =
@@ -26,7 +24,8 @@ public final class JournalSessions {
    * Opens a session, to be closed by the caller. It reconnects automatically to the nodes it knows.
    * If all of them may have new addresses, open another one after a {@link DriverException}.
    *
-   * @throws TallystickException UNAVAILABLE: {@code cassandra_unreachable}, {@link #LOGIN_REFUSED}
+   * @throws TallystickException UNAVAILABLE: {@code cassandra_unreachable}, {@code
+   *     cassandra_login_refused}
    */
   public static CqlSession open(JournalSettings settings) {
     Config driver = FAIL_AT_ONCE.withFallback(JournalConfig.resolved(settings).getConfig(DRIVER));
@@ -39,20 +38,15 @@ public final class JournalSessions {
       if (refusal.isPresent()) {
         // UNAVAILABLE, so that a node keeps settling and retries: the role may be corrected in
         // Cassandra.
-        throw TallystickException.of(
-            ErrorKind.UNAVAILABLE,
-            LOGIN_REFUSED,
+        throw PersistenceError.CASSANDRA_LOGIN_REFUSED.error(
             "Cassandra refuses the login: "
                 + refusal.get().getMessage()
                 + ". Check TALLYSTICK_CASSANDRA_AUTH, TALLYSTICK_CASSANDRA_USERNAME and"
                 + " TALLYSTICK_CASSANDRA_PASSWORD, which cassandra-cluster.conf reads",
             e);
       }
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "cassandra_unreachable",
-          "Cassandra does not respond at " + settings.contactPoints() + ": " + e.getMessage(),
-          e);
+      throw PersistenceError.CASSANDRA_UNREACHABLE.error(
+          "Cassandra does not respond at " + settings.contactPoints() + ": " + e.getMessage(), e);
     }
   }
 

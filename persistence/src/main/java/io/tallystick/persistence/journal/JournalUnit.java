@@ -1,8 +1,8 @@
 package io.tallystick.persistence.journal;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -72,8 +72,7 @@ public record JournalUnit(
   }
 
   private TallystickException damaged(String what) {
-    return TallystickException.of(
-        ErrorKind.DAMAGED, "journal_unit_damaged", "Journal unit " + this + ": " + what);
+    return PersistenceError.JOURNAL_UNIT_DAMAGED.error("Journal unit " + this + ": " + what);
   }
 
   /**

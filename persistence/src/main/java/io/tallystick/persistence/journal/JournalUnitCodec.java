@@ -1,8 +1,8 @@
 package io.tallystick.persistence.journal;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -167,7 +167,6 @@ public final class JournalUnitCodec {
   }
 
   private static TallystickException damaged(String what, Throwable cause) {
-    return TallystickException.of(
-        ErrorKind.DAMAGED, "journal_unit_damaged", "Bytes of a journal unit: " + what, cause);
+    return PersistenceError.JOURNAL_UNIT_DAMAGED.error("Bytes of a journal unit: " + what, cause);
   }
 }

@@ -1,8 +1,7 @@
 package io.tallystick.persistence.journal;
 
 import akka.serialization.SerializerWithStringManifest;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 
 /**
  * Serializes a {@link UnitEvent} for Akka: identifier {@link #IDENTIFIER}, manifest {@link
@@ -35,8 +34,7 @@ public final class JournalUnitSerializer extends SerializerWithStringManifest {
   @Override
   public Object fromBinary(byte[] bytes, String manifest) {
     if (!manifest.equals(MANIFEST)) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED, "journal_foreign_event", "Unknown manifest " + manifest);
+      throw PersistenceError.JOURNAL_FOREIGN_EVENT.error("Unknown manifest " + manifest);
     }
     return JournalUnitCodec.decode(bytes);
   }

@@ -1,8 +1,9 @@
 package io.tallystick.persistence.journal;
 
-import io.tallystick.base.Checks;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -172,7 +173,8 @@ public final class JournalWriter implements AutoCloseable {
           }
           connection.failed(e);
           // A deposed leader learns of it within a second and closes its writer.
-          boolean elsewhere = status.code().equals(WriterLease.ELSEWHERE);
+          boolean elsewhere =
+              status.code().equals(PersistenceError.JOURNAL_WRITTEN_ELSEWHERE.code());
           closing.await(elsewhere ? connection.beatMs() : pauseMs, TimeUnit.MILLISECONDS);
           pauseMs = Math.min(2 * pauseMs, PAUSE_MS_MAX);
         }
@@ -249,13 +251,14 @@ public final class JournalWriter implements AutoCloseable {
       return true;
     }
     TallystickException own = own(failure);
-    if (own != null && (own.kind() == ErrorKind.DAMAGED || own.code().equals(Checks.BROKEN))) {
+    if (own != null && (own.kind() == ErrorKind.DAMAGED || own.is(CommonError.INVARIANT_BROKEN))) {
       LOG.error("The journal's writer stops: {}", own.getMessage());
       become(JournalStatus.State.STOPPED, "stopped: " + own.getMessage(), own.code());
       return true;
     }
     if (own != null
-        && (own.kind() == ErrorKind.INTERNAL || own.code().equals(WriterLease.ELSEWHERE))) {
+        && (own.kind() == ErrorKind.INTERNAL
+            || own.is(PersistenceError.JOURNAL_WRITTEN_ELSEWHERE))) {
       // The local files are temporarily unreadable (too many open files), or another node is
       // still writing.
       if (!status.code().equals(own.code())) {
@@ -284,7 +287,7 @@ public final class JournalWriter implements AutoCloseable {
         new JournalStatus(
             JournalStatus.State.UNREACHABLE,
             "cassandra unreachable since " + since + ": " + why,
-            own == null ? "cassandra_unreachable" : own.code(),
+            own == null ? PersistenceError.CASSANDRA_UNREACHABLE.code() : own.code(),
             before.journalledUnit(),
             before.journalledHeight(),
             since));

@@ -7,8 +7,7 @@ import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.uuid.Uuids;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -180,18 +179,14 @@ final class MessagesTable {
     if (row.getInt(1) != JournalUnitSerializer.IDENTIFIER
         || !JournalUnitSerializer.MANIFEST.equals(row.getString(2))
         || event == null) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "journal_foreign_event",
+      throw PersistenceError.JOURNAL_FOREIGN_EVENT.error(
           "Event " + number + " of the journal in Cassandra was not written by a journal writer");
     }
     byte[] bytes = new byte[event.remaining()];
     event.get(bytes);
     JournalUnit decoded = JournalUnitCodec.decode(bytes);
     if (decoded.number() != number) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "journal_broken",
+      throw PersistenceError.JOURNAL_BROKEN.error(
           "Event " + number + " of the journal in Cassandra contains unit " + decoded);
     }
     return decoded;

@@ -1,8 +1,9 @@
 package io.tallystick.persistence.journal;
 
 import com.datastax.oss.driver.api.core.CqlSession;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -19,8 +20,6 @@ import org.slf4j.LoggerFactory;
  * the same number. Not thread-safe.
  */
 public final class WriterLease {
-  /** Code while another writer has the journal, or may have it; usually temporary. */
-  static final String ELSEWHERE = "journal_written_elsewhere";
 
   /** A writer elsewhere counts as gone if it misses so many heartbeats. */
   private static final int SILENT_BEATS_MAX = 3;
@@ -140,16 +139,14 @@ public final class WriterLease {
    * Takes over the journal from the last writer.
    *
    * @throws TallystickException {@code journal_differs} or {@code journal_ahead} if that writer's
-   *     history does not match the local one; {@code journal_in_use}; {@link #ELSEWHERE} while it
-   *     is not clear whether another writer is alive
+   *     history does not match the local one; {@code journal_in_use}; {@code
+   *     journal_written_elsewhere} while it is not clear whether another writer is alive
    */
   void take(UnitSource source) {
     Optional<WriterRow> last = last();
     last.ifPresent(row -> requireOwnHistory(row, source));
     if (!take(last)) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          ELSEWHERE,
+      throw PersistenceError.JOURNAL_WRITTEN_ELSEWHERE.error(
           journal()
               + " was last written by another node, "
               + last.map(WriterRow::place).orElse("just started")
@@ -190,7 +187,7 @@ public final class WriterLease {
       watchedSince = System.nanoTime();
     } else if (!watched.equals(last)) {
       throw refused(
-          "journal_in_use",
+          PersistenceError.JOURNAL_IN_USE,
           "is written by another node that is running, "
               + last.place()
               + ". This node, "
@@ -211,7 +208,7 @@ public final class WriterLease {
     if (local.isEmpty()) {
       requireUnsettled(source, announced);
       throw refused(
-          "journal_ahead",
+          PersistenceError.JOURNAL_AHEAD,
           "reaches "
               + announced
               + ", written by "
@@ -222,7 +219,7 @@ public final class WriterLease {
     }
     if (!Arrays.equals(local.get(), announced.hash())) {
       throw refused(
-          "journal_differs",
+          PersistenceError.JOURNAL_DIFFERS,
           "reaches "
               + announced
               + ", written by "
@@ -237,14 +234,12 @@ public final class WriterLease {
   /**
    * Call this before concluding that a journal is ahead of the local history.
    *
-   * @throws TallystickException {@link #ELSEWHERE} if this node may just lag behind another one
-   *     that leads its group
+   * @throws TallystickException {@code journal_written_elsewhere} if this node may just lag behind
+   *     another one that leads its group
    */
   static void requireUnsettled(UnitSource source, JournalPosition reached) {
     if (!source.isUnsettled(reached.height())) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          ELSEWHERE,
+      throw PersistenceError.JOURNAL_WRITTEN_ELSEWHERE.error(
           "The journal in Cassandra reaches "
               + reached
               + ", further than this node did when it checked: another node leads the group, or no"
@@ -261,15 +256,13 @@ public final class WriterLease {
   /**
    * Announces that units up to a position are about to be written.
    *
-   * @throws TallystickException {@link #ELSEWHERE} if another writer has taken the journal; nothing
-   *     may then be written until {@link #take} succeeds again
+   * @throws TallystickException {@code journal_written_elsewhere} if another writer has taken the
+   *     journal; nothing may then be written until {@link #take} succeeds again
    */
   void announce(JournalPosition reached) {
     WriterRow next = held.next(writer, place.text(), reached);
     if (!table.replace(history.persistenceId(), held, next)) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          ELSEWHERE,
+      throw PersistenceError.JOURNAL_WRITTEN_ELSEWHERE.error(
           journal()
               + " was taken over by another node, "
               + last().map(WriterRow::place).orElse("which is gone"));
@@ -291,10 +284,8 @@ public final class WriterLease {
         + ", in Cassandra";
   }
 
-  private TallystickException refused(String code, String what) {
-    return TallystickException.of(
-        ErrorKind.DAMAGED,
-        code,
+  private TallystickException refused(ErrorCode code, String what) {
+    return code.error(
         journal() + " " + what + " (docs/guides/recovery.md, Two nodes on one journal)");
   }
 }

@@ -7,8 +7,8 @@ import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
 import com.esotericsoftware.kryo.util.DefaultInstantiatorStrategy;
 import com.esotericsoftware.kryo.util.Pool;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 
 /**
  * Kryo for Akka: identifier {@link SerializerIdentifiers#KRYO}, manifest {@link #MANIFEST}. Only
@@ -61,11 +61,8 @@ public final class KryoSerializer extends SerializerWithStringManifest {
       kryo.writeClassAndObject(output, object);
       return output.toBytes();
     } catch (KryoException | IllegalArgumentException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL,
-          "not_serializable",
-          object.getClass().getName() + " cannot be written: " + e.getMessage(),
-          e);
+      throw PersistenceError.NOT_SERIALIZABLE.error(
+          object.getClass().getName() + " cannot be written: " + e.getMessage(), e);
     } finally {
       pool.free(kryo);
     }
@@ -91,7 +88,7 @@ public final class KryoSerializer extends SerializerWithStringManifest {
   }
 
   private static TallystickException damaged(String what, Exception cause) {
-    return TallystickException.of(
-        ErrorKind.DAMAGED, "serialized_object_damaged", "Bytes written by Kryo: " + what, cause);
+    return PersistenceError.SERIALIZED_OBJECT_DAMAGED.error(
+        "Bytes written by Kryo: " + what, cause);
   }
 }

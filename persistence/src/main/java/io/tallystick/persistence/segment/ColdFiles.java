@@ -1,7 +1,6 @@
 package io.tallystick.persistence.segment;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.file.ChecksummedFile;
 import io.tallystick.persistence.file.FileAccess;
 import java.nio.ByteBuffer;
@@ -73,8 +72,7 @@ public final class ColdFiles {
   private static Listing decode(Path file, byte[] payload) {
     ByteBuffer in = ByteBuffer.wrap(payload).order(ByteOrder.LITTLE_ENDIAN);
     if (payload.length < HEAD_BYTES || in.getInt() != VERSION) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED, "file_damaged", "The file " + file + " has an unknown format");
+      throw PersistenceError.FILE_DAMAGED.error("The file " + file + " has an unknown format");
     }
     long[] counts = new long[in.getInt()];
     Arrays.setAll(counts, family -> in.getLong());

@@ -1,7 +1,7 @@
 package io.tallystick.persistence.segment;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.file.Checksum;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -82,8 +82,7 @@ public final class CopiedBatches {
 
   private static void require(boolean holds, long height, String otherwise) {
     if (!holds) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED, Damage.CODE, "Batch " + height + " is damaged: " + otherwise);
+      throw PersistenceError.SEGMENT_DAMAGED.error("Batch " + height + " is damaged: " + otherwise);
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.tallystick.persistence.segment;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.nio.file.Path;
 
 /**
@@ -14,11 +14,9 @@ import java.nio.file.Path;
  * @param what the damaged part and the kind of damage
  */
 public record Damage(long height, Path file, long fromByte, long bytes, String what) {
-  /** Code of all errors about damage in the batch store. */
-  public static final String CODE = "segment_damaged";
 
   public TallystickException exception() {
-    return TallystickException.of(ErrorKind.DAMAGED, CODE, toString());
+    return PersistenceError.SEGMENT_DAMAGED.error(toString());
   }
 
   @Override

@@ -1,8 +1,8 @@
 package io.tallystick.persistence.segment;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.file.ChecksummedFile;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.file.StorageFailure;
@@ -57,8 +57,8 @@ final class FamilyFolder {
   }
 
   private TallystickException layoutMissing() {
-    return TallystickException.of(
-        ErrorKind.DAMAGED, "file_missing", "The file " + path.resolve(LAYOUT_FILE) + " is missing");
+    return PersistenceError.FILE_MISSING.error(
+        "The file " + path.resolve(LAYOUT_FILE) + " is missing");
   }
 
   private void create(Path parent) {
@@ -81,9 +81,7 @@ final class FamilyFolder {
     int recordBytes = LittleEndian.getInt(layout, 0);
     long recordsPerFile = LittleEndian.getLong(layout, 8);
     if (recordBytes != settings.recordBytes() || recordsPerFile != settings.recordsPerFile()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "family_layout_differs",
+      throw PersistenceError.FAMILY_LAYOUT_DIFFERS.error(
           path
               + " was created with records of "
               + recordBytes

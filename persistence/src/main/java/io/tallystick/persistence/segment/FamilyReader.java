@@ -1,7 +1,6 @@
 package io.tallystick.persistence.segment;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 
 /** Reads entries of a store's families from wherever they are kept. */
 @FunctionalInterface
@@ -9,9 +8,7 @@ public interface FamilyReader {
   /** For a store whose files are all local. */
   FamilyReader NO_ARCHIVE =
       (family, first, count, into, offset) -> {
-        throw TallystickException.of(
-            ErrorKind.UNAVAILABLE,
-            "archive_unavailable",
+        throw PersistenceError.ARCHIVE_UNAVAILABLE.error(
             "Old batches of this data folder are in an archive, but it was opened without one");
       };
 

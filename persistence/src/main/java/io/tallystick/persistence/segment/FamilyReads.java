@@ -1,7 +1,7 @@
 package io.tallystick.persistence.segment;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.file.FileReads;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -60,9 +60,7 @@ final class FamilyReads implements AutoCloseable {
       throw unreadable;
     }
     if (!isWhole) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "segment_cut",
+      throw PersistenceError.SEGMENT_CUT.error(
           folder.file(file)
               + " ends at byte "
               + (position + part.position() - offset)

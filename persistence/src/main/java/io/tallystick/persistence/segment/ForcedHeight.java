@@ -1,8 +1,8 @@
 package io.tallystick.persistence.segment;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.file.ChannelWriter;
 import io.tallystick.persistence.file.Checksum;
 import io.tallystick.persistence.file.FileAccess;
@@ -89,9 +89,7 @@ final class ForcedHeight implements AutoCloseable {
       }
     }
     if (!found) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "forced_height_damaged",
+      throw PersistenceError.FORCED_HEIGHT_DAMAGED.error(
           "Neither slot of " + forced.file + " is intact, so it is unknown what was durable");
     }
     return forced;

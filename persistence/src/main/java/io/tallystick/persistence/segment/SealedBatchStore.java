@@ -1,8 +1,9 @@
 package io.tallystick.persistence.segment;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.file.Checksum;
 import io.tallystick.persistence.file.FailedWrites;
 import io.tallystick.persistence.file.FileAccess;
@@ -88,9 +89,7 @@ public final class SealedBatchStore implements AutoCloseable {
     BatchFamilies families =
         new BatchFamilies(folder, settings, files, poison, archive, FamilyFolder::open);
     if (!known && families.all().stream().anyMatch(family -> family.count() > 0)) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "forced_height_missing",
+      throw PersistenceError.FORCED_HEIGHT_MISSING.error(
           "The file " + folder.resolve(ForcedHeight.FILE) + " is missing, but there are batches");
     }
     ForcedHeight forced =
@@ -387,9 +386,7 @@ public final class SealedBatchStore implements AutoCloseable {
 
   private long published(long height) {
     if (height < 1 || height > lastHeight()) {
-      throw TallystickException.of(
-          ErrorKind.NOT_FOUND,
-          "batch_not_found",
+      throw CommonError.BATCH_NOT_FOUND.error(
           "There is no batch " + height + "; the newest is " + lastHeight());
     }
     return height;

@@ -107,7 +107,7 @@ class CheckedRecordsTest {
             checked.read(number, entry, 0);
             assertThat(entry).containsOnly(0);
           } catch (TallystickException e) {
-            assertThat(e.code()).isEqualTo(Damage.CODE);
+            assertThat(e.code()).isEqualTo("segment_damaged");
             refused++;
           }
         }

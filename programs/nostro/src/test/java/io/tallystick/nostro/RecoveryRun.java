@@ -49,7 +49,7 @@ final class RecoveryRun implements BankModelTest.Run {
   private static final int STEPS = 45;
   private static final long FUNDS = 50_000_00;
   private static final Set<String> REFUSALS =
-      Set.of("pay_outs_held", ForgottenPayOuts.UNDECIDED, "order_withdrawn", "order_returned");
+      Set.of("pay_outs_held", "pay_out_undecided", "order_withdrawn", "order_returned");
 
   /** Not those that leave statements in doubt, which {@link ModelRun} covers. */
   private static final Set<Habit> HABITS =

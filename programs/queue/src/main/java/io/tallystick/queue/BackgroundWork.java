@@ -1,7 +1,6 @@
 package io.tallystick.queue;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.queue.error.QueueError;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -49,11 +48,9 @@ final class BackgroundWork<T> {
       return task.get();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, "interrupted", "the search was interrupted", e);
+      throw QueueError.INTERRUPTED.error("the search was interrupted", e);
     } catch (ExecutionException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, "solver_failed", "the solver failed: " + e.getCause(), e.getCause());
+      throw QueueError.SOLVER_FAILED.error("the solver failed: " + e.getCause(), e.getCause());
     }
   }
 }

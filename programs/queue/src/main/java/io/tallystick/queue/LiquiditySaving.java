@@ -1,8 +1,7 @@
 package io.tallystick.queue;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.queue.bound.Bound;
+import io.tallystick.queue.error.QueueError;
 import io.tallystick.queue.method.Bilateral;
 import io.tallystick.queue.method.Fifo;
 import io.tallystick.queue.method.Multilateral;
@@ -18,11 +17,6 @@ import java.util.function.LongSupplier;
 
 /** Selects the payments of a queue that settle together. */
 public final class LiquiditySaving {
-  /** Code of a mode whose solver is missing on this platform. */
-  public static final String SOLVER_MISSING = "solver_missing";
-
-  /** Code of a queue that is too large to be solved as a whole. */
-  public static final String TOO_MANY_PAYMENTS = "too_many_payments";
 
   /** Share of an exact run's time spent on finding a good start. */
   private static final int START_PART = 20;
@@ -71,18 +65,14 @@ public final class LiquiditySaving {
 
   private Found exact(PaymentQueue queue, long bound, long started) {
     if (queue.size() > Exact.PAYMENTS_MAX) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          TOO_MANY_PAYMENTS,
+      throw QueueError.TOO_MANY_PAYMENTS.error(
           "%d payments: exact accepts up to %d, large any number"
               .formatted(queue.size(), Exact.PAYMENTS_MAX));
     }
     CpSat cpSat =
         solver.orElseThrow(
             () ->
-                TallystickException.of(
-                    ErrorKind.UNSUPPORTED,
-                    SOLVER_MISSING,
+                QueueError.SOLVER_MISSING.error(
                     "OR-Tools has no library for this platform; all other modes work"));
     long limitMs = settings.timeLimitMs(queue.size());
     long startMs = Math.min(START_MAX_MS, limitMs / START_PART);

@@ -117,7 +117,6 @@ public final class ConsoleFiles {
   }
 
   private static TallystickException unreadable(String resource, IOException problem) {
-    return TallystickException.of(
-        ErrorKind.INTERNAL, "resource_unreadable", resource + " cannot be read", problem);
+    return CommonError.RESOURCE_UNREADABLE.error(resource + " cannot be read", problem);
   }
 }

@@ -11,8 +11,7 @@ public final class Digests {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, "sha256_missing", "this Java has no SHA-256", e);
+      throw CommonError.SHA256_MISSING.error("this Java has no SHA-256", e);
     }
   }
 }

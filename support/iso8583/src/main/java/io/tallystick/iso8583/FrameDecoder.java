@@ -4,8 +4,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import java.util.Arrays;
 
 /**
@@ -63,9 +61,7 @@ public final class FrameDecoder extends ChannelInboundHandlerAdapter {
     int length = dialect.length().read(prefix);
     if (length < 0 || length > ReceivedMessage.BYTES_MAX) {
       isBroken = true;
-      throw TallystickException.of(
-          ErrorKind.TOO_LARGE,
-          "frame_too_large",
+      throw MessageError.FRAME_TOO_LARGE.error(
           "a message has at most "
               + ReceivedMessage.BYTES_MAX
               + " bytes, after its length as "

@@ -1,5 +1,6 @@
 package io.tallystick.tables;
 
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.tables.AmountText.Shape;
 import io.tallystick.tables.RawRow.CellKind;
@@ -47,16 +48,17 @@ final class AmountColumn {
     AmountText amount = AmountText.of(text);
     if (amount.shape() == Shape.ROUNDED || is == CellKind.LONG_NUMBER) {
       throw refused(
-          "amount_rounded",
+          TableError.AMOUNT_ROUNDED,
           line,
           text,
           "the spreadsheet rounded this number; display all its digits there and save again");
     }
     if (amount.shape() == Shape.MALFORMED || is == CellKind.DATE) {
-      throw refused("amount_malformed", line, text, "expected an amount such as 1700.05");
+      throw refused(TableError.AMOUNT_MALFORMED, line, text, "expected an amount such as 1700.05");
     }
     if (contradicts(amount.shape())) {
-      throw refused("amount_malformed", line, text, "the decimal sign differs from --decimal");
+      throw refused(
+          TableError.AMOUNT_MALFORMED, line, text, "the decimal sign differs from --decimal");
     }
     if (!amount.currency().isEmpty()) {
       checkCurrency(line, text, amount.currency(), currency.get());
@@ -64,7 +66,7 @@ final class AmountColumn {
     DecimalSign sign = signOf(amount.shape(), currency);
     if (sign == null) {
       throw refused(
-          "amount_ambiguous",
+          TableError.AMOUNT_AMBIGUOUS,
           line,
           text,
           "the mark may separate decimals or thousands, and no other amount in the column settles"
@@ -81,7 +83,7 @@ final class AmountColumn {
   private void checkCurrency(long line, String text, String mark, String currency) {
     if (!CurrencyMarks.standsFor(mark, currency)) {
       throw refused(
-          "amount_currency_differs",
+          TableError.AMOUNT_CURRENCY_DIFFERS,
           line,
           text,
           currency.isEmpty()
@@ -115,7 +117,7 @@ final class AmountColumn {
     return column.scale(currency.get()) >= GROUP_DIGITS ? DecimalSign.POINT : null;
   }
 
-  private TallystickException refused(String code, long line, String text, String rule) {
+  private TallystickException refused(ErrorCode code, long line, String text, String rule) {
     return Refusal.cell(code, line, column.name(), text, rule);
   }
 }

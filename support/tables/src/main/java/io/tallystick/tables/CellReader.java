@@ -70,7 +70,7 @@ final class CellReader {
   void checkShape(RawRow row) {
     String problem = shapeProblem(row);
     if (problem != null) {
-      throw Refusal.row("row_malformed", row.line(), problem);
+      throw Refusal.row(TableError.ROW_MALFORMED, row.line(), problem);
     }
   }
 
@@ -113,7 +113,7 @@ final class CellReader {
     CellKind is = row.kind(place);
     if (is == CellKind.ERROR) {
       throw Refusal.cell(
-          "cell_error",
+          TableError.CELL_ERROR,
           row.line(),
           name,
           text,
@@ -152,7 +152,7 @@ final class CellReader {
     }
     if (is == CellKind.DATE || (is == CellKind.TEXT && isWholeWithFraction(text))) {
       throw Refusal.cell(
-          "name_unclear",
+          TableError.NAME_UNCLEAR,
           row.line(),
           column,
           text,
@@ -166,7 +166,11 @@ final class CellReader {
   private static String code(RawRow row, String column, String text, CellKind is) {
     if (is == CellKind.DATE || is == CellKind.LONG_NUMBER) {
       throw Refusal.cell(
-          "code_malformed", row.line(), column, text, "expected a small whole number or a word");
+          TableError.CODE_MALFORMED,
+          row.line(),
+          column,
+          text,
+          "expected a small whole number or a word");
     }
     if (isDigits(text)) {
       return text;
@@ -197,7 +201,7 @@ final class CellReader {
 
   private static TallystickException digitsLost(RawRow row, String column, String text) {
     return Refusal.cell(
-        "digits_lost",
+        TableError.DIGITS_LOST,
         row.line(),
         column,
         text,

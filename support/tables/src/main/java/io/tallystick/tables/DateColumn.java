@@ -64,7 +64,7 @@ final class DateColumn {
       DateOrder order = written.known() == null ? orderOf(written) : DateOrder.YMD;
       if (order == null) {
         throw Refusal.cell(
-            "date_ambiguous",
+            TableError.DATE_AMBIGUOUS,
             line,
             column.name(),
             text,
@@ -74,7 +74,7 @@ final class DateColumn {
     }
     if (date == null) {
       throw Refusal.cell(
-          "date_invalid", line, column.name(), text, "expected a date such as 2026-04-06");
+          TableError.DATE_INVALID, line, column.name(), text, "expected a date such as 2026-04-06");
     }
     return date.toString();
   }

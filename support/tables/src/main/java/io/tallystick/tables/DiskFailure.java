@@ -1,6 +1,5 @@
 package io.tallystick.tables;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,7 +9,6 @@ import java.nio.file.Path;
 
 /** Creates the error for a file that cannot be written, usually because the disk is full. */
 public final class DiskFailure {
-  public static final String NOT_WRITTEN = "file_not_written";
 
   private DiskFailure() {}
 
@@ -33,7 +31,6 @@ public final class DiskFailure {
     } else if (cause instanceof AccessDeniedException) {
       why = "permission denied";
     }
-    return TallystickException.of(
-        ErrorKind.UNAVAILABLE, NOT_WRITTEN, place + " cannot be written: " + why + ".", cause);
+    return TableError.FILE_NOT_WRITTEN.error(place + " cannot be written: " + why + ".", cause);
   }
 }

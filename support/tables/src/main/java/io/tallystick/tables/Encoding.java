@@ -72,8 +72,7 @@ record Encoding(Charset charset, int markBytes, boolean guessed, boolean assumed
     Utf8Letters letters = new Utf8Letters();
     letters.count(in);
     if (letters.wellFormed() > 0 && letters.others() == 0) {
-      throw Refusal.file(
-          "encoding_differs",
+      throw TableError.ENCODING_DIFFERS.error(
           "the file is UTF-8, not "
               + charset.name()
               + "; omit --encoding, and import files with another encoding separately");
@@ -95,8 +94,7 @@ record Encoding(Charset charset, int markBytes, boolean guessed, boolean assumed
     }
     boolean mixture = letters.wellFormed() * OTHERS_FOR_EACH > letters.others();
     if (mixture || letters.lookForeign()) {
-      throw Refusal.file(
-          "encoding_unclear",
+      throw TableError.ENCODING_UNCLEAR.error(
           "line "
               + line
               + " is not valid UTF-8; set --encoding, such as windows-1251 for Cyrillic");

@@ -72,14 +72,13 @@ record FoundHeader(Header header, long line) {
               : "no header found in the first "
                   + TableLimits.HEADER_ROWS_MAX
                   + " rows; if the separator is not , ; | or a tab, set --separator";
-      throw Refusal.file("columns_invalid", why + ". Required: " + String.join(",", needed));
+      throw TableError.COLUMNS_INVALID.error(why + ". Required: " + String.join(",", needed));
     }
     List<String> problems = new ArrayList<>();
     header.missing().forEach(name -> problems.add("'" + name + "' is missing"));
     problems.addAll(header.problems());
     if (!problems.isEmpty()) {
-      throw Refusal.file(
-          "columns_invalid",
+      throw TableError.COLUMNS_INVALID.error(
           "header in line "
               + line
               + ": "

@@ -24,13 +24,13 @@ record OpenTable(TableFile file, CellReader cells, Survey survey) {
       return surveyed(Spreadsheet.of(input.path(), columns, options.sheet()), columns, options);
     }
     if (isOldSpreadsheet(head)) {
-      throw Refusal.file(
-          "file_unsupported",
+      throw TableError.FILE_UNSUPPORTED.error(
           "an old or password-protected spreadsheet; save it as .xlsx without a password, or as"
               + " CSV");
     }
     if (options.encoding() == null && isBinary(head)) {
-      throw Refusal.file("file_unsupported", "a binary file, not a table; save it as .xlsx or CSV");
+      throw TableError.FILE_UNSUPPORTED.error(
+          "a binary file, not a table; save it as .xlsx or CSV");
     }
     Encoding encoding =
         options.encoding() == null ? Encoding.of(head) : given(input, head, options);

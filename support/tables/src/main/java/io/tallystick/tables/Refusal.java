@@ -1,6 +1,6 @@
 package io.tallystick.tables;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
 
 /** Creates this package's errors, each with the position, the value and the remedy. */
@@ -10,22 +10,15 @@ final class Refusal {
 
   private Refusal() {}
 
-  /** A file that is not a readable table. */
-  static TallystickException file(String code, String rule) {
-    return TallystickException.of(ErrorKind.INVALID, code, rule);
-  }
-
   /** A row that cannot be read. */
-  static TallystickException row(String code, long line, String rule) {
-    return TallystickException.field(
-        ErrorKind.INVALID, code, WHOLE_ROW, null, place(line, WHOLE_ROW, null) + rule);
+  static TallystickException row(ErrorCode code, long line, String rule) {
+    return code.field(WHOLE_ROW, null, place(line, WHOLE_ROW, null) + rule);
   }
 
   /** A cell that cannot be read. */
   static TallystickException cell(
-      String code, long line, String column, String value, String rule) {
-    return TallystickException.field(
-        ErrorKind.INVALID, code, column, value, place(line, column, value) + rule);
+      ErrorCode code, long line, String column, String value, String rule) {
+    return code.field(column, value, place(line, column, value) + rule);
   }
 
   /** Start of a message: the line and, unless the whole row is refused, column and value. */

@@ -47,7 +47,7 @@ public final class Row {
   public String required(String column) {
     String text = text(column);
     if (text.isEmpty()) {
-      throw Refusal.cell("value_missing", line(), column, "", "a value is required");
+      throw Refusal.cell(TableError.VALUE_MISSING, line(), column, "", "a value is required");
     }
     return text;
   }

@@ -1,6 +1,5 @@
 package io.tallystick.tables;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -82,9 +81,7 @@ final class Spreadsheet implements TableFile {
     if (cause instanceof TallystickException known) {
       return known;
     }
-    return TallystickException.of(
-        ErrorKind.INVALID,
-        "spreadsheet_unreadable",
+    return TableError.SPREADSHEET_UNREADABLE.error(
         "the file cannot be read "
             + where
             + "; open it in a spreadsheet and save it as .xlsx or CSV ("
@@ -126,8 +123,7 @@ final class Spreadsheet implements TableFile {
         found = FoundHeader.in(rows, columns);
       }
       if (header != null && header.isWhole() && found.isWhole()) {
-        throw Refusal.file(
-            "sheet_ambiguous",
+        throw TableError.SHEET_AMBIGUOUS.error(
             "the sheets '"
                 + sheet.name
                 + "' and '"
@@ -140,8 +136,7 @@ final class Spreadsheet implements TableFile {
       }
     }
     if (header == null) {
-      throw Refusal.file(
-          "sheet_not_found",
+      throw TableError.SHEET_NOT_FOUND.error(
           wanted == null ? "the spreadsheet has no sheets" : "there is no sheet '" + wanted + "'");
     }
   }

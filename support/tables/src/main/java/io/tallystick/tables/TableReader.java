@@ -94,8 +94,7 @@ public final class TableReader implements Closeable {
       return new Row(row, cells);
     }
     if (given != summary.rows()) {
-      throw Refusal.file(
-          "file_changed",
+      throw TableError.FILE_CHANGED.error(
           "the file had " + summary.rows() + " rows, but now has " + given + "; read it again");
     }
     return null;

@@ -195,8 +195,7 @@ final class TextRows implements RowSource {
         limit -= cut;
         skipped += cut;
         if (skipped > TableLimits.LINE_CHARS_MAX) {
-          throw Refusal.file(
-              "file_unsupported",
+          throw TableError.FILE_UNSUPPORTED.error(
               "line "
                   + nextLine
                   + " is longer than "

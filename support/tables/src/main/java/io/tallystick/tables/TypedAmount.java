@@ -1,6 +1,6 @@
 package io.tallystick.tables;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.tables.AmountText.Shape;
 import java.math.BigDecimal;
@@ -26,21 +26,22 @@ public final class TypedAmount {
   public static long minorUnits(String text, String currency, int scale) {
     AmountText amount = AmountText.of(text);
     if (amount.shape() == Shape.MALFORMED || amount.shape() == Shape.ROUNDED) {
-      throw refused("amount_malformed", text, "digits and a decimal point, such as 1250.00");
+      throw refused(
+          TableError.AMOUNT_MALFORMED, text, "digits and a decimal point, such as 1250.00");
     }
     if (amount.negative()) {
-      throw refused("amount_malformed", text, "an amount without a sign");
+      throw refused(TableError.AMOUNT_MALFORMED, text, "an amount without a sign");
     }
     if (!amount.currency().isEmpty() && !CurrencyMarks.standsFor(amount.currency(), currency)) {
-      throw refused("amount_currency_differs", text, "an amount in " + currency);
+      throw refused(TableError.AMOUNT_CURRENCY_DIFFERS, text, "an amount in " + currency);
     }
     BigDecimal value = new BigDecimal(amount.decimal(sign(amount, text, scale)));
     BigDecimal minor = value.stripTrailingZeros().movePointRight(scale);
     if (minor.scale() > 0) {
-      throw refused("amount_inexact", text, places(scale));
+      throw refused(TableError.AMOUNT_INEXACT, text, places(scale));
     }
     if (minor.compareTo(MINOR_MAX) > 0) {
-      throw refused("amount_too_large", text, "at most 9223372036854775807 minor units");
+      throw refused(TableError.AMOUNT_TOO_LARGE, text, "at most 9223372036854775807 minor units");
     }
     return minor.longValueExact();
   }
@@ -65,7 +66,7 @@ public final class TypedAmount {
         amount.decimal(sign == DecimalSign.POINT ? DecimalSign.COMMA : DecimalSign.POINT);
     BigDecimal decimal = new BigDecimal(amount.decimal(sign)).stripTrailingZeros();
     return refused(
-        "amount_ambiguous",
+        TableError.AMOUNT_AMBIGUOUS,
         text,
         decimal.scale() > scale
             ? places(scale) + ", or " + thousands + " if the mark separates thousands"
@@ -79,7 +80,7 @@ public final class TypedAmount {
     return "at most " + scale + " decimal places";
   }
 
-  private static TallystickException refused(String code, String text, String rule) {
-    return TallystickException.field(ErrorKind.INVALID, code, FIELD, Refusal.shortened(text), rule);
+  private static TallystickException refused(ErrorCode code, String text, String rule) {
+    return code.field(FIELD, Refusal.shortened(text), rule);
   }
 }

@@ -15,7 +15,6 @@ import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
 import io.tallystick.account.AccountCommand;
 import io.tallystick.account.TestLedger;
 import io.tallystick.account.actor.AccountSettings;
-import io.tallystick.account.actor.Accounts;
 import io.tallystick.account.actor.OrdinaryAccounts;
 import io.tallystick.account.cluster.TransferBundle.Item;
 import io.tallystick.account.cluster.TransferBundle.Transfer;
@@ -164,7 +163,7 @@ class ShardedTransfersTest {
           // Transfers that are in flight when their node becomes unreachable have no known outcome.
           List<String> results = resultsFromEveryAccount(caller);
           assertThat(results)
-              .isSubsetOf("created", caller.silent.isEmpty() ? "created" : Accounts.SENT_TO_ACTOR);
+              .isSubsetOf("created", caller.silent.isEmpty() ? "created" : "sent_to_actor");
           return host.stats.passed() == before;
         };
 
@@ -280,7 +279,7 @@ class ShardedTransfersTest {
 
     lost.crash();
 
-    assertThat(sent.join()).isEqualTo(Accounts.SENT_TO_ACTOR);
+    assertThat(sent.join()).isEqualTo("sent_to_actor");
     assertThat(ledger.debited(account)).isEqualTo(debited);
     payFromEveryAccount(survivor);
   }

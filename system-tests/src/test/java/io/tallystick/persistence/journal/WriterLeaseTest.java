@@ -85,7 +85,9 @@ class WriterLeaseTest {
       local.closeUnits(12);
       JournalWriter moved = journal.writer(history, local, COPY);
       patiently().until(journalled(moved, 12));
-      assertThat(journal.statuses).extracting(JournalStatus::code).contains(WriterLease.ELSEWHERE);
+      assertThat(journal.statuses)
+          .extracting(JournalStatus::code)
+          .contains("journal_written_elsewhere");
       moved.close();
       MadeHistory other = new MadeHistory(history, 200, 12, 11 * 3);
       WriterLease.awaitFree(journal.session, journal.settings, history, ORIGINAL);
@@ -111,7 +113,7 @@ class WriterLeaseTest {
       old.poke();
       leader.poke();
       patiently().until(journalled(leader, 30));
-      patiently().until(() -> old.status().code().equals(WriterLease.ELSEWHERE));
+      patiently().until(() -> old.status().code().equals("journal_written_elsewhere"));
       old.close();
       local.closeUnits(40);
       leader.poke();
@@ -150,7 +152,7 @@ class WriterLeaseTest {
       JournalWriter leader = journal.writer(history, local);
       patiently().until(journalled(leader, 10));
       JournalWriter deposed = journal.writer(history, behind);
-      patiently().until(() -> deposed.status().code().equals(WriterLease.ELSEWHERE));
+      patiently().until(() -> deposed.status().code().equals("journal_written_elsewhere"));
       local.closeUnits(12);
       leader.poke();
       patiently().until(journalled(leader, 12));

@@ -31,7 +31,7 @@ class LogHealingCrashTest {
   private static final NodeSettings SETTINGS = NodeFixture.settings(1_024);
   private static final int BATCHES = 8;
   private static final TallystickException FOUND =
-      TallystickException.of(ErrorKind.DAMAGED, LogHealing.DAMAGED_CODE, "found");
+      TallystickException.of(ErrorKind.DAMAGED, "ordering_log_damaged", "found");
 
   @TempDir static Path originals;
   private static Path damaged;

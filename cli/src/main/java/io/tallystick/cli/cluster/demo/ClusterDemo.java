@@ -1,7 +1,7 @@
 package io.tallystick.cli.cluster.demo;
 
+import io.tallystick.base.CommonError;
 import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Waiting;
 import io.tallystick.cli.cluster.ClusterView;
 import io.tallystick.cli.cluster.NodeView;
@@ -9,6 +9,7 @@ import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.cli.demo.DemoPlan;
 import io.tallystick.cli.demo.DemoSetup;
 import io.tallystick.cli.demo.DemoWorkload;
+import io.tallystick.cli.error.CommandError;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.options.Console;
 import io.tallystick.toolkit.format.Quantities;
@@ -59,8 +60,7 @@ public final class ClusterDemo {
       return watch(load, leader.node(), progress);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, "interrupted", "The demonstration was interrupted.", e);
+      throw CommonError.INTERRUPTED.error("The demonstration was interrupted.", e);
     }
   }
 
@@ -141,9 +141,7 @@ public final class ClusterDemo {
     while (!holds.getAsBoolean()) {
       load.check();
       if (System.nanoTime() - end > 0) {
-        throw TallystickException.of(
-            ErrorKind.UNAVAILABLE,
-            "no_recovery",
+        throw CommandError.NO_RECOVERY.error(
             "Waited " + ms / 1_000 + " s for " + what + " after the leader was killed.");
       }
       Thread.sleep(LOOK_MS);
@@ -202,11 +200,11 @@ public final class ClusterDemo {
   private static NodeView requireLeader(ClusterView view) {
     Optional<NodeView> leader = view.leader();
     if (!view.healthy() || leader.isEmpty() || view.nodes().size() < 3) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "cluster_not_healthy",
-          "The demonstration kills the leader, so it requires at least three nodes, all"
-              + " responding, and a leader.");
+      throw CommandError.CLUSTER_NOT_HEALTHY
+          .as(ErrorKind.UNPROCESSABLE)
+          .error(
+              "The demonstration kills the leader, so it requires at least three nodes, all"
+                  + " responding, and a leader.");
     }
     return leader.get();
   }

@@ -12,6 +12,7 @@ import io.tallystick.client.AccountFlag;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.options.WaitingOption;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.toolkit.block.AccountBlock;
 import java.util.List;
 import java.util.Optional;
@@ -42,9 +43,7 @@ abstract class BlockingCommand extends ClientCommand {
     return client
         .account(id("account", name))
         .orElseThrow(
-            () ->
-                TallystickException.of(
-                    ErrorKind.NOT_FOUND, "account_not_found", "There is no account " + name + "."));
+            () -> ProtocolError.ACCOUNT_NOT_FOUND.error("There is no account " + name + "."));
   }
 
   /** An empty list of ledgers declares nothing, and the server checks the role before the list. */

@@ -3,7 +3,7 @@ package io.tallystick.cli.command.approval;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.account.error.AccountError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.cli.command.common.RowAnswer;
@@ -42,7 +42,6 @@ import picocli.CommandLine.Parameters;
     },
     footer = {"", "Example:", "  ./tallystick approval approve treasury:main 7001 --key alice.pem"})
 public class ApproveCommand extends ClientCommand {
-  private static final String NOT_FOUND = "approval_not_found";
 
   @Parameters(index = "0", paramLabel = "NAME", description = "The account.")
   String name;
@@ -143,7 +142,7 @@ public class ApproveCommand extends ClientCommand {
     try {
       return Optional.of(send(api, account, id, key, new byte[KeyType.ED25519.signatureBytes()]));
     } catch (TallystickException refused) {
-      if (refused.code().equals(NOT_FOUND)) {
+      if (refused.is(AccountError.APPROVAL_NOT_FOUND)) {
         return Optional.empty();
       }
       throw refused;
@@ -172,9 +171,7 @@ public class ApproveCommand extends ClientCommand {
   }
 
   private TallystickException notFound() {
-    return TallystickException.of(
-        ErrorKind.NOT_FOUND,
-        NOT_FOUND,
+    return AccountError.APPROVAL_NOT_FOUND.error(
         "No request with this id is waiting on the account. It may have settled already: see"
             + " ./tallystick transfer show "
             + what

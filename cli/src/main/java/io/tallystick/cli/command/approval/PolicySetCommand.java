@@ -3,8 +3,7 @@ package io.tallystick.cli.command.approval;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.cli.view.PolicyView;
 import io.tallystick.client.ApiClient;
@@ -121,8 +120,7 @@ public final class PolicySetCommand extends ClientCommand {
   private JsonNode policy() throws IOException {
     JsonNode policy = Json.parseOrNull(Files.readAllBytes(file));
     if (policy == null) {
-      throw TallystickException.of(
-          ErrorKind.INVALID, "json_malformed", file + " is not valid JSON.");
+      throw ApiError.JSON_MALFORMED.error(file + " is not valid JSON.");
     }
     return policy;
   }

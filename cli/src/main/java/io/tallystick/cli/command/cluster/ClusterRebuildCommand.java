@@ -1,20 +1,22 @@
 package io.tallystick.cli.command.cluster;
 
 import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.cli.cluster.ClusterControl;
 import io.tallystick.cli.cluster.ClusterFile;
 import io.tallystick.cli.cluster.ClusterProbe;
 import io.tallystick.cli.command.common.OutputOption;
 import io.tallystick.cli.command.recovery.RebuildCommand;
 import io.tallystick.cli.console.ProgressLine;
+import io.tallystick.cli.error.CommandError;
 import io.tallystick.config.CassandraChoice;
 import io.tallystick.config.NodeOptions;
 import io.tallystick.config.NodeRole;
 import io.tallystick.node.NodeLauncher;
 import io.tallystick.options.ExitCode;
+import io.tallystick.recovery.error.RecoveryError;
 import io.tallystick.recovery.options.EpochConsent;
 import io.tallystick.recovery.options.RebuildOptions;
+import io.tallystick.storage.error.StorageError;
 import io.tallystick.storage.folder.NodeFolder;
 import java.nio.file.Files;
 import java.util.Optional;
@@ -73,18 +75,18 @@ public final class ClusterRebuildCommand extends ClusterWork {
 
   private static void requireLost(ClusterControl control, ClusterFile file) {
     if (file.cassandra().choice().mode() == CassandraChoice.Mode.NONE) {
-      throw refused("journal_missing", "This cluster has no Cassandra to rebuild from.");
+      throw RecoveryError.JOURNAL_MISSING
+          .as(ErrorKind.UNPROCESSABLE)
+          .error("This cluster has no Cassandra to rebuild from.");
     }
     if (file.anyNodeRuns()) {
-      throw refused(
-          "cluster_runs",
+      throw CommandError.CLUSTER_RUNS.error(
           "A node of the cluster is running: stop all nodes, or restart the lost ones.");
     }
     for (ClusterFile.Node node : file.nodes()) {
       NodeFolder folder = new NodeFolder(control.folder().node(node.node()));
       if (Files.exists(folder.identity())) {
-        throw refused(
-            "data_folder_not_empty",
+        throw StorageError.DATA_FOLDER_NOT_EMPTY.error(
             "The folder "
                 + folder.root()
                 + " holds data. A surviving node restores the others when it starts. "
@@ -92,9 +94,5 @@ public final class ClusterRebuildCommand extends ClusterWork {
                 + "not delete them.");
       }
     }
-  }
-
-  private static TallystickException refused(String code, String why) {
-    return TallystickException.of(ErrorKind.UNPROCESSABLE, code, why);
   }
 }

@@ -5,6 +5,7 @@ import io.tallystick.cli.command.common.RetryOption;
 import io.tallystick.cli.command.common.SpreadsheetOption;
 import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.client.error.ClientError;
 import io.tallystick.options.ExitCode;
 import io.tallystick.options.Failure;
 import io.tallystick.options.ReadingOption;
@@ -78,7 +79,7 @@ public final class ImportCommand extends ClientCommand {
   public Failure explain(Throwable thrown) {
     Failure failure = super.explain(thrown);
     return failure.withExitCode(
-        waiting.exitCode(failure.code().equals("waits_for_approvals"), failure.exitCode()));
+        waiting.exitCode(failure.is(ClientError.WAITS_FOR_APPROVALS), failure.exitCode()));
   }
 
   @Override

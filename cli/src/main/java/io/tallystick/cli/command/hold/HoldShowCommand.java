@@ -1,9 +1,8 @@
 package io.tallystick.cli.command.hold;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.cli.command.common.ClientCommand;
+import io.tallystick.cli.error.CommandError;
 import io.tallystick.cli.view.TransferView;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
@@ -25,9 +24,7 @@ public final class HoldShowCommand extends ClientCommand {
     ApiClient api = client.api();
     JsonNode transfer = api.get("/v1/transfers/" + ApiClient.encode(id("hold", hold)));
     if (!Json.texts(transfer, "flags").contains("pending")) {
-      throw TallystickException.of(
-          ErrorKind.NOT_FOUND,
-          "hold_not_found",
+      throw CommandError.HOLD_NOT_FOUND.error(
           "Transfer " + hold + " is not a hold: see ./tallystick transfer show.");
     }
     output.print(

@@ -2,8 +2,6 @@ package io.tallystick.cli.command.log;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
 import io.tallystick.batch.BatchHead;
 import io.tallystick.cli.command.common.ClientCommand;
@@ -17,6 +15,7 @@ import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.options.ExitCode;
 import io.tallystick.options.JsonText;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.tables.TextTable;
 import io.tallystick.toolkit.format.Quantities;
 import io.tallystick.transparency.note.VerifierKey;
@@ -67,11 +66,8 @@ public final class MonitorCommand extends ClientCommand {
     try {
       return monitor(client.api(), state);
     } catch (IOException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL,
-          "write_failed",
-          "The folder " + state + " cannot be used (" + e + "). Choose another with --data.",
-          e);
+      throw PersistenceError.WRITE_FAILED.error(
+          "The folder " + state + " cannot be used (" + e + "). Choose another with --data.", e);
     }
   }
 

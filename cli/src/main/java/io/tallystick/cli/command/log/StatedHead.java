@@ -5,6 +5,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.cli.command.common.ServerHead;
 import io.tallystick.cli.console.Remedies;
 import io.tallystick.client.ApiClient;
+import io.tallystick.client.error.ClientError;
 import io.tallystick.options.Failure;
 import io.tallystick.recovery.verify.KnownBatch;
 import java.util.Optional;
@@ -46,7 +47,7 @@ record StatedHead(Optional<KnownBatch> head, Optional<String> problem) {
       }
       return new StatedHead(head, Optional.empty());
     } catch (TallystickException failure) {
-      if (failure.code().equals("unreachable") && !expected) {
+      if (failure.is(ClientError.UNREACHABLE) && !expected) {
         return NOT_ASKED;
       }
       Failure explained = Remedies.explain(failure);

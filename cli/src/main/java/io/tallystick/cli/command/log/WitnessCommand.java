@@ -2,9 +2,8 @@ package io.tallystick.cli.command.log;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.cli.command.common.ConsoleCommand;
+import io.tallystick.cli.error.CommandError;
 import io.tallystick.options.ExitCode;
 import io.tallystick.toolkit.receipt.WitnessFiles;
 import io.tallystick.transparency.note.NoteKey;
@@ -128,11 +127,8 @@ public final class WitnessCommand extends ConsoleCommand {
       return new InetSocketAddress(
           listen.substring(0, Math.max(0, colon)), Integer.parseInt(listen.substring(colon + 1)));
     } catch (IllegalArgumentException e) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "listen_malformed",
-          "--listen " + listen + ": must be a host and port, such as 127.0.0.1:7380",
-          e);
+      throw CommandError.LISTEN_MALFORMED.error(
+          "--listen " + listen + ": must be a host and port, such as 127.0.0.1:7380", e);
     }
   }
 

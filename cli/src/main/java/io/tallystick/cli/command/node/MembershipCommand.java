@@ -1,11 +1,10 @@
 package io.tallystick.cli.command.node;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Waiting;
 import io.tallystick.cli.cluster.Members;
 import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.cli.console.ProgressLine;
+import io.tallystick.cli.error.CommandError;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Retries;
@@ -50,9 +49,7 @@ abstract class MembershipCommand extends ClientCommand {
       members = Members.read(api, retries);
       while (waitSeconds > 0 && !wanted.test(members)) {
         if (System.nanoTime() - end > 0) {
-          throw TallystickException.of(
-              ErrorKind.UNAVAILABLE,
-              "change_not_done",
+          throw CommandError.CHANGE_NOT_DONE.error(
               "Not done after " + waitSeconds + " s: " + members.words() + ".");
         }
         Members now = members;

@@ -1,10 +1,9 @@
 package io.tallystick.cli.command.node;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.config.NodeOptions;
 import io.tallystick.node.NodeLauncher;
 import io.tallystick.node.RunningNode;
+import io.tallystick.node.error.NodeError;
 import io.tallystick.options.Console;
 import io.tallystick.toolkit.format.Quantities;
 import java.util.function.Consumer;
@@ -37,11 +36,7 @@ final class NodeRun implements AutoCloseable {
     } catch (IllegalStateException ending) {
       // A signal arrived before the node had started.
       stop(node, console);
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "stopped_at_start",
-          "The node was stopped during its start.",
-          ending);
+      throw NodeError.STOPPED_AT_START.error("The node was stopped during its start.", ending);
     }
     return new NodeRun(node, onExit);
   }

@@ -1,9 +1,8 @@
 package io.tallystick.cli.command.receipt;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.cli.command.common.DocumentDigest;
 import io.tallystick.cli.command.common.ResultCommand;
+import io.tallystick.cli.error.CommandError;
 import io.tallystick.options.ExitCode;
 import io.tallystick.toolkit.receipt.CheckedReceipt;
 import io.tallystick.toolkit.receipt.CheckedReceipt.Outcome;
@@ -69,9 +68,7 @@ public final class ReceiptVerifyCommand extends ResultCommand {
 
   private int checkSupply(SupplyReceipt receipt, TrustPolicy trusted) throws IOException {
     if (document != null) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "receipt_not_a_payment",
+      throw CommandError.RECEIPT_NOT_A_PAYMENT.error(
           "This is a supply receipt, so it references no document.");
     }
     Signers signers = new Signers(trusted.check(receipt.checkpoint()));

@@ -7,7 +7,7 @@ import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.options.ExitCode;
 import io.tallystick.toolkit.Toolkit;
-import io.tallystick.toolkit.trace.TraceJob;
+import io.tallystick.toolkit.error.ToolkitError;
 import io.tallystick.toolkit.trace.TraceQuery;
 import io.tallystick.toolkit.trace.TraceReport;
 import io.tallystick.toolkit.trace.TraceView;
@@ -87,7 +87,7 @@ public final class TraceCommand extends ClientCommand {
     try (ProgressLine progress = progress()) {
       return Toolkit.on(client).reportingTo(progress).retryFor(RetryOption.BRIEF).trace(query);
     } catch (TallystickException e) {
-      if (e.code().equals(TraceJob.UNTIL_TOO_EARLY)) {
+      if (e.is(ToolkitError.UNTIL_TOO_EARLY)) {
         throw usage("--" + e.getMessage());
       }
       throw e;

@@ -1,8 +1,8 @@
 package io.tallystick.toolkit.bulk;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.tables.TableSummary;
+import io.tallystick.toolkit.error.ToolkitError;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -73,9 +73,7 @@ final class ApiColumns {
       return Optional.empty();
     }
     return Optional.of(
-        TallystickException.of(
-            ErrorKind.INVALID,
-            "columns_invalid",
+        ToolkitError.COLUMNS_INVALID.error(
             "line %d: the import would skip terms: %s. Correct the columns; rename one that means something else. No row of this file was sent."
                 .formatted(file.headerLine(), String.join("; ", problems))));
   }

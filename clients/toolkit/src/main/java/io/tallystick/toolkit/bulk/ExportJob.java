@@ -17,9 +17,11 @@ import io.tallystick.client.Retries;
 import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.Amounts;
 import io.tallystick.protocol.TransferFlags;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.tables.DiskFailure;
 import io.tallystick.tables.TableWriter;
 import io.tallystick.toolkit.changes.ChangeExport;
+import io.tallystick.toolkit.error.ToolkitError;
 import io.tallystick.toolkit.format.Progress;
 import io.tallystick.toolkit.format.Quantities;
 import io.tallystick.toolkit.format.Times;
@@ -178,7 +180,7 @@ public final class ExportJob {
     try {
       exportChanges(out, ledgers, lastHeight, start);
     } catch (TallystickException e) {
-      if (!e.code().equals("path_unknown") || transfers > 0) {
+      if (!e.is(ProtocolError.PATH_UNKNOWN) || transfers > 0) {
         throw e;
       }
       exportBatches(out, ledgers, lastHeight, start);
@@ -257,9 +259,7 @@ public final class ExportJob {
             read.get()
                 .orElseThrow(
                     () ->
-                        TallystickException.of(
-                            ErrorKind.UNAVAILABLE,
-                            "batch_not_sealed",
+                        ToolkitError.BATCH_NOT_SEALED.error(
                             "The node that answered lacks settled batches; the export is"
                                 + " incomplete.")));
   }

@@ -5,6 +5,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.RowResult;
 import io.tallystick.protocol.TransferFlags;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.tables.Row;
 import io.tallystick.tables.TableReader;
 import io.tallystick.toolkit.format.Progress;
@@ -25,7 +26,6 @@ import java.util.function.LongSupplier;
  */
 final class FileImport<T> {
   private static final String CHAIN_FAILED = RowResult.LINKED_EVENT_FAILED;
-  private static final String POLICY_REFUSED = "policy_refused";
   private static final String CHAIN_TOO_LONG =
       "a chain of more than "
           + LedgerClient.ROWS_MAX
@@ -213,7 +213,7 @@ final class FileImport<T> {
       Map<Integer, String> sentAs = new TreeMap<>();
       count(list, kind.sendAgain(list, sender.await(), sentAs), sentAs);
     } catch (TallystickException e) {
-      if (!e.code().equals(POLICY_REFUSED)) {
+      if (!e.is(ProtocolError.POLICY_REFUSED)) {
         throw placed(list, e);
       }
       rejectForbidden(list, e);
@@ -247,7 +247,7 @@ final class FileImport<T> {
     int forbidden = Math.max(0, policy.row());
     for (int row = 0; row < list.size(); row++) {
       if (row == forbidden) {
-        String column = ResultReasons.column(POLICY_REFUSED);
+        String column = ResultReasons.column(ProtocolError.POLICY_REFUSED.code());
         reject(list.source(row), column, reason(policy.getMessage(), policy));
       } else {
         reject(list.source(row), CHAIN_FAILED);

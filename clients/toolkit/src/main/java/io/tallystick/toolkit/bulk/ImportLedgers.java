@@ -5,6 +5,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.Ledgers;
+import io.tallystick.protocol.error.ProtocolError;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -117,7 +118,6 @@ final class ImportLedgers implements LedgerSource {
   }
 
   private static TallystickException refused(String currency, String reason) {
-    return TallystickException.field(
-        ErrorKind.UNPROCESSABLE, "ledger_unknown", AccountColumns.CURRENCY, currency, reason);
+    return ProtocolError.LEDGER_UNKNOWN.field(AccountColumns.CURRENCY, currency, reason);
   }
 }

@@ -1,9 +1,10 @@
 package io.tallystick.toolkit.bulk;
 
+import io.tallystick.base.CommonError;
 import io.tallystick.base.DaemonThreads;
 import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
+import io.tallystick.toolkit.error.ToolkitError;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -41,8 +42,9 @@ final class OrderedSender<T> implements AutoCloseable {
       throw failure(e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw TallystickException.of(
-          ErrorKind.OUTCOME_UNKNOWN, "interrupted", "The import was interrupted.", e);
+      throw CommonError.INTERRUPTED
+          .as(ErrorKind.OUTCOME_UNKNOWN)
+          .error("The import was interrupted.", e);
     } finally {
       inFlight = null;
     }
@@ -57,7 +59,6 @@ final class OrderedSender<T> implements AutoCloseable {
     if (cause instanceof RuntimeException e) {
       return e;
     }
-    return TallystickException.of(
-        ErrorKind.INTERNAL, "import_failed", "The import failed: " + cause, cause);
+    return ToolkitError.IMPORT_FAILED.error("The import failed: " + cause, cause);
   }
 }

@@ -1,7 +1,7 @@
 package io.tallystick.toolkit.bulk;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.toolkit.error.ToolkitError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,9 +28,7 @@ public final class SameFile {
    */
   static void refuse(Path written, Optional<Path> other) throws IOException {
     if (other.isPresent() && is(written, other.get())) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "files_overlap",
+      throw ToolkitError.FILES_OVERLAP.error(
           "Writing " + written + " would overwrite " + other.get() + ": choose another name.");
     }
   }

@@ -1,6 +1,5 @@
 package io.tallystick.toolkit.bulk;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.EscrowTerms;
 import io.tallystick.client.LedgerInfo;
@@ -12,6 +11,7 @@ import io.tallystick.protocol.Amounts;
 import io.tallystick.protocol.Escrows;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferFlags;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.tables.Column;
 import io.tallystick.tables.Row;
 import io.tallystick.toolkit.format.Times;
@@ -241,9 +241,7 @@ final class TransferColumns {
   private long amount(Row row, int flags, LedgerInfo ledger) {
     String text = row.text(AMOUNT);
     if (text.startsWith("-")) {
-      throw TallystickException.field(
-          ErrorKind.INVALID,
-          "amount_malformed",
+      throw ProtocolError.AMOUNT_MALFORMED.field(
           AMOUNT,
           row.raw(AMOUNT),
           "below zero: swap the debit and credit accounts, and remove the sign");

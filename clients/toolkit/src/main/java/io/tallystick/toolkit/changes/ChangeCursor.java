@@ -3,10 +3,10 @@ package io.tallystick.toolkit.changes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Json;
 import io.tallystick.tables.DiskFailure;
+import io.tallystick.toolkit.error.ToolkitError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -129,9 +129,7 @@ public final class ChangeCursor implements AutoCloseable {
   }
 
   private TallystickException unknown(String cause) {
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        "cursor_unknown",
+    return ToolkitError.CURSOR_UNKNOWN.error(
         cause
             + ". Delete "
             + path

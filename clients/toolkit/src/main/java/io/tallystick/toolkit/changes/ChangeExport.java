@@ -4,11 +4,12 @@ import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
 import io.tallystick.client.Retries;
+import io.tallystick.protocol.error.ProtocolError;
+import io.tallystick.toolkit.error.ToolkitError;
 import java.io.IOException;
 import java.util.List;
 
@@ -82,12 +83,9 @@ public final class ChangeExport {
       return server.get(path);
     } catch (TallystickException failure) {
       current = (current + 1) % servers.size();
-      if (failure.code().equals("path_unknown")) {
-        throw TallystickException.of(
-            ErrorKind.UNPROCESSABLE,
-            "server_too_old",
-            server.base() + " runs a release without /v1/changes: upgrade it first.",
-            failure);
+      if (failure.is(ProtocolError.PATH_UNKNOWN)) {
+        throw ToolkitError.SERVER_TOO_OLD.error(
+            server.base() + " runs a release without /v1/changes: upgrade it first.", failure);
       }
       throw failure;
     }

@@ -1,10 +1,10 @@
 package io.tallystick.toolkit.changes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Json;
 import io.tallystick.tables.DiskFailure;
+import io.tallystick.toolkit.error.ToolkitError;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -78,9 +78,7 @@ public final class ChangeLines implements AutoCloseable {
   /** Locks a file on behalf of the export to {@code path}. */
   static void lock(FileChannel file, Path path) throws IOException {
     if (file.tryLock() == null) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "file_in_use",
+      throw ToolkitError.FILE_IN_USE.error(
           "Another export is writing " + path + ": stop it first.");
     }
   }
@@ -114,9 +112,7 @@ public final class ChangeLines implements AutoCloseable {
   }
 
   private TallystickException foreign() {
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        "file_not_changes",
+    return ToolkitError.FILE_NOT_CHANGES.error(
         path
             + " does not end with a JSON line of export: choose a new file, or remove what follows the last such line.");
   }

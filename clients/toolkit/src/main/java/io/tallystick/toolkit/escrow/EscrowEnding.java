@@ -17,6 +17,7 @@ import io.tallystick.client.WaitingApproval;
 import io.tallystick.protocol.TransferResult;
 import io.tallystick.protocol.hash.Sha256;
 import io.tallystick.toolkit.account.TechnicalAccount;
+import io.tallystick.toolkit.error.ToolkitError;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -87,9 +88,7 @@ public final class EscrowEnding {
         .map(found -> new Hold(TransferId.named(found.internalId()), found.transfer()))
         .orElseThrow(
             () ->
-                TallystickException.of(
-                    ErrorKind.NOT_FOUND,
-                    "escrow_not_found",
+                ToolkitError.ESCROW_NOT_FOUND.error(
                     "You are not a party to an escrow "
                         + id
                         + ". Write another participant's id as @CODE/ID: see ./tallystick escrow list."));

@@ -1,8 +1,8 @@
 package io.tallystick.toolkit.format;
 
 import io.tallystick.base.EpochNanos;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.toolkit.error.ToolkitError;
 import java.time.LocalDate;
 import java.util.Locale;
 import java.util.OptionalInt;
@@ -22,9 +22,7 @@ public final class Times {
     return EpochNanos.parse(isDate ? text + "T00:00:00Z" : text)
         .orElseThrow(
             () ->
-                TallystickException.field(
-                    ErrorKind.INVALID,
-                    "time_invalid",
+                ToolkitError.TIME_INVALID.field(
                     "time",
                     text,
                     TallystickException.NO_ROW,
@@ -45,13 +43,8 @@ public final class Times {
   public static int parseValueDate(String text) {
     int number = digitsOfDate(text);
     if (number < 0 || !isValueDate(number)) {
-      throw TallystickException.field(
-          ErrorKind.INVALID,
-          "value_date_invalid",
-          "value_date",
-          text,
-          TallystickException.NO_ROW,
-          "not a date of the form 1993-01-31");
+      throw ToolkitError.VALUE_DATE_INVALID.field(
+          "value_date", text, TallystickException.NO_ROW, "not a date of the form 1993-01-31");
     }
     return number;
   }

@@ -2,7 +2,7 @@ package io.tallystick.toolkit.receipt;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
 import io.tallystick.ledger.RecordType;
@@ -16,6 +16,7 @@ import io.tallystick.protocol.TransferResult;
 import io.tallystick.protocol.hash.Hash;
 import io.tallystick.protocol.hash.MerkleHasher;
 import io.tallystick.tables.TextTable;
+import io.tallystick.toolkit.error.ToolkitError;
 import io.tallystick.toolkit.format.Times;
 import io.tallystick.toolkit.receipt.ReceiptExtra.Proved;
 import io.tallystick.transparency.receipt.LogProof;
@@ -68,12 +69,14 @@ public final class CheckedReceipt {
     ReceiptExtra extra = ReceiptExtra.read(proof.extra());
     if (!proof.proves(leaf(extra.record()))) {
       throw refused(
-          "record_not_in_log", "the signed log does not contain this record at this position");
+          ToolkitError.RECORD_NOT_IN_LOG,
+          "the signed log does not contain this record at this position");
     }
     if (extra.hold().isPresent()) {
       Proved hold = extra.hold().get();
       if (StoredRecord.related(extra.record(), 0) != hold.index() || !proves(proof, hold)) {
-        throw refused("hold_not_in_log", "the signed log does not contain the payment's hold");
+        throw refused(
+            ToolkitError.HOLD_NOT_IN_LOG, "the signed log does not contain the payment's hold");
       }
     }
     CheckedReceipt receipt = new CheckedReceipt(extra, vouched);
@@ -104,14 +107,15 @@ public final class CheckedReceipt {
           StoredRecord.type(ledger.record(), 0) == RecordType.LEDGER_DECLARED
               && LedgerRequest.ledger(ledger.record(), 0) == TransferRequest.ledger(accounts, 0);
       if (!isOfPayment || !proves(proof, ledger)) {
-        throw refused("ledger_not_in_log", "the signed log does not contain the payment's ledger");
+        throw refused(
+            ToolkitError.LEDGER_NOT_IN_LOG, "the signed log does not contain the payment's ledger");
       }
     }
   }
 
   private static void checkName(String name, Id id) {
     if (!name.isEmpty() && !RecordIds.isNameOf(name, id)) {
-      throw refused("name_differs", "the record is not about " + TerminalText.of(name));
+      throw refused(ToolkitError.NAME_DIFFERS, "the record is not about " + TerminalText.of(name));
     }
   }
 
@@ -220,7 +224,7 @@ public final class CheckedReceipt {
     return new Signers(vouched).addTo(json);
   }
 
-  static TallystickException refused(String code, String text) {
-    return TallystickException.of(ErrorKind.UNPROCESSABLE, code, "The receipt is invalid: " + text);
+  static TallystickException refused(ErrorCode code, String text) {
+    return code.error("The receipt is invalid: " + text);
   }
 }

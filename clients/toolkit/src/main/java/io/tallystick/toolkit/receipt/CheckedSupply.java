@@ -9,6 +9,7 @@ import io.tallystick.ledger.StoredRecord;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.LedgerRequest;
 import io.tallystick.tables.TextTable;
+import io.tallystick.toolkit.error.ToolkitError;
 import io.tallystick.toolkit.format.Quantities;
 import io.tallystick.toolkit.format.Times;
 import java.io.IOException;
@@ -35,7 +36,7 @@ public record CheckedSupply(
         || !receipt.ledger().proves(CheckedReceipt.leaf(declared))
         || LedgerRequest.issueAccount(declared, 0).equals(Id.ZERO)) {
       throw CheckedReceipt.refused(
-          "ledger_not_in_log", "the signed log does not contain this issued ledger");
+          ToolkitError.LEDGER_NOT_IN_LOG, "the signed log does not contain this issued ledger");
     }
     Id issueAccount = LedgerRequest.issueAccount(declared, 0);
     IssueHistory history = new IssueHistory(issueAccount);
@@ -43,7 +44,7 @@ public record CheckedSupply(
         one -> {
           if (!CheckedReceipt.proves(receipt.ledger(), one)) {
             throw CheckedReceipt.refused(
-                "record_not_in_log",
+                ToolkitError.RECORD_NOT_IN_LOG,
                 "the signed log does not contain record " + one.index() + " as shown");
           }
           history.add(one.index(), one.record());

@@ -6,6 +6,7 @@ import io.tallystick.ledger.StoredRecord;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
+import io.tallystick.toolkit.error.ToolkitError;
 import java.util.TreeMap;
 
 /**
@@ -125,16 +126,17 @@ final class IssueHistory {
 
   private static TallystickException untimed() {
     return CheckedReceipt.refused(
-        "record_omitted", "it does not begin with the transfer of 0 that fixes its time");
+        ToolkitError.RECORD_OMITTED,
+        "it does not begin with the transfer of 0 that fixes its time");
   }
 
   private static TallystickException omitted(long number) {
     return CheckedReceipt.refused(
-        "record_omitted", "record " + number + " of the issue account is missing");
+        ToolkitError.RECORD_OMITTED, "record " + number + " of the issue account is missing");
   }
 
   private static TallystickException foreign(long number) {
     return CheckedReceipt.refused(
-        "record_foreign", "record " + number + " is not in the issue account's history");
+        ToolkitError.RECORD_FOREIGN, "record " + number + " is not in the issue account's history");
   }
 }

@@ -5,10 +5,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.ledger.StoredRecord;
 import io.tallystick.protocol.hash.Hash;
+import io.tallystick.toolkit.error.ToolkitError;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -82,11 +81,8 @@ record ReceiptExtra(
           proved(json, LEDGER),
           proved(json, HOLD));
     } catch (IOException | IllegalArgumentException e) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "receipt_malformed",
-          "The file is a log proof, but not of a Tallystick payment.",
-          e);
+      throw ToolkitError.RECEIPT_MALFORMED.error(
+          "The file is a log proof, but not of a Tallystick payment.", e);
     }
   }
 

@@ -9,6 +9,7 @@ import io.tallystick.ledger.StoredRecord;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.hash.Hash;
+import io.tallystick.toolkit.error.ToolkitError;
 import io.tallystick.toolkit.receipt.ReceiptExtra.Proved;
 import io.tallystick.transparency.note.CheckpointText;
 import io.tallystick.transparency.note.SignedNote;
@@ -87,9 +88,7 @@ public final class ReceiptFetch {
         new LogProof(extra.write(), Json.number(proof, "number"), path(proof), checkpoint);
     if (!receipt.proves(CheckedReceipt.leaf(record))) {
       requireSigning();
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "record_not_in_log",
+      throw ToolkitError.RECORD_NOT_IN_LOG.error(
           "The server's signed checkpoint does not contain the record that it shows.");
     }
     return receipt;
@@ -127,11 +126,8 @@ public final class ReceiptFetch {
         missing = e;
       }
       if (!pause.getAsBoolean()) {
-        throw TallystickException.of(
-            ErrorKind.UNAVAILABLE,
-            "checkpoint_behind",
-            "The transfer is recorded, but no signed checkpoint covers it yet.",
-            missing);
+        throw ToolkitError.CHECKPOINT_BEHIND.error(
+            "The transfer is recorded, but no signed checkpoint covers it yet.", missing);
       }
     }
   }
@@ -140,10 +136,10 @@ public final class ReceiptFetch {
   private void requireSigning() {
     LogState state = LogState.of(api);
     if (state.isForked() || state.lacksKeys()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          state.isForked() ? "log_forked" : "log_unsigned",
-          "The transfer is recorded, but has no receipt. The public log reports " + state.text());
+      throw (state.isForked() ? ToolkitError.LOG_FORKED : ToolkitError.LOG_UNSIGNED)
+          .error(
+              "The transfer is recorded, but has no receipt. The public log reports "
+                  + state.text());
     }
   }
 

@@ -1,9 +1,9 @@
 package io.tallystick.toolkit.receipt;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.ledger.StoredRecord;
 import io.tallystick.protocol.hash.Hash;
+import io.tallystick.toolkit.error.ToolkitError;
 import io.tallystick.toolkit.receipt.ReceiptExtra.Proved;
 import io.tallystick.transparency.note.SignedNote;
 import io.tallystick.transparency.receipt.LogProof;
@@ -222,9 +222,7 @@ public final class SupplyReceipt {
   }
 
   private static TallystickException malformed(String what) {
-    return TallystickException.of(
-        ErrorKind.INVALID,
-        "receipt_malformed",
+    return ToolkitError.RECEIPT_MALFORMED.error(
         "The supply receipt is damaged: "
             + what
             + ". If a mail program or editor has wrapped lines, use the original file.");

@@ -1,8 +1,8 @@
 package io.tallystick.toolkit.receipt;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.WholeFile;
+import io.tallystick.toolkit.error.ToolkitError;
 import io.tallystick.transparency.note.CheckpointText;
 import io.tallystick.transparency.note.NoteKey;
 import io.tallystick.transparency.note.SignatureType;
@@ -36,17 +36,13 @@ public final class WitnessFiles implements Witness.State {
     if (Files.exists(file)) {
       NoteKey key = NoteKey.parse(Files.readString(file));
       if (type.isPresent() && type.get() != key.verifier().type()) {
-        throw TallystickException.of(
-            ErrorKind.INVALID,
-            "witness_algorithm_differs",
+        throw ToolkitError.WITNESS_ALGORITHM_DIFFERS.error(
             file + " holds a key of another type: omit --algorithm, or name a new file with --key");
       }
       return key;
     }
     if (name == null) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "witness_name_missing",
+      throw ToolkitError.WITNESS_NAME_MISSING.error(
           file + " does not exist: use --name to create a key with that name");
     }
     NoteKey key =
@@ -92,11 +88,8 @@ public final class WitnessFiles implements Witness.State {
     } catch (TallystickException malformed) {
       cause = malformed;
     }
-    throw TallystickException.of(
-        ErrorKind.DAMAGED,
-        "witness_state_damaged",
-        file + " is damaged: it must hold the last checkpoint of " + origin + ".",
-        cause);
+    throw ToolkitError.WITNESS_STATE_DAMAGED.error(
+        file + " is damaged: it must hold the last checkpoint of " + origin + ".", cause);
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.tallystick.toolkit.register;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.BalanceSheet;
@@ -9,6 +8,8 @@ import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.Ledgers;
+import io.tallystick.protocol.error.ProtocolError;
+import io.tallystick.toolkit.error.ToolkitError;
 import java.util.List;
 
 /**
@@ -29,9 +30,7 @@ public record IssuedLedger(LedgerInfo info, String issueAccount) {
         return new IssuedLedger(info, Json.text(row, "issue_account"));
       }
     }
-    throw TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        "ledger_not_issued",
+    throw ToolkitError.LEDGER_NOT_ISSUED.error(
         "Ledger "
             + info.code()
             + " has no issue account, so it has neither a supply nor a register.");
@@ -45,9 +44,7 @@ public record IssuedLedger(LedgerInfo info, String issueAccount) {
   public BalanceSheet now(LedgerClient client) {
     BalanceSheet sheet = client.balances(List.of(issueAccount), LedgerClient.NOW);
     if (sheet.byAccount().isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.NOT_FOUND,
-          "account_not_found",
+      throw ProtocolError.ACCOUNT_NOT_FOUND.error(
           "The issue account "
               + issueAccount
               + " has not been opened, or this key may not read it. Use a key of the registrar or an auditor; for the supply, the issuer's will do.");

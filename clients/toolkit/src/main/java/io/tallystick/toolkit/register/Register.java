@@ -1,7 +1,6 @@
 package io.tallystick.toolkit.register;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.BalanceSheet;
 import io.tallystick.client.Balances;
@@ -9,6 +8,7 @@ import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.Pages;
+import io.tallystick.toolkit.error.ToolkitError;
 import io.tallystick.toolkit.format.Times;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,9 +44,7 @@ public record Register(LedgerInfo ledger, long timestampNs, long supply, List<Ho
     // To the client 0 means now; the server refuses 1 like any time before the year 2000.
     long timestampNs = Math.max(1, at.orElse(finalNs));
     if (timestampNs > finalNs) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "time_not_final",
+      throw ToolkitError.TIME_NOT_FINAL.error(
           "Transfers can still settle at or before "
               + Times.formatNanos(timestampNs)
               + ". The newest final time is "
@@ -95,9 +93,7 @@ public record Register(LedgerInfo ledger, long timestampNs, long supply, List<Ho
   private void requireComplete() {
     long total = holders.stream().mapToLong(Holder::balance).reduce(0, Math::addExact);
     if (total != supply) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "register_incomplete",
+      throw ToolkitError.REGISTER_INCOMPLETE.error(
           "The accounts that this key may read hold "
               + ledger.amountWithCode(Long.toString(total))
               + ", but the supply is "

@@ -11,6 +11,7 @@ import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Ledgers;
 import io.tallystick.client.Pages;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.protocol.hash.Hash;
 import io.tallystick.protocol.hash.Sha256;
 import io.tallystick.protocol.key.SigningKey;
@@ -89,14 +90,14 @@ public final class Screener {
   public List<String> warnings(String account) {
     JsonNode policy = client.api().get(path(account) + "/policy").path("policy");
     if (!Json.texts(policy, "approvers").contains(KeyIds.text(key.id()))) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "approver_unknown",
-          "The policy of "
-              + account
-              + " does not list the key "
-              + KeyIds.text(key.id())
-              + " among its approvers.");
+      throw ProtocolError.APPROVER_UNKNOWN
+          .as(ErrorKind.UNPROCESSABLE)
+          .error(
+              "The policy of "
+                  + account
+                  + " does not list the key "
+                  + KeyIds.text(key.id())
+                  + " among its approvers.");
     }
     List<String> warnings = new ArrayList<>();
     long approvals = Json.number(policy, "approvals");

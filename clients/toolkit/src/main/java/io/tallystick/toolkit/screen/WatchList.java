@@ -1,6 +1,5 @@
 package io.tallystick.toolkit.screen;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.protocol.Id;
@@ -9,6 +8,7 @@ import io.tallystick.tables.ReadOptions;
 import io.tallystick.tables.Row;
 import io.tallystick.tables.TableReader;
 import io.tallystick.toolkit.bulk.FileNotes;
+import io.tallystick.toolkit.error.ToolkitError;
 import io.tallystick.toolkit.format.Quantities;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -100,6 +100,6 @@ public final class WatchList {
   }
 
   private static TallystickException invalid(String message) {
-    return TallystickException.of(ErrorKind.INVALID, "list_malformed", message);
+    return ToolkitError.LIST_MALFORMED.error(message);
   }
 }

@@ -1,8 +1,8 @@
 package io.tallystick.toolkit.split;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
+import io.tallystick.toolkit.error.ToolkitError;
 import java.math.BigDecimal;
 import java.util.regex.Pattern;
 
@@ -46,6 +46,6 @@ public record Share(String account, BigDecimal weight) {
   }
 
   static TallystickException malformed(String message) {
-    return TallystickException.of(ErrorKind.INVALID, "share_malformed", message);
+    return ToolkitError.SHARE_MALFORMED.error(message);
   }
 }

@@ -1,7 +1,7 @@
 package io.tallystick.toolkit.split;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.tables.Column;
 import io.tallystick.tables.ReadOptions;
 import io.tallystick.tables.Row;
@@ -79,9 +79,7 @@ public final class ShareFile {
     }
     try (TableReader table = TableReader.open(file, columns, options)) {
       if (table.summary().rows() > ROWS_MAX) {
-        throw TallystickException.of(
-            ErrorKind.TOO_LARGE,
-            "rows_too_many",
+        throw ProtocolError.ROWS_TOO_MANY.error(
             "A split has at most " + Quantities.count(ROWS_MAX) + " shares; divide " + file + ".");
       }
       new FileNotes(file.toString(), table.summary()).sentences().forEach(notes);

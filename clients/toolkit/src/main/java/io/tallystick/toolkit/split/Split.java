@@ -11,6 +11,7 @@ import io.tallystick.client.Submission;
 import io.tallystick.client.Transfer;
 import io.tallystick.client.UserData;
 import io.tallystick.toolkit.account.TechnicalAccount;
+import io.tallystick.toolkit.error.ToolkitError;
 import io.tallystick.toolkit.format.Refusals;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -113,9 +114,7 @@ public final class Split {
         firstRow()
             .orElseThrow(
                 () ->
-                    TallystickException.of(
-                        ErrorKind.UNPROCESSABLE,
-                        "split_not_booked",
+                    ToolkitError.SPLIT_NOT_BOOKED.error(
                         "Split "
                             + plan.id()
                             + " has moved no money, so nothing can be returned. A request that waits for approvals can still settle."));
@@ -213,9 +212,7 @@ public final class Split {
   }
 
   private TallystickException differs() {
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        "split_differs",
+    return ToolkitError.SPLIT_DIFFERS.error(
         "The id "
             + plan.id()
             + " is in use with another payer, amount, code or other shares. Repeat the original command to continue that split, or choose another id.");

@@ -1,12 +1,12 @@
 package io.tallystick.toolkit.split;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LargestRemainder;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.Transfer;
 import io.tallystick.client.UserData;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.protocol.hash.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -40,9 +40,7 @@ public record SplitPlan(
   public static SplitPlan of(
       String id, String debit, LedgerInfo ledger, int code, long amount, List<Share> shares) {
     if (Id.nameBytes(id) > ID_BYTES_MAX || !Id.isName(id + "/1")) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "id_malformed",
+      throw ProtocolError.ID_MALFORMED.error(
           "The id of a split must be a name of at most " + ID_BYTES_MAX + " bytes.");
     }
     if (amount <= 0) {

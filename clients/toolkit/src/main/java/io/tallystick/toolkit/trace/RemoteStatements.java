@@ -4,6 +4,7 @@ import io.tallystick.base.DaemonThreads;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.protocol.error.ProtocolError;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -94,7 +95,7 @@ public final class RemoteStatements implements Statements, AutoCloseable {
     try {
       return client.balances(accounts, reader.untilNs()).byAccount();
     } catch (TallystickException problem) {
-      if (!problem.code().equals("history_not_kept")) {
+      if (!problem.is(ProtocolError.HISTORY_NOT_KEPT)) {
         throw problem;
       }
       return Map.of();

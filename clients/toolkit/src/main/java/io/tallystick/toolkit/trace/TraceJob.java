@@ -2,10 +2,10 @@ package io.tallystick.toolkit.trace;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Ledgers;
+import io.tallystick.toolkit.error.ToolkitError;
 import io.tallystick.toolkit.format.Progress;
 import io.tallystick.toolkit.format.Quantities;
 import io.tallystick.toolkit.format.Times;
@@ -28,9 +28,7 @@ public record TraceJob(LedgerClient client, Duration retryFor, Progress progress
     long finalNs = client.balances(List.of(origin.credit()), LedgerClient.NOW).timestampNs();
     long untilNs = Math.min(query.untilNs(), finalNs);
     if (untilNs < origin.timestampNs()) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          UNTIL_TOO_EARLY,
+      throw ToolkitError.UNTIL_TOO_EARLY.error(
           "until precedes the transfer, which settled at "
               + Times.formatNanos(origin.timestampNs()));
     }
@@ -46,12 +44,12 @@ public record TraceJob(LedgerClient client, Duration retryFor, Progress progress
         .or(() -> Payment.of(transfer.path("resolved_by")))
         .orElseThrow(
             () ->
-                TallystickException.of(
-                    ErrorKind.UNPROCESSABLE,
-                    "trace_not_possible",
-                    "Transfer "
-                        + id
-                        + " moved no money: it was refused, is for 0, is a void, or is a hold that was not posted."));
+                ToolkitError.TRACE_NOT_POSSIBLE
+                    .as(ErrorKind.UNPROCESSABLE)
+                    .error(
+                        "Transfer "
+                            + id
+                            + " moved no money: it was refused, is for 0, is a void, or is a hold that was not posted."));
   }
 
   private Trace trace(Payment origin, TraceQuery query) {

@@ -1,7 +1,6 @@
 package io.tallystick.toolkit.trace;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.toolkit.error.ToolkitError;
 
 /**
  * The start and the limits of a trace.
@@ -14,8 +13,7 @@ import io.tallystick.base.TallystickException;
 public record TraceQuery(String transfer, int hops, long untilNs, long transfersMax) {
   public TraceQuery {
     if (hops < 1 || transfersMax < 1) {
-      throw TallystickException.of(
-          ErrorKind.INVALID, "trace_not_possible", "hops and transfersMax must be 1 or more.");
+      throw ToolkitError.TRACE_NOT_POSSIBLE.error("hops and transfersMax must be 1 or more.");
     }
   }
 

@@ -11,8 +11,9 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.tallystick.account.AccountActorStats;
 import io.tallystick.account.AccountCommand;
 import io.tallystick.account.AccountEngine;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.account.error.AccountError;
 import io.tallystick.base.TallystickException;
+import io.tallystick.settlement.SettlementError;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -123,17 +124,12 @@ public final class AccountActor extends ExtensibleBehavior<AccountCommand> {
   }
 
   private static TallystickException late() {
-    return TallystickException.retry(
-        ErrorKind.UNAVAILABLE,
-        "deadline_passed",
-        "the deadline passed before the transfer reached the actor of its account",
-        RETRY_AFTER_MS);
+    return SettlementError.DEADLINE_PASSED.retry(
+        "the deadline passed before the transfer reached the actor of its account", RETRY_AFTER_MS);
   }
 
   private static TallystickException busy() {
-    return TallystickException.retry(
-        ErrorKind.TOO_MANY,
-        "account_busy",
+    return AccountError.ACCOUNT_BUSY.retry(
         "too many transfers of this account are in flight; slow down, or send several"
             + " transfers per request",
         RETRY_AFTER_MS);

@@ -5,8 +5,7 @@ import io.tallystick.account.AccountCommand;
 import io.tallystick.account.RequestState;
 import io.tallystick.account.WaitingCursor;
 import io.tallystick.account.chain.Chain;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.policy.Policy;
 import io.tallystick.settlement.Body;
@@ -18,11 +17,6 @@ import java.util.concurrent.CompletionStage;
 
 /** Sends requests to account actors. Never blocks; fails like {@link Intake}. */
 public interface Accounts {
-  /**
-   * Code of an unknown outcome after a transfer was sent to the sharded actor of an ordinary
-   * account. The actor may still submit it, so this node must not submit that request again.
-   */
-  String SENT_TO_ACTOR = "sent_to_actor";
 
   /**
    * Whether a body must pass the actors of the accounts that it debits: a single transfer, or a
@@ -129,10 +123,6 @@ public interface Accounts {
 
   private static <T> CompletionStage<T> unavailable() {
     return CompletableFuture.failedFuture(
-        TallystickException.retry(
-            ErrorKind.UNAVAILABLE,
-            "policy_unavailable",
-            "this node does not store policies",
-            1_000));
+        PersistenceError.POLICY_UNAVAILABLE.retry("this node does not store policies", 1_000));
   }
 }

@@ -5,8 +5,7 @@ import io.tallystick.account.AccountCommand.Submit;
 import io.tallystick.account.AccountEngine;
 import io.tallystick.account.Debtor;
 import io.tallystick.account.FutureReply;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.account.error.AccountError;
 import io.tallystick.protocol.Id;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -80,9 +79,7 @@ final class TransferIntake {
       transfer
           .reply()
           .failed(
-              TallystickException.retry(
-                  ErrorKind.TOO_MANY,
-                  "accounts_busy",
+              AccountError.ACCOUNTS_BUSY.retry(
                   "too many transfers are waiting for the lookup of their accounts",
                   RETRY_AFTER_MS));
       return false;

@@ -1,8 +1,10 @@
 package io.tallystick.account.approval;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.account.error.AccountError;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.protocol.key.Ed25519Verifier;
 import io.tallystick.protocol.policy.Approval;
 import io.tallystick.protocol.policy.Policy;
@@ -45,9 +47,7 @@ public final class ApprovalRules {
   public static void requireEnoughLeft(Policy present, ApproverKeys approvers, Approval waiting) {
     int left = approvers.leftFor(waiting);
     if (left < waiting.needed()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "approvers_gone",
+      throw AccountError.APPROVERS_GONE.error(
           "The policy requires "
               + waiting.needed()
               + " approval(s) for this transfer, but only "
@@ -62,24 +62,29 @@ public final class ApprovalRules {
 
   /** Reasons why an approval does not count. */
   public enum Refusal {
-    EXPIRED("approval_expired", "The request has expired; submit it again."),
-    NOT_AN_APPROVER("approver_unknown", "The key is not one of the policy's approvers."),
+    EXPIRED(AccountError.APPROVAL_EXPIRED, "The request has expired; submit it again."),
+    NOT_AN_APPROVER(
+        ProtocolError.APPROVER_UNKNOWN, "The key is not one of the policy's approvers."),
     KEY_NOT_VALID(
-        "approver_key_invalid", "The key is unknown or invalid, or lacks the role approve."),
-    MAKER("approver_is_maker", "Submitters and proposers cannot approve their own requests."),
+        AccountError.APPROVER_KEY_INVALID,
+        "The key is unknown or invalid, or lacks the role approve."),
+    MAKER(
+        AccountError.APPROVER_IS_MAKER,
+        "Submitters and proposers cannot approve their own requests."),
     SIGNATURE(
-        "approval_signature_invalid", "The signature does not match the key and the statement."),
-    ALREADY("already_approved", "The key's holder has already approved it.");
+        AccountError.APPROVAL_SIGNATURE_INVALID,
+        "The signature does not match the key and the statement."),
+    ALREADY(AccountError.ALREADY_APPROVED, "The key's holder has already approved it.");
 
-    private final String code;
+    private final ErrorCode code;
     private final String why;
 
-    Refusal(String code, String why) {
+    Refusal(ErrorCode code, String why) {
       this.code = code;
       this.why = why;
     }
 
-    public String code() {
+    public ErrorCode code() {
       return code;
     }
 

@@ -1,10 +1,11 @@
 package io.tallystick.account.approval;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.account.error.AccountError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.participant.MemberDirectory.Holder;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.protocol.member.Roles;
 import io.tallystick.protocol.policy.Approval;
@@ -28,9 +29,7 @@ public final class PolicyChange {
   public static void requireAble(Policy proposed, ApproverKeys present) {
     for (Id key : proposed.approvers()) {
       if (!present.approvers().contains(key) && !present.may(key)) {
-        throw TallystickException.field(
-            ErrorKind.INVALID,
-            "policy_invalid",
+        throw ProtocolError.POLICY_INVALID.field(
             "approvers",
             KeyIds.text(key),
             TallystickException.NO_ROW,
@@ -50,9 +49,7 @@ public final class PolicyChange {
             .votesLeftWithout(Id.ZERO);
     int needed = Math.max(proposed.approvals(), proposed.changeApprovals());
     if (participants < needed) {
-      throw TallystickException.field(
-          ErrorKind.INVALID,
-          "policy_invalid",
+      throw ProtocolError.POLICY_INVALID.field(
           "distinct_participants",
           "true",
           TallystickException.NO_ROW,
@@ -88,9 +85,7 @@ public final class PolicyChange {
    */
   public static void requireOperator(Id maker, ApproverKeys keys, long known, long kept) {
     if (!keys.isOperator(maker)) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "policy_lost",
+      throw AccountError.POLICY_LOST.error(
           "The account has version "
               + known
               + " of its policy, but the newest version in the journal of policies is "
@@ -114,9 +109,7 @@ public final class PolicyChange {
       return asked;
     }
     if (!approvers.isOperator(maker)) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "approvers_gone",
+      throw AccountError.APPROVERS_GONE.error(
           "The policy requires "
               + asked
               + " approval(s) for a change, but only "

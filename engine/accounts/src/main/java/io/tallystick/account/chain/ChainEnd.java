@@ -1,12 +1,14 @@
 package io.tallystick.account.chain;
 
 import io.tallystick.account.AccountAnswer;
-import io.tallystick.account.AccountCommand;
 import io.tallystick.account.AccountCommand.EndWait;
+import io.tallystick.account.error.AccountError;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.wire.WireErrors;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferResult;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.settlement.Outcome;
 import java.util.Arrays;
 import java.util.Optional;
@@ -14,8 +16,8 @@ import java.util.Set;
 
 /** Decides whether a response ends a chain that was waiting for approvals. Pure. */
 public final class ChainEnd {
-  private static final Set<String> REFUSED =
-      Set.of("policy_refused", AccountCommand.REQUEST_DECLINED);
+  private static final Set<ErrorCode> REFUSED =
+      Set.of(ProtocolError.POLICY_REFUSED, AccountError.REQUEST_DECLINED);
 
   private ChainEnd() {}
 
@@ -29,7 +31,7 @@ public final class ChainEnd {
   public static Optional<EndWait> of(Id what, AccountAnswer answer, Throwable problem) {
     if (problem != null) {
       TallystickException known = WireErrors.known(problem);
-      boolean refused = known != null && REFUSED.contains(known.code());
+      boolean refused = known != null && known.isAnyOf(REFUSED);
       return refused ? Optional.of(new EndWait(what, true, 0)) : Optional.empty();
     }
     if (answer.outcome() == null || lacksGrants(answer.outcome())) {

@@ -3,6 +3,7 @@ package io.tallystick.account.chain;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.wire.WireErrors;
+import io.tallystick.persistence.error.PersistenceError;
 
 /** Creates errors for the submitter of a chain without a result. */
 final class ChainProblems {
@@ -12,11 +13,8 @@ final class ChainProblems {
 
   /** Nothing has entered; the same chain may be accepted shortly. */
   static TallystickException unavailable(String why) {
-    return TallystickException.retry(
-        ErrorKind.UNAVAILABLE,
-        "policy_unavailable",
-        "The chain debits guarded accounts, and " + why + "; try again.",
-        RETRY_AFTER_MS);
+    return PersistenceError.POLICY_UNAVAILABLE.retry(
+        "The chain debits guarded accounts, and " + why + "; try again.", RETRY_AFTER_MS);
   }
 
   /** Converts a failure of an account's actor. Actors move no money, so nothing has entered. */

@@ -17,6 +17,7 @@ import io.tallystick.account.AccountReply;
 import io.tallystick.account.FutureReply;
 import io.tallystick.account.GuardedActors;
 import io.tallystick.account.ReplyFactory;
+import io.tallystick.account.error.AccountError;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.wire.WireErrors;
@@ -142,11 +143,8 @@ public final class ChainSubmitter extends AbstractBehavior<ChainSubmitter.Messag
   private Behavior<Message> onSubmit(Submit submit) {
     if (open.size() >= openMax) {
       submit.reply.failed(
-          TallystickException.retry(
-              ErrorKind.TOO_MANY,
-              "chains_busy",
-              "too many chains on this node are waiting for grants",
-              ChainProblems.RETRY_AFTER_MS));
+          AccountError.CHAINS_BUSY.retry(
+              "too many chains on this node are waiting for grants", ChainProblems.RETRY_AFTER_MS));
       return this;
     }
     Id id = new Id(random.nextLong(), random.nextLong());
@@ -227,7 +225,7 @@ public final class ChainSubmitter extends AbstractBehavior<ChainSubmitter.Messag
       if (standing == GrantRound.Standing.WAITS) {
         waiting.run();
       } else {
-        askLedger(chain, AccountCommand.CHAIN_NEEDS_APPROVALS, waiting);
+        askLedger(chain, AccountError.CHAIN_NEEDS_APPROVALS.code(), waiting);
       }
     }
   }
@@ -319,7 +317,7 @@ public final class ChainSubmitter extends AbstractBehavior<ChainSubmitter.Messag
               if (problem != null) {
                 reply.failed(WireErrors.ofEngine(problem));
               } else if (GrantRound.holds(outcome, TransferResult.AUTHORISATION_REQUIRED)
-                  && !code.equals(AccountCommand.POLICY_MISSING)) {
+                  && !code.equals(AccountError.POLICY_MISSING.code())) {
                 isNew.run();
               } else {
                 reply.settled(outcome);

@@ -5,12 +5,12 @@ import io.tallystick.account.AccountCommand.LetWait;
 import io.tallystick.account.FutureReply;
 import io.tallystick.account.GuardedActors;
 import io.tallystick.account.ReplyFactory;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.policy.ChainSubject;
 import io.tallystick.settlement.Annotations;
 import io.tallystick.settlement.Body;
+import io.tallystick.settlement.SettlementError;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,9 +76,7 @@ final class ChainWaits {
   }
 
   private static TallystickException tooLarge() {
-    return TallystickException.of(
-        ErrorKind.TOO_LARGE,
-        "values_too_large",
+    return SettlementError.VALUES_TOO_LARGE.error(
         "names and notes of a chain that waits for approvals can have at most "
             + ANNOTATION_BYTES_MAX
             + " bytes");

@@ -1,8 +1,8 @@
 package io.tallystick.account.chain;
 
 import io.tallystick.account.AccountAnswer.Granted;
-import io.tallystick.account.AccountCommand;
 import io.tallystick.account.AccountCommand.Conclusion;
+import io.tallystick.account.error.AccountError;
 import io.tallystick.base.Checks;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
@@ -130,12 +130,11 @@ final class GrantRound {
 
   /** Adds an account's refusal; returns whether other responses still matter. */
   boolean refuses(Id account, TallystickException why) {
-    if (why.code().equals(AccountCommand.CHAIN_NEEDS_APPROVALS)) {
+    if (why.is(AccountError.CHAIN_NEEDS_APPROVALS)) {
       notAsked.put(account, why.value());
       return true;
     }
-    if (why.kind() != ErrorKind.UNPROCESSABLE
-        && !why.code().equals(AccountCommand.CHAIN_UNDER_WAY)) {
+    if (why.kind() != ErrorKind.UNPROCESSABLE && !why.is(AccountError.CHAIN_UNDER_WAY)) {
       return false;
     }
     refusing.add(account);
@@ -166,7 +165,7 @@ final class GrantRound {
   }
 
   private static boolean isDecline(TallystickException why) {
-    return why.code().equals(AccountCommand.REQUEST_DECLINED);
+    return why.is(AccountError.REQUEST_DECLINED);
   }
 
   TallystickException refusal() {

@@ -9,9 +9,9 @@ import akka.actor.typed.javadsl.Receive;
 import akka.cluster.sharding.typed.ShardingEnvelope;
 import io.tallystick.account.AccountCommand;
 import io.tallystick.account.cluster.ShardWatch.Message;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.lanes.Connectivity;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.protocol.Id;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -151,9 +151,7 @@ final class GuardedRouter extends AbstractBehavior<Message> {
   }
 
   private static TallystickException moving() {
-    return TallystickException.retry(
-        ErrorKind.UNAVAILABLE,
-        "policy_unavailable",
+    return PersistenceError.POLICY_UNAVAILABLE.retry(
         "The account is guarded, and its node is unreachable or the account is being moved; try"
             + " again.",
         MOVING_MS);

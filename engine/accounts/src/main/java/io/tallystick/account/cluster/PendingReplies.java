@@ -9,8 +9,8 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.tallystick.account.AccountCommand;
 import io.tallystick.account.AccountMessage;
 import io.tallystick.account.FutureReply;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.account.error.AccountError;
+import io.tallystick.base.CommonError;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Map;
@@ -88,11 +88,7 @@ final class PendingReplies {
     Waiting reply = new Waiting(sequences.incrementAndGet());
     if (waiting.size() >= WAITING_MAX) {
       reply.failed(
-          TallystickException.retry(
-              ErrorKind.TOO_MANY,
-              "accounts_busy",
-              "too many commands are waiting for a response",
-              1_000));
+          AccountError.ACCOUNTS_BUSY.retry("too many commands are waiting for a response", 1_000));
       return reply;
     }
     waiting.put(reply.sequence, reply);
@@ -140,10 +136,7 @@ final class PendingReplies {
     for (Waiting reply : waiting.values()) {
       if (node.equals(reply.sentTo)) {
         reply.failed(
-            TallystickException.of(
-                ErrorKind.OUTCOME_UNKNOWN,
-                "outcome_unknown",
-                "the node of the account's actor is unreachable"));
+            CommonError.OUTCOME_UNKNOWN.error("the node of the account's actor is unreachable"));
       }
     }
   }
@@ -190,11 +183,7 @@ final class PendingReplies {
     long now = System.nanoTime();
     for (Waiting reply : waiting.values()) {
       if (now - reply.untilNanos > 0) {
-        reply.failed(
-            TallystickException.of(
-                ErrorKind.OUTCOME_UNKNOWN,
-                "outcome_unknown",
-                "the account's actor did not respond"));
+        reply.failed(CommonError.OUTCOME_UNKNOWN.error("the account's actor did not respond"));
       }
     }
   }

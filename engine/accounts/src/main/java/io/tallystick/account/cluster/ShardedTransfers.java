@@ -19,11 +19,11 @@ import io.tallystick.account.AccountCommand.Submit;
 import io.tallystick.account.AccountEngine;
 import io.tallystick.account.AccountReply;
 import io.tallystick.account.FutureReply;
-import io.tallystick.account.actor.Accounts;
 import io.tallystick.account.cluster.ShardWatch.Message;
 import io.tallystick.account.cluster.TransferBundle.Item;
 import io.tallystick.account.cluster.TransferBundle.Moving;
 import io.tallystick.account.cluster.TransferBundle.Transfer;
+import io.tallystick.account.error.AccountError;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.forward.PeerLinks;
@@ -52,7 +52,7 @@ import java.util.concurrent.CompletableFuture;
  * <p>These actors have no authority, so a transfer never waits for one. This node submits it itself
  * unless all nodes are upgraded, the shard has responded and is not moving, and the shard's node is
  * neither silent, stopping nor cut off from the leader. A transfer that was sent is never submitted
- * here: its caller gets the actor's response, or {@link Accounts#SENT_TO_ACTOR}.
+ * here: its caller gets the actor's response, or {@code sent_to_actor}.
  */
 final class ShardedTransfers extends AbstractBehavior<Message> {
   /** The same on every node, like {@link #REPLIES}. */
@@ -215,7 +215,7 @@ final class ShardedTransfers extends AbstractBehavior<Message> {
     TallystickException reason = WireErrors.ofEngine(problem);
     caller.failed(
         reason.kind() == ErrorKind.OUTCOME_UNKNOWN
-            ? TallystickException.of(reason.kind(), Accounts.SENT_TO_ACTOR, reason.getMessage())
+            ? AccountError.SENT_TO_ACTOR.error(reason.getMessage())
             : reason);
   }
 

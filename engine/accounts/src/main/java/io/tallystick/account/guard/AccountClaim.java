@@ -1,13 +1,14 @@
 package io.tallystick.account.guard;
 
 import io.tallystick.account.AccountEngine;
+import io.tallystick.account.error.AccountError;
 import io.tallystick.account.policy.KnownUse;
 import io.tallystick.account.policy.WindowUse;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.ledger.guard.ClaimRequest;
 import io.tallystick.ledger.guard.ClaimResult;
 import io.tallystick.ledger.guard.GuardView;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.policy.Policy;
 import io.tallystick.protocol.policy.PolicyBytes;
@@ -26,8 +27,6 @@ import java.util.concurrent.TimeUnit;
  * includes all grants of earlier actors.
  */
 final class AccountClaim {
-  /** The journal may contain more than was read, or another policy: it must be read again. */
-  static final String SUPERSEDED = "policy_superseded";
 
   private static final long DEADLINE_S = 10;
   private static final long RETRY_AFTER_MS = 1_000;
@@ -48,7 +47,7 @@ final class AccountClaim {
   record Authority(long incarnation, List<WindowUse.Debits> use) {}
 
   /**
-   * Claims an account; fails with {@code policy_unavailable} or {@link #SUPERSEDED}.
+   * Claims an account; fails with {@code policy_unavailable} or {@code policy_superseded}.
    *
    * @param known the newest claim covered when the journal was read; later claimants may have
    *     written more
@@ -91,25 +90,19 @@ final class AccountClaim {
       case POLICY_SUPERSEDED, POLICY_DIGEST_DIFFERS ->
           throw superseded("the account was claimed with another policy");
       default ->
-          throw TallystickException.retry(
-              ErrorKind.UNAVAILABLE,
-              "policy_unavailable",
-              "the account cannot be claimed: " + result.wireName(),
-              RETRY_AFTER_MS);
+          throw PersistenceError.POLICY_UNAVAILABLE.retry(
+              "the account cannot be claimed: " + result.wireName(), RETRY_AFTER_MS);
     }
   }
 
   private static TallystickException superseded(String why) {
-    return TallystickException.retry(ErrorKind.UNAVAILABLE, SUPERSEDED, why, RETRY_AFTER_MS);
+    return AccountError.POLICY_SUPERSEDED.retry(why, RETRY_AFTER_MS);
   }
 
   private static GuardView own(Optional<GuardView> guard, Id claim) {
     if (guard.isEmpty() || !guard.get().claim().equals(claim)) {
-      throw TallystickException.retry(
-          ErrorKind.UNAVAILABLE,
-          "policy_unavailable",
-          "another node has claimed the account",
-          RETRY_AFTER_MS);
+      throw PersistenceError.POLICY_UNAVAILABLE.retry(
+          "another node has claimed the account", RETRY_AFTER_MS);
     }
     return guard.get();
   }

@@ -2,6 +2,7 @@ package io.tallystick.account.guard;
 
 import io.tallystick.account.AccountAnswer;
 import io.tallystick.account.AccountReply;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.settlement.Outcome;
@@ -14,11 +15,8 @@ record AfterWrite(AccountReply reply) implements AccountReply {
   /** Also for a write that failed, since its event may be stored. */
   static TallystickException failure(TallystickException cause) {
     return cause.kind() == ErrorKind.UNAVAILABLE || cause.kind() == ErrorKind.TOO_MANY
-        ? TallystickException.of(
-            ErrorKind.OUTCOME_UNKNOWN,
-            "outcome_unknown",
-            "The request may have taken effect; send it again. " + cause.getMessage(),
-            cause)
+        ? CommonError.OUTCOME_UNKNOWN.error(
+            "The request may have taken effect; send it again. " + cause.getMessage(), cause)
         : cause;
   }
 

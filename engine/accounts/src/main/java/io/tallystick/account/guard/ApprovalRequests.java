@@ -7,7 +7,7 @@ import io.tallystick.account.AccountReply;
 import io.tallystick.account.approval.ApprovalRules;
 import io.tallystick.account.approval.ApproverKeys;
 import io.tallystick.account.chain.ChainDocument;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.account.error.AccountError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.Id;
@@ -170,9 +170,7 @@ final class ApprovalRequests {
             + " of "
             + handler.waitingMax()
             + " transfers and changes are waiting";
-    return TallystickException.retry(
-        ErrorKind.TOO_MANY,
-        "approvals_waiting",
+    return AccountError.APPROVALS_WAITING.retry(
         "too many requests of this account are waiting for approvals: "
             + of
             + ", and "
@@ -187,12 +185,11 @@ final class ApprovalRequests {
   }
 
   static TallystickException notFound() {
-    return TallystickException.of(
-        ErrorKind.NOT_FOUND, "approval_not_found", "No request with this id is waiting.");
+    return AccountError.APPROVAL_NOT_FOUND.error("No request with this id is waiting.");
   }
 
   static TallystickException refused(ApprovalRules.Refusal refusal) {
-    return TallystickException.of(ErrorKind.FORBIDDEN, refusal.code(), refusal.why());
+    return refusal.code().error(refusal.why());
   }
 
   void approve(AccountCommand.Approve approve) {

@@ -8,12 +8,13 @@ import io.tallystick.account.AccountReply;
 import io.tallystick.account.chain.AgentDecision;
 import io.tallystick.account.chain.ChainDocument;
 import io.tallystick.account.chain.ChainEnd;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.account.error.AccountError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.wire.WireErrors;
 import io.tallystick.participant.MemberDirectory;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.protocol.policy.Approval;
 import io.tallystick.protocol.policy.ChainSubject;
 import io.tallystick.settlement.Annotations;
@@ -48,9 +49,7 @@ import java.util.function.Consumer;
  */
 final class ChainApprovals {
   private static final TallystickException REFUSED =
-      TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "policy_refused",
+      ProtocolError.POLICY_REFUSED.error(
           "The policy of one of the chain's accounts now forbids it, or an approver declined it.");
 
   private static final long SUBMIT_S = 10;
@@ -199,7 +198,7 @@ final class ChainApprovals {
               ? known
               : GuardedAccount.policyUnavailable("the outcome of its chain is unknown", null);
       // If another account submits the same chain, the next check finds the outcome.
-      if (!why.code().equals(AccountCommand.CHAIN_UNDER_WAY)) {
+      if (!why.is(AccountError.CHAIN_UNDER_WAY)) {
         tell(what, approver -> approver.failed(why));
       }
     }

@@ -4,16 +4,17 @@ import io.tallystick.account.AccountAnswer.Granted;
 import io.tallystick.account.AccountCommand;
 import io.tallystick.account.AccountEngine;
 import io.tallystick.account.chain.ChainDocument;
+import io.tallystick.account.error.AccountError;
 import io.tallystick.account.policy.Verdict;
 import io.tallystick.account.policy.WindowUse;
-import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.hash.Sha256;
 import io.tallystick.protocol.policy.Approval;
 import io.tallystick.settlement.Body;
+import io.tallystick.settlement.SettlementError;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -107,7 +108,7 @@ final class ChainGrants {
     TallystickException refusal = judge(ask, digest, approved);
     if (refusal == null) {
       granted(ask, digest);
-    } else if (open != null && refusal.code().equals(AccountCommand.CHAIN_NEEDS_APPROVALS)) {
+    } else if (open != null && refusal.is(AccountError.CHAIN_NEEDS_APPROVALS)) {
       // Not all signatures still count; others can approve.
       ask.reply().document(true, ChainDocument.account(account, open, approved));
     } else {
@@ -121,37 +122,26 @@ final class ChainGrants {
   }
 
   static TallystickException underWay() {
-    return TallystickException.retry(
-        ErrorKind.TOO_MANY,
-        AccountCommand.CHAIN_UNDER_WAY,
-        "the same chain is being processed; retry to get its outcome",
-        RETRY_AFTER_MS);
+    return AccountError.CHAIN_UNDER_WAY.retry(
+        "the same chain is being processed; retry to get its outcome", RETRY_AFTER_MS);
   }
 
   /** Checks that precede all rules; null if they pass. */
   private TallystickException refusal(AccountCommand.GrantRows ask, byte[] digest) {
     if (handler.state().policy().isEmpty()) {
-      return TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          AccountCommand.POLICY_MISSING,
-          "The account is guarded but has no policy.");
+      return AccountError.POLICY_MISSING.error("The account is guarded but has no policy.");
     }
     Optional<GuardEvent.Declined> declined = handler.state().declined().anyOf(ask.rows());
     if (declined.isPresent()) {
       return Declines.refusal(declined.get());
     }
     if (ask.deadlineNanos() - System.nanoTime() <= 0) {
-      return TallystickException.retry(
-          ErrorKind.UNAVAILABLE,
-          "deadline_passed",
-          "the deadline passed before the chain was granted",
-          RETRY_AFTER_MS);
+      return SettlementError.DEADLINE_PASSED.retry(
+          "the deadline passed before the chain was granted", RETRY_AFTER_MS);
     }
     return switch (held.match(ask.chain(), digest)) {
       case UNDER_WAY -> underWay();
-      case DIFFERS ->
-          TallystickException.of(
-              ErrorKind.INTERNAL, Checks.BROKEN, "a round requested grants for two chains");
+      case DIFFERS -> CommonError.INVARIANT_BROKEN.error("a round requested grants for two chains");
       case NEW, AGAIN -> null;
     };
   }
@@ -189,9 +179,7 @@ final class ChainGrants {
   }
 
   private static TallystickException needsApprovals(Verdict.Waits waits, int row) {
-    return TallystickException.field(
-        ErrorKind.UNPROCESSABLE,
-        AccountCommand.CHAIN_NEEDS_APPROVALS,
+    return AccountError.CHAIN_NEEDS_APPROVALS.field(
         "approvals",
         Integer.toString(waits.approvals()),
         row,

@@ -5,7 +5,7 @@ import io.tallystick.account.AccountEngine;
 import io.tallystick.account.AccountReply;
 import io.tallystick.account.approval.ApprovalRules;
 import io.tallystick.account.chain.Chain;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.account.error.AccountError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferRequest;
@@ -43,9 +43,7 @@ final class Declines {
 
   /** The refusal of a request that was declined. */
   static TallystickException refusal(GuardEvent.Declined declined) {
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        AccountCommand.REQUEST_DECLINED,
+    return AccountError.REQUEST_DECLINED.error(
         "The approver with the key "
             + KeyIds.text(declined.key())
             + " declined this request. A new request requires "
@@ -105,9 +103,7 @@ final class Declines {
   }
 
   private static TallystickException tooLate() {
-    return TallystickException.of(
-        ErrorKind.CONFLICT,
-        "decline_too_late",
+    return AccountError.DECLINE_TOO_LATE.error(
         "The request had all its approvals, and the ledger has already decided it.");
   }
 

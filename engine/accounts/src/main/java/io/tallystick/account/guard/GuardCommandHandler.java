@@ -5,6 +5,7 @@ import io.tallystick.account.AccountEngine;
 import io.tallystick.account.AccountReply;
 import io.tallystick.account.approval.ApproverKeys;
 import io.tallystick.account.chain.Chain;
+import io.tallystick.account.error.AccountError;
 import io.tallystick.account.policy.PolicyRules;
 import io.tallystick.account.policy.Verdict;
 import io.tallystick.account.policy.WindowUse;
@@ -18,6 +19,7 @@ import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.TransferResult;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.protocol.policy.Approval;
 import io.tallystick.protocol.policy.Debit;
 import io.tallystick.protocol.policy.Policy;
@@ -230,7 +232,7 @@ final class GuardCommandHandler {
         },
         problem -> {
           TallystickException known = WireErrors.known(problem);
-          if (known != null && known.code().equals(AccountClaim.SUPERSEDED)) {
+          if (known != null && known.is(AccountError.POLICY_SUPERSEDED)) {
             host.forget();
           }
           otherwise.accept(problem);
@@ -355,8 +357,7 @@ final class GuardCommandHandler {
   }
 
   static TallystickException refused(Verdict.Refused refused, int row) {
-    return TallystickException.field(
-        ErrorKind.UNPROCESSABLE, "policy_refused", refused.rule(), "", row, refused.why());
+    return ProtocolError.POLICY_REFUSED.field(refused.rule(), "", row, refused.why());
   }
 
   int waitingMax() {
@@ -364,11 +365,8 @@ final class GuardCommandHandler {
   }
 
   static TallystickException tooManyGranted() {
-    return TallystickException.retry(
-        ErrorKind.TOO_MANY,
-        "account_busy",
-        "too many debits of this account are in flight",
-        RETRY_AFTER_MS);
+    return AccountError.ACCOUNT_BUSY.retry(
+        "too many debits of this account are in flight", RETRY_AFTER_MS);
   }
 
   /** Submits a body with a grant; its outcome is recorded before the caller is notified. */

@@ -1,8 +1,8 @@
 package io.tallystick.account.guard;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.protocol.policy.Approval;
 import io.tallystick.protocol.policy.PolicyBytes;
 import java.nio.BufferUnderflowException;
@@ -235,7 +235,6 @@ final class GuardEventBytes {
   }
 
   private static TallystickException damaged() {
-    return TallystickException.of(
-        ErrorKind.DAMAGED, "policy_damaged", "invalid event of a guarded account");
+    return ProtocolError.POLICY_DAMAGED.error("invalid event of a guarded account");
   }
 }

@@ -1,7 +1,6 @@
 package io.tallystick.account.guard;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -61,7 +60,6 @@ final class GuardSnapshot {
     } catch (BufferUnderflowException | NegativeArraySizeException shorter) {
       // Reported below with the same error.
     }
-    throw TallystickException.of(
-        ErrorKind.DAMAGED, "policy_damaged", "invalid snapshot of a guarded account");
+    throw ProtocolError.POLICY_DAMAGED.error("invalid snapshot of a guarded account");
   }
 }

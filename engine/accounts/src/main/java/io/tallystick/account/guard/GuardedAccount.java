@@ -9,10 +9,11 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import io.tallystick.account.AccountCommand;
 import io.tallystick.account.AccountEngine;
+import io.tallystick.account.error.AccountError;
 import io.tallystick.account.journal.EntityJournal;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.wire.WireErrors;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.protocol.Id;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -128,11 +129,8 @@ public final class GuardedAccount extends AbstractBehavior<AccountCommand> {
       command
           .reply()
           .failed(
-              TallystickException.retry(
-                  ErrorKind.TOO_MANY,
-                  "account_busy",
-                  "too many requests are waiting for this account's actor",
-                  RETRY_AFTER_MS));
+              AccountError.ACCOUNT_BUSY.retry(
+                  "too many requests are waiting for this account's actor", RETRY_AFTER_MS));
       return this;
     }
     stash.add(command);
@@ -277,11 +275,8 @@ public final class GuardedAccount extends AbstractBehavior<AccountCommand> {
   static TallystickException policyUnavailable(String why, Throwable cause) {
     TallystickException known = cause == null ? null : WireErrors.known(cause);
     String because = known == null ? "" : " (" + known.getMessage() + ")";
-    return TallystickException.retry(
-        ErrorKind.UNAVAILABLE,
-        "policy_unavailable",
-        "The account is guarded and " + why + because + "; try again.",
-        RETRY_AFTER_MS);
+    return PersistenceError.POLICY_UNAVAILABLE.retry(
+        "The account is guarded and " + why + because + "; try again.", RETRY_AFTER_MS);
   }
 
   /** The services of this actor for its handlers. */

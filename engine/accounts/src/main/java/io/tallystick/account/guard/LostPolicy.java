@@ -2,7 +2,8 @@ package io.tallystick.account.guard;
 
 import io.tallystick.account.AccountCommand;
 import io.tallystick.account.AccountEngine;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.account.error.AccountError;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.ledger.guard.GuardView;
 import io.tallystick.protocol.TransferResult;
@@ -24,7 +25,7 @@ final class LostPolicy {
       boolean isChain = command instanceof AccountCommand.GrantRows;
       command
           .reply()
-          .failed(refusal(isChain ? AccountCommand.POLICY_MISSING : "policy_lost", claim));
+          .failed(refusal(isChain ? AccountError.POLICY_MISSING : AccountError.POLICY_LOST, claim));
       host.forget();
       return;
     }
@@ -33,7 +34,7 @@ final class LostPolicy {
         engine.submit(submit.body(), submit.deadlineNanos()),
         outcome -> {
           if (outcome.results()[0] == TransferResult.AUTHORISATION_REQUIRED.number()) {
-            submit.reply().failed(refusal("policy_lost", claim));
+            submit.reply().failed(refusal(AccountError.POLICY_LOST, claim));
             host.forget();
           } else {
             submit.reply().settled(outcome);
@@ -42,10 +43,8 @@ final class LostPolicy {
         problem -> GuardCommandHandler.answer(submit.reply(), null, problem));
   }
 
-  private static TallystickException refusal(String code, GuardView claim) {
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        code,
+  private static TallystickException refusal(ErrorCode code, GuardView claim) {
+    return code.error(
         "Version "
             + claim.policyVersion()
             + " of the account's policy is lost: the journal lacks it, and no archive has brought"

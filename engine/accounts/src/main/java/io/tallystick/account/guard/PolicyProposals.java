@@ -5,12 +5,14 @@ import io.tallystick.account.AccountEngine;
 import io.tallystick.account.AccountReply;
 import io.tallystick.account.approval.ApproverKeys;
 import io.tallystick.account.approval.PolicyChange;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.account.error.AccountError;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.base.TallystickException;
 import io.tallystick.ledger.guard.GuardView;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.protocol.policy.Approval;
 import io.tallystick.protocol.policy.ChainSubject;
 import io.tallystick.protocol.policy.Policy;
@@ -60,9 +62,7 @@ final class PolicyProposals {
     if (set.ifVersion() != handler.state().version()) {
       set.reply()
           .failed(
-              TallystickException.field(
-                  ErrorKind.UNPROCESSABLE,
-                  "version_conflict",
+              AccountError.VERSION_CONFLICT.field(
                   "version",
                   Long.toString(set.ifVersion()),
                   0,
@@ -79,12 +79,11 @@ final class PolicyProposals {
 
   private void propose(AccountCommand.SetPolicy set, Seen seen) {
     if (!seen.guarded.orElse(false)) {
-      set.reply()
-          .failed(
-              TallystickException.of(
-                  seen.guarded.isEmpty() ? ErrorKind.NOT_FOUND : ErrorKind.UNPROCESSABLE,
-                  seen.guarded.isEmpty() ? "account_not_found" : "account_not_guarded",
-                  "Only accounts created with the flag guarded have a policy."));
+      ErrorCode code =
+          seen.guarded.isEmpty()
+              ? ProtocolError.ACCOUNT_NOT_FOUND
+              : AccountError.ACCOUNT_NOT_GUARDED;
+      set.reply().failed(code.error("Only accounts created with the flag guarded have a policy."));
       return;
     }
     long known = seen.claim.map(GuardView::policyVersion).orElse(0L);
@@ -174,9 +173,7 @@ final class PolicyProposals {
   }
 
   private static TallystickException proposerGone() {
-    return TallystickException.of(
-        ErrorKind.FORBIDDEN,
-        "submitter_not_authorised",
+    return AccountError.SUBMITTER_NOT_AUTHORISED.error(
         "The key that proposed this policy may no longer set it; propose it again.");
   }
 

@@ -5,7 +5,7 @@ import io.tallystick.account.AccountEngine;
 import io.tallystick.account.AccountReply;
 import io.tallystick.account.chain.Chain;
 import io.tallystick.account.policy.Verdict;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.ledger.RecordType;
 import io.tallystick.ledger.StoredRecord;
@@ -137,8 +137,7 @@ final class TransferApprovals {
   }
 
   private static TallystickException unknown() {
-    return TallystickException.of(
-        ErrorKind.OUTCOME_UNKNOWN, "outcome_unknown", "the account's actor has restarted");
+    return CommonError.OUTCOME_UNKNOWN.error("the account's actor has restarted");
   }
 
   /** Reports to an approver how it ended. */

@@ -4,10 +4,12 @@ import io.tallystick.base.DaemonThreads;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.file.ChannelWriter;
 import io.tallystick.persistence.file.Checksum;
 import io.tallystick.persistence.file.ChecksummedFile;
 import io.tallystick.persistence.file.FileAccess;
+import io.tallystick.protocol.error.ProtocolError;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -114,11 +116,8 @@ public final class FileJournal implements EntityJournal, AutoCloseable {
   }
 
   private static TallystickException unavailable(Exception cause) {
-    return TallystickException.retry(
-        ErrorKind.UNAVAILABLE,
-        "policy_unavailable",
-        "the files of policies are not usable: " + cause,
-        1_000);
+    return PersistenceError.POLICY_UNAVAILABLE.retry(
+        "the files of policies are not usable: " + cause, 1_000);
   }
 
   @Override
@@ -141,9 +140,7 @@ public final class FileJournal implements EntityJournal, AutoCloseable {
       long from = readSnapshot();
       long size = files.exists(file) ? files.size(file) : 0;
       if (from > size) {
-        throw TallystickException.of(
-            ErrorKind.DAMAGED,
-            "policy_damaged",
+        throw ProtocolError.POLICY_DAMAGED.error(
             file + " ends at byte " + size + ", before its snapshot at " + from);
       }
       length = from;
@@ -203,8 +200,7 @@ public final class FileJournal implements EntityJournal, AutoCloseable {
       }
       length += at;
       if (at < all.length && !isTorn(all, at)) {
-        throw TallystickException.of(
-            ErrorKind.DAMAGED, "policy_damaged", file + " is damaged at byte " + length);
+        throw ProtocolError.POLICY_DAMAGED.error(file + " is damaged at byte " + length);
       }
     }
 

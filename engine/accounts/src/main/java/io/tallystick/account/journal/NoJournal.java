@@ -1,7 +1,6 @@
 package io.tallystick.account.journal;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -28,10 +27,7 @@ public final class NoJournal implements EntityJournal {
 
   private static <T> CompletionStage<T> unavailable() {
     return CompletableFuture.failedFuture(
-        TallystickException.retry(
-            ErrorKind.UNAVAILABLE,
-            "policy_unavailable",
-            "a cluster stores policies in Cassandra, and this one has none",
-            30_000));
+        PersistenceError.POLICY_UNAVAILABLE.retry(
+            "a cluster stores policies in Cassandra, and this one has none", 30_000));
   }
 }

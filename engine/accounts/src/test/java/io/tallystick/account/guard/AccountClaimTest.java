@@ -50,7 +50,7 @@ class AccountClaimTest {
     long first = incarnation(claim(one, 0));
     long second = incarnation(claim(other, first));
     assertThat(second).isNotEqualTo(first);
-    assertThat(refusal(claim(one, first))).isEqualTo(AccountClaim.SUPERSEDED);
+    assertThat(refusal(claim(one, first))).isEqualTo("policy_superseded");
     assertThat(newest()).isEqualTo(second);
   }
 

@@ -1,10 +1,11 @@
 package io.tallystick.api.auth;
 
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.api.http.Gate;
 import io.tallystick.api.http.Hop;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.ledger.error.LedgerError;
 import io.tallystick.participant.Submitter;
 import io.tallystick.participant.certificate.CertificateVerifier;
 import io.tallystick.participant.certificate.ClientCertificate;
@@ -48,7 +49,7 @@ public final class CertificateGate implements Gate {
       return signed.admit(request, body);
     }
     ClientCertificate shown = shown(request);
-    return catchUp.orOnceMore(CertificateVerifier.UNKNOWN, () -> verify(shown));
+    return catchUp.orOnceMore(LedgerError.CERTIFICATE_UNKNOWN.code(), () -> verify(shown));
   }
 
   @Override
@@ -88,9 +89,7 @@ public final class CertificateGate implements Gate {
     String origin = request.header("Origin");
     boolean own = site == null ? origin == null : site.equals("same-origin") || site.equals("none");
     if (!own) {
-      throw TallystickException.field(
-          ErrorKind.FORBIDDEN,
-          "origin_refused",
+      throw ApiError.ORIGIN_REFUSED.field(
           site == null ? "Origin" : "Sec-Fetch-Site",
           site == null ? origin : site,
           "requests with a client certificate are not accepted from web pages of other sites");

@@ -1,10 +1,11 @@
 package io.tallystick.api.auth;
 
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.api.http.Gate;
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.ledger.error.LedgerError;
 import io.tallystick.participant.Submitter;
 import io.tallystick.participant.signature.RequestVerifier;
 import java.util.concurrent.CompletableFuture;
@@ -54,7 +55,7 @@ public final class SignedGate implements Gate {
   public CompletionStage<Submitter> admit(ApiRequest request, byte[] body) {
     expect(request);
     HttpMessage message = new HttpMessage(request.head());
-    return catchUp.orOnceMore(RequestVerifier.KEY_UNKNOWN, () -> verify(message, body));
+    return catchUp.orOnceMore(LedgerError.KEY_UNKNOWN.code(), () -> verify(message, body));
   }
 
   private CompletionStage<Submitter> verify(HttpMessage message, byte[] body) {
@@ -96,9 +97,7 @@ public final class SignedGate implements Gate {
   }
 
   private static TallystickException tooMany() {
-    return TallystickException.retry(
-        ErrorKind.TOO_MANY,
-        "signatures_waiting",
+    return ApiError.SIGNATURES_WAITING.retry(
         "Too many signatures are waiting to be verified; slow down, or send more rows in each"
             + " request.",
         RETRY_AFTER_MS);

@@ -1,12 +1,12 @@
 package io.tallystick.api.decode;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.base.LittleEndian;
-import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchLimits;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferRequest;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.settlement.Annotations;
 import io.tallystick.settlement.Body;
 import java.util.Arrays;
@@ -40,13 +40,8 @@ public final class AnnotatedTransfers {
       boolean other =
           (TransferRequest.idHigh(records, at) | TransferRequest.idLow(records, at)) != 0;
       if (other || Id.form(name) == Id.Form.INTERNAL) {
-        throw TallystickException.field(
-            ErrorKind.INVALID,
-            "id_malformed",
-            "id",
-            name,
-            row,
-            "must be zero in a row with a name, which cannot be an internal id");
+        throw ProtocolError.ID_MALFORMED.field(
+            "id", name, row, "must be zero in a row with a name, which cannot be an internal id");
       }
       Id id = Id.parseNew(name, scope);
       TransferRequest.id(records, at, id.high(), id.low());
@@ -65,9 +60,7 @@ public final class AnnotatedTransfers {
     }
     int end = HEAD_BYTES + (int) rows * Body.RECORD_BYTES;
     if (body.length < end || LittleEndian.getInt(body, Integer.BYTES) != 0) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "body_incomplete",
+      throw ApiError.BODY_INCOMPLETE.error(
           "The body must start with the number of its rows and zero, 4 bytes each, followed by the"
               + " rows.");
     }

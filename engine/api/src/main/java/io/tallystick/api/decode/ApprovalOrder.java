@@ -2,8 +2,10 @@ package io.tallystick.api.decode;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.error.ProtocolError;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.Objects;
@@ -42,16 +44,17 @@ public record ApprovalOrder(Id key, byte[] signature, String reason) {
       } else if (text && name.equals("reason") && reason == null && isDecline) {
         reason = json.getText();
       } else {
-        throw OrderJson.refused("field_unknown", name, "is not allowed here");
+        throw OrderJson.refused(ProtocolError.FIELD_UNKNOWN, name, "is not allowed here");
       }
     }
     OrderJson.end(json);
     if (key == null || signature == null) {
-      throw OrderJson.refused("field_missing", key == null ? "key" : "signature", "is required");
+      throw OrderJson.refused(
+          ApiError.FIELD_MISSING, key == null ? "key" : "signature", "is required");
     }
     if (reason != null && !REASON.matcher(reason).matches()) {
       throw OrderJson.refused(
-          "value_invalid", "reason", "must be one line of up to 200 characters");
+          ProtocolError.VALUE_INVALID, "reason", "must be one line of up to 200 characters");
     }
     try {
       return new ApprovalOrder(
@@ -59,7 +62,7 @@ public record ApprovalOrder(Id key, byte[] signature, String reason) {
           Base64.getDecoder().decode(signature),
           Objects.toString(reason, ""));
     } catch (IllegalArgumentException notBase64) {
-      throw OrderJson.refused("value_invalid", "signature", "must be base64");
+      throw OrderJson.refused(ProtocolError.VALUE_INVALID, "signature", "must be base64");
     }
   }
 }

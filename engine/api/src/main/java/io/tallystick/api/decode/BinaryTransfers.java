@@ -1,9 +1,10 @@
 package io.tallystick.api.decode;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferRequest;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.settlement.Body;
 
 /** Checks a body of 128-byte transfer requests, which is used without conversion. */
@@ -22,9 +23,7 @@ public final class BinaryTransfers {
       throw empty();
     }
     if (records.length % Body.RECORD_BYTES != 0) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "body_not_whole_records",
+      throw ApiError.BODY_NOT_WHOLE_RECORDS.error(
           "The body's "
               + records.length
               + " bytes are not a multiple of "
@@ -67,9 +66,7 @@ public final class BinaryTransfers {
     }
     long upper = TransferRequest.amountUpper(records, at);
     String low = Long.toUnsignedString(TransferRequest.amount(records, at));
-    return TallystickException.field(
-        ErrorKind.INVALID,
-        "amount_too_large",
+    return ProtocolError.AMOUNT_TOO_LARGE.field(
         "amount",
         upper == 0 ? low : Long.toUnsignedString(upper) + " * 2^64 + " + low,
         at / Body.RECORD_BYTES,
@@ -77,14 +74,10 @@ public final class BinaryTransfers {
   }
 
   static TallystickException empty() {
-    return TallystickException.of(
-        ErrorKind.INVALID, "body_empty", "The body has no rows; send at least one.");
+    return ApiError.BODY_EMPTY.error("The body has no rows; send at least one.");
   }
 
   static TallystickException tooManyRows() {
-    return TallystickException.of(
-        ErrorKind.TOO_LARGE,
-        "rows_too_many",
-        "A body can have at most " + Body.ROWS_MAX + " rows.");
+    return ProtocolError.ROWS_TOO_MANY.error("A body can have at most " + Body.ROWS_MAX + " rows.");
   }
 }

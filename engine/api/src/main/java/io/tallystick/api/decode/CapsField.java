@@ -1,6 +1,7 @@
 package io.tallystick.api.decode;
 
 import com.fasterxml.jackson.core.JsonToken;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.protocol.member.CapChange;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ final class CapsField {
     while (in.next() != JsonToken.END_ARRAY) {
       in.expect(JsonToken.START_OBJECT, RULE);
       if (changes.size() == CapChange.PER_ROW_MAX) {
-        throw in.refused("caps_malformed", null, RULE);
+        throw in.refused(ApiError.CAPS_MALFORMED, null, RULE);
       }
       changes.add(change(in, ledgers));
     }
@@ -40,11 +41,11 @@ final class CapsField {
       } else if (name.equals("cap") && cap == null) {
         cap = in.token() == JsonToken.VALUE_NULL ? CapChange.DEFAULT : in.amount();
       } else {
-        throw in.refused("caps_malformed", name, RULE);
+        throw in.refused(ApiError.CAPS_MALFORMED, name, RULE);
       }
     }
     if (ledger == null || cap == null) {
-      throw in.refused("caps_malformed", null, RULE);
+      throw in.refused(ApiError.CAPS_MALFORMED, null, RULE);
     }
     return new CapChange(ledger, cap);
   }

@@ -1,10 +1,10 @@
 package io.tallystick.api.decode;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.protocol.Escrows;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.protocol.hash.Hash;
 import io.tallystick.protocol.member.ValueKind;
 import java.io.IOException;
@@ -42,7 +42,7 @@ final class EscrowFields {
   private static byte[] bytes(RowInput in) throws IOException {
     String text = in.string(HEX_RULE);
     if (!HEX.matcher(text).matches()) {
-      throw in.refused("value_invalid", null, HEX_RULE);
+      throw in.refused(ProtocolError.VALUE_INVALID, null, HEX_RULE);
     }
     return HexFormat.of().parseHex(text);
   }
@@ -80,7 +80,7 @@ final class EscrowFields {
   private static void requireUnused(RowInput in, String field, boolean used, String others) {
     if (used) {
       throw in.refused(
-          ErrorKind.INVALID, "value_invalid", field, null, "cannot be combined with " + others);
+          ProtocolError.VALUE_INVALID, field, null, "cannot be combined with " + others);
     }
   }
 

@@ -2,10 +2,11 @@ package io.tallystick.api.decode;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.format.TimeFields;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.error.ProtocolError;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,14 +51,14 @@ public record IdsBody(List<String> texts, List<Id> ids, Map<String, String> opti
       if (field.equals(IDS)) {
         texts = texts(json, value, idsMax);
       } else if (!value.isScalarValue()) {
-        throw OrderJson.refused("field_type", field, "must be a string or a number");
+        throw OrderJson.refused(ApiError.FIELD_TYPE, field, "must be a string or a number");
       } else if (value != JsonToken.VALUE_NULL) {
         options.put(field, json.getText());
       }
     }
     OrderJson.end(json);
     if (texts.isEmpty()) {
-      throw OrderJson.refused("field_missing", IDS, "must contain at least one id");
+      throw OrderJson.refused(ApiError.FIELD_MISSING, IDS, "must contain at least one id");
     }
     return new IdsBody(texts, texts.stream().map(text -> Id.parse(text, scope)).toList(), options);
   }
@@ -72,7 +73,8 @@ public record IdsBody(List<String> texts, List<Id> ids, Map<String, String> opti
   public int limit(int otherwise, int max) {
     String text = options.getOrDefault("limit", Integer.toString(otherwise));
     if (!text.matches("[1-9][0-9]{0,8}") || Integer.parseInt(text) > max) {
-      throw OrderJson.refused("field_type", "limit", "must be a whole number from 1 to " + max);
+      throw OrderJson.refused(
+          ApiError.FIELD_TYPE, "limit", "must be a whole number from 1 to " + max);
     }
     return Integer.parseInt(text);
   }
@@ -80,27 +82,26 @@ public record IdsBody(List<String> texts, List<Id> ids, Map<String, String> opti
   private static void check(String field, List<String> optional, Set<String> seen) {
     if (!field.equals(IDS) && !optional.contains(field)) {
       String others = optional.isEmpty() ? "" : ", " + String.join(", ", optional);
-      throw OrderJson.refused("field_unknown", field, "the fields are " + IDS + others);
+      throw OrderJson.refused(ProtocolError.FIELD_UNKNOWN, field, "the fields are " + IDS + others);
     }
     if (!seen.add(field)) {
-      throw OrderJson.refused("field_repeated", field, "can appear only once");
+      throw OrderJson.refused(ApiError.FIELD_REPEATED, field, "can appear only once");
     }
   }
 
   private static List<String> texts(JsonParser json, JsonToken value, int idsMax)
       throws IOException {
     if (value != JsonToken.START_ARRAY) {
-      throw OrderJson.refused("field_type", IDS, "must be an array of ids");
+      throw OrderJson.refused(ApiError.FIELD_TYPE, IDS, "must be an array of ids");
     }
     List<String> texts = new ArrayList<>();
     while (json.nextToken() != JsonToken.END_ARRAY) {
       JsonToken id = json.currentToken();
       if (id != JsonToken.VALUE_STRING && id != JsonToken.VALUE_NUMBER_INT) {
-        throw OrderJson.refused("field_type", IDS, "must contain names and numbers");
+        throw OrderJson.refused(ApiError.FIELD_TYPE, IDS, "must contain names and numbers");
       }
       if (texts.size() == idsMax) {
-        throw TallystickException.field(
-            ErrorKind.TOO_LARGE, "rows_too_many", IDS, "", "at most " + idsMax + " ids");
+        throw ProtocolError.ROWS_TOO_MANY.field(IDS, "", "at most " + idsMax + " ids");
       }
       texts.add(json.getText());
     }

@@ -1,9 +1,10 @@
 package io.tallystick.api.decode;
 
 import com.fasterxml.jackson.core.JsonToken;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.protocol.key.PublicKeyText;
 import io.tallystick.protocol.member.KeyAction;
 import io.tallystick.protocol.member.KeyIds;
@@ -77,13 +78,16 @@ final class KeyFormat extends RowFormat<KeyFormat.Field> {
         action =
             KeyAction.ofName(text)
                 .orElseThrow(
-                    () -> in.refused("action_unknown", text, "add, rotate, revoke or recover"));
+                    () ->
+                        in.refused(
+                            ApiError.ACTION_UNKNOWN, text, "add, rotate, revoke or recover"));
       }
       case ID -> id = keyId(in);
       case TYPE -> {
         String text = in.string("ed25519");
         type =
-            KeyType.ofName(text).orElseThrow(() -> in.refused("key_type_unknown", text, "ed25519"));
+            KeyType.ofName(text)
+                .orElseThrow(() -> in.refused(ApiError.KEY_TYPE_UNKNOWN, text, "ed25519"));
       }
       case PUBLIC_KEY -> {
         try {
@@ -107,7 +111,7 @@ final class KeyFormat extends RowFormat<KeyFormat.Field> {
     String text = in.string("the id of a key");
     Id id = KeyIds.parse(text);
     if (id == null) {
-      throw in.refused("key_id_malformed", text, "32 lower-case hex digits");
+      throw in.refused(ApiError.KEY_ID_MALFORMED, text, "32 lower-case hex digits");
     }
     return id;
   }
@@ -120,7 +124,8 @@ final class KeyFormat extends RowFormat<KeyFormat.Field> {
       in.expect(JsonToken.START_OBJECT, rule);
       signatures.add(signature(in, rule));
       if (signatures.size() > ParticipantRequest.QUORUM_MAX) {
-        throw in.refused("signatures_malformed", null, "at most " + ParticipantRequest.QUORUM_MAX);
+        throw in.refused(
+            ApiError.SIGNATURES_MALFORMED, null, "at most " + ParticipantRequest.QUORUM_MAX);
       }
     }
     return signatures;
@@ -135,11 +140,11 @@ final class KeyFormat extends RowFormat<KeyFormat.Field> {
       switch (name) {
         case "key_id" -> keyId = keyId(in);
         case "signature" -> signature = base64(in);
-        default -> throw in.refused("signatures_malformed", name, rule);
+        default -> throw in.refused(ApiError.SIGNATURES_MALFORMED, name, rule);
       }
     }
     if (keyId == null || signature == null) {
-      throw in.refused("signatures_malformed", null, rule);
+      throw in.refused(ApiError.SIGNATURES_MALFORMED, null, rule);
     }
     return new OfficerSignatures.Signed(keyId, signature);
   }
@@ -152,9 +157,9 @@ final class KeyFormat extends RowFormat<KeyFormat.Field> {
         return bytes;
       }
     } catch (IllegalArgumentException e) {
-      throw in.refused("signatures_malformed", text, "64 bytes in base64");
+      throw in.refused(ApiError.SIGNATURES_MALFORMED, text, "64 bytes in base64");
     }
-    throw in.refused("signatures_malformed", text, "64 bytes in base64");
+    throw in.refused(ApiError.SIGNATURES_MALFORMED, text, "64 bytes in base64");
   }
 
   @Override
@@ -217,8 +222,7 @@ final class KeyFormat extends RowFormat<KeyFormat.Field> {
         require(field, in);
       } else if (has(field) && !isAllowed) {
         throw in.refused(
-            ErrorKind.INVALID,
-            "field_unknown",
+            ProtocolError.FIELD_UNKNOWN,
             name(field),
             null,
             "not allowed for the action " + chosen.wireName());

@@ -2,6 +2,7 @@ package io.tallystick.api.decode;
 
 import com.fasterxml.jackson.core.JsonToken;
 import io.tallystick.protocol.LedgerRequest;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.settlement.Views.LedgerRow;
 import java.io.IOException;
 import java.util.Optional;
@@ -47,7 +48,9 @@ final class LedgerField {
   static void checkCode(String code, RowInput in) {
     if (!LedgerRequest.codeAcceptable(code)) {
       throw in.refused(
-          "ledger_code_malformed", code, "a capital letter and up to 15 of A-Z 0-9 . _ -");
+          ProtocolError.LEDGER_CODE_MALFORMED,
+          code,
+          "a capital letter and up to 15 of A-Z 0-9 . _ -");
     }
   }
 }

@@ -1,10 +1,11 @@
 package io.tallystick.api.decode;
 
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.format.Iso4217;
 import io.tallystick.api.format.Iso4217.Currency;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.LedgerRequest;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.settlement.BodyKind;
 import java.io.IOException;
 import java.util.Map;
@@ -84,7 +85,7 @@ final class LedgerFormat extends RowFormat<LedgerFormat.Field> {
   private static Id issueAccount(RowInput in) throws IOException {
     Id account = in.reference();
     if (account.equals(Id.ZERO)) {
-      throw in.refused("id_malformed", "0", "must be the id of an account");
+      throw in.refused(ProtocolError.ID_MALFORMED, "0", "must be the id of an account");
     }
     return account;
   }
@@ -92,8 +93,7 @@ final class LedgerFormat extends RowFormat<LedgerFormat.Field> {
   private void checkNumber(RowInput in, Optional<Currency> currency) {
     if (currency.isPresent() && currency.get().number() != number) {
       throw in.refused(
-          ErrorKind.UNPROCESSABLE,
-          "ledger_number_differs",
+          ApiError.LEDGER_NUMBER_DIFFERS,
           name(Field.ID),
           Long.toString(number),
           "the ISO 4217 number of " + code + " is " + currency.get().number());
@@ -101,8 +101,7 @@ final class LedgerFormat extends RowFormat<LedgerFormat.Field> {
     Optional<Currency> other = Iso4217.ofNumber(number);
     if (currency.isEmpty() && other.isPresent()) {
       throw in.refused(
-          ErrorKind.UNPROCESSABLE,
-          "ledger_number_reserved",
+          ApiError.LEDGER_NUMBER_RESERVED,
           name(Field.ID),
           Long.toString(number),
           "ISO 4217 assigns this number to " + other.get().code());

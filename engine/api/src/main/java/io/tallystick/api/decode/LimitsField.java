@@ -1,6 +1,7 @@
 package io.tallystick.api.decode;
 
 import com.fasterxml.jackson.core.JsonToken;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.protocol.member.KeyLimit;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -29,12 +30,12 @@ final class LimitsField {
     while (in.next() != JsonToken.END_ARRAY) {
       in.expect(JsonToken.START_OBJECT, RULE);
       if (limits.size() == KeyLimit.PER_KEY_MAX) {
-        throw in.refused("limits_malformed", null, RULE);
+        throw in.refused(ApiError.LIMITS_MALFORMED, null, RULE);
       }
       limits.add(limit(in));
     }
     if (limits.isEmpty()) {
-      throw in.refused("limits_malformed", null, RULE);
+      throw in.refused(ApiError.LIMITS_MALFORMED, null, RULE);
     }
     return limits;
   }
@@ -49,7 +50,7 @@ final class LimitsField {
       in.next();
       if (!seen.add(name)
           || !(name.equals("kind") || name.equals(OWN_ACCOUNTS) || CODES.contains(name))) {
-        throw in.refused("limits_malformed", name, RULE);
+        throw in.refused(ApiError.LIMITS_MALFORMED, name, RULE);
       }
       if (name.equals("kind")) {
         kind = kind(in);
@@ -60,7 +61,7 @@ final class LimitsField {
       }
     }
     if (kind == null || Arrays.stream(codes).anyMatch(code -> code == 0)) {
-      throw in.refused("limits_malformed", null, RULE);
+      throw in.refused(ApiError.LIMITS_MALFORMED, null, RULE);
     }
     return new KeyLimit(kind, codes[0], codes[1], codes[2], own);
   }
@@ -68,6 +69,7 @@ final class LimitsField {
   private static KeyLimit.Kind kind(RowInput in) throws IOException {
     String rule = "the kind is one of " + KeyLimit.Kind.names();
     String text = in.string(rule);
-    return KeyLimit.Kind.ofName(text).orElseThrow(() -> in.refused("limits_malformed", text, rule));
+    return KeyLimit.Kind.ofName(text)
+        .orElseThrow(() -> in.refused(ApiError.LIMITS_MALFORMED, text, rule));
   }
 }

@@ -2,8 +2,10 @@ package io.tallystick.api.decode;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.tallystick.api.http.Parameters;
+import io.tallystick.api.error.ApiError;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
@@ -45,7 +47,7 @@ public record NodeOrder(int node, String address, String version) {
       String field = json.currentName();
       JsonToken value = json.nextToken();
       if (!seen.add(field)) {
-        throw Parameters.invalid("field_repeated", field, field, "can appear only once");
+        throw ApiError.FIELD_REPEATED.field(field, field, "can appear only once");
       }
       boolean known =
           field.equals(NODE) || field.equals(VERSION) || (withAddress && field.equals(ADDRESS));
@@ -59,7 +61,7 @@ public record NodeOrder(int node, String address, String version) {
       } else if (field.equals(VERSION) && value == JsonToken.VALUE_STRING) {
         version = json.getText();
       } else {
-        throw Parameters.invalid("field_unknown", field, json.getText(), "is not allowed here");
+        throw ProtocolError.FIELD_UNKNOWN.field(field, json.getText(), "is not allowed here");
       }
     }
     OrderJson.end(json);
@@ -69,14 +71,14 @@ public record NodeOrder(int node, String address, String version) {
   private static NodeOrder checked(
       String node, String address, String version, boolean withAddress) {
     if (node == null) {
-      throw Parameters.invalid("field_missing", NODE, "", "is required");
+      throw ApiError.FIELD_MISSING.field(NODE, "", "is required");
     }
     if (withAddress && address == null) {
-      throw Parameters.invalid("field_missing", ADDRESS, "", "is required");
+      throw ApiError.FIELD_MISSING.field(ADDRESS, "", "is required");
     }
     if (withAddress && !address.matches("(\\[[0-9A-Fa-f:.%]+\\]|[A-Za-z0-9._-]+):[0-9]{1,5}")) {
-      throw Parameters.invalid(
-          "address_malformed", ADDRESS, address, "must be host:port, such as 10.0.0.4:25520");
+      throw CommonError.ADDRESS_MALFORMED.field(
+          ADDRESS, address, "must be host:port, such as 10.0.0.4:25520");
     }
     return new NodeOrder(number(NODE, node), withAddress ? address : "", version);
   }
@@ -93,7 +95,7 @@ public record NodeOrder(int node, String address, String version) {
         return node;
       }
     }
-    throw Parameters.invalid(
-        "node_number_invalid", field, text, "must be a number from 1 to " + NODE_MAX);
+    throw CommonError.NODE_NUMBER_INVALID.field(
+        field, text, "must be a number from 1 to " + NODE_MAX);
   }
 }

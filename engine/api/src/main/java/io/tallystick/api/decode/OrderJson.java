@@ -3,8 +3,9 @@ package io.tallystick.api.decode;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.format.Json;
-import io.tallystick.api.http.Parameters;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
 import java.io.IOException;
 
@@ -40,10 +41,10 @@ final class OrderJson {
   }
 
   static TallystickException malformed(String rule) {
-    return refused("json_malformed", "", rule);
+    return refused(ApiError.JSON_MALFORMED, "", rule);
   }
 
-  static TallystickException refused(String code, String field, String rule) {
-    return Parameters.invalid(code, field, "", rule);
+  static TallystickException refused(ErrorCode code, String field, String rule) {
+    return code.field(field, "", rule);
   }
 }

@@ -1,7 +1,9 @@
 package io.tallystick.api.decode;
 
+import io.tallystick.api.error.ApiError;
 import io.tallystick.ledger.member.ParticipantRules;
 import io.tallystick.protocol.ParticipantCode;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.protocol.member.CapChange;
 import io.tallystick.protocol.member.ParticipantRequest;
 import io.tallystick.protocol.member.Roles;
@@ -49,7 +51,8 @@ final class ParticipantFormat extends RowFormat<ParticipantFormat.Field> {
       case CODE -> {
         code = in.string("a participant's code");
         if (!ParticipantCode.acceptable(code)) {
-          throw in.refused("participant_code_malformed", code, "1 to 32 of A-Z a-z 0-9 -");
+          throw in.refused(
+              ProtocolError.PARTICIPANT_CODE_MALFORMED, code, "1 to 32 of A-Z a-z 0-9 -");
         }
       }
       case NAME -> {
@@ -57,7 +60,7 @@ final class ParticipantFormat extends RowFormat<ParticipantFormat.Field> {
         name = text.getBytes(StandardCharsets.UTF_8);
         if (!ParticipantRules.nameAcceptable(name)) {
           throw in.refused(
-              "participant_name_malformed",
+              ApiError.PARTICIPANT_NAME_MALFORMED,
               text,
               "1 to "
                   + ValueKind.DISPLAY_NAME_BYTES_MAX

@@ -3,9 +3,10 @@ package io.tallystick.api.decode;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import io.tallystick.api.http.Parameters;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.protocol.policy.Policy;
 import io.tallystick.protocol.policy.WindowLimit;
@@ -74,11 +75,8 @@ public record PolicyOrder(Policy policy, long ifVersion) {
     PolicyOrder order() throws IOException {
       object(this::field);
       if (version == NOT_GIVEN) {
-        throw Parameters.invalid(
-            "field_missing",
-            "version",
-            null,
-            "is required: the current version, 0 for the first policy");
+        throw ApiError.FIELD_MISSING.field(
+            "version", null, "is required: the current version, 0 for the first policy");
       }
       return new PolicyOrder(
           new Policy(
@@ -114,7 +112,7 @@ public record PolicyOrder(Policy policy, long ifVersion) {
         String name = json.currentName();
         json.nextToken();
         if (!seen.add(name)) {
-          throw Parameters.invalid("field_repeated", name, name, "can appear only once");
+          throw ApiError.FIELD_REPEATED.field(name, name, "can appear only once");
         }
         field.read(name);
       }
@@ -134,8 +132,7 @@ public record PolicyOrder(Policy policy, long ifVersion) {
         case "change_approvals" -> changeApprovals = number(name, changeApprovals);
         case "distinct_participants" -> distinctParticipants = bool(name, distinctParticipants);
         case "key_names" -> keyNames();
-        default ->
-            throw Parameters.invalid("field_unknown", name, "", "is not a field of a policy");
+        default -> throw ProtocolError.FIELD_UNKNOWN.field(name, "", "is not a field of a policy");
       }
     }
 
@@ -146,8 +143,8 @@ public record PolicyOrder(Policy policy, long ifVersion) {
       object(
           key -> {
             if (json.currentToken() != JsonToken.VALUE_STRING) {
-              throw Parameters.invalid(
-                  "value_invalid", "key_names", json.getText(), "must contain names");
+              throw ProtocolError.VALUE_INVALID.field(
+                  "key_names", json.getText(), "must contain names");
             }
             keyNames.put(key(key), json.getText());
           });
@@ -162,7 +159,7 @@ public record PolicyOrder(Policy policy, long ifVersion) {
               case "amount_max" -> values[1] = number(name, values[1]);
               case "count_max" -> values[2] = number(name, values[2]);
               default ->
-                  throw Parameters.invalid("field_unknown", name, "", "is not a field of a window");
+                  throw ProtocolError.FIELD_UNKNOWN.field(name, "", "is not a field of a window");
             }
           });
       return new WindowLimit(values[0], values[1], values[2]);
@@ -181,12 +178,12 @@ public record PolicyOrder(Policy policy, long ifVersion) {
         return List.of();
       }
       if (json.currentToken() != JsonToken.START_ARRAY) {
-        throw Parameters.invalid("value_invalid", name, json.getText(), "must be an array");
+        throw ProtocolError.VALUE_INVALID.field(name, json.getText(), "must be an array");
       }
       List<T> items = new ArrayList<>();
       while (json.nextToken() != JsonToken.END_ARRAY) {
         if (items.size() > Policy.COUNTERPARTIES_MAX) {
-          throw Parameters.invalid("policy_invalid", name, "", "has too many entries");
+          throw ProtocolError.POLICY_INVALID.field(name, "", "has too many entries");
         }
         items.add(item.read());
       }
@@ -198,7 +195,7 @@ public record PolicyOrder(Policy policy, long ifVersion) {
         return otherwise;
       }
       if (!json.currentToken().isBoolean()) {
-        throw Parameters.invalid("value_invalid", name, json.getText(), "must be true or false");
+        throw ProtocolError.VALUE_INVALID.field(name, json.getText(), "must be true or false");
       }
       return json.getBooleanValue();
     }
@@ -213,12 +210,12 @@ public record PolicyOrder(Policy policy, long ifVersion) {
               || json.currentToken() == JsonToken.VALUE_STRING;
       String digits = json.getText();
       if (!fits || !digits.matches("[0-9]{1,19}")) {
-        throw Parameters.invalid("value_invalid", name, digits, "must be digits");
+        throw ProtocolError.VALUE_INVALID.field(name, digits, "must be digits");
       }
       try {
         return Long.parseLong(digits);
       } catch (NumberFormatException large) {
-        throw Parameters.invalid("policy_invalid", name, digits, "must be at most 2^63-1");
+        throw ProtocolError.POLICY_INVALID.field(name, digits, "must be at most 2^63-1");
       }
     }
 
@@ -226,7 +223,7 @@ public record PolicyOrder(Policy policy, long ifVersion) {
       JsonToken token = json.currentToken();
       // Without this check, null and true would be read as names.
       if (token != JsonToken.VALUE_STRING && token != JsonToken.VALUE_NUMBER_INT) {
-        throw Parameters.invalid("value_invalid", name, json.getText(), "must contain ids");
+        throw ProtocolError.VALUE_INVALID.field(name, json.getText(), "must contain ids");
       }
       return json.getText();
     }
@@ -240,7 +237,7 @@ public record PolicyOrder(Policy policy, long ifVersion) {
   public static Id key(String text) {
     Id key = KeyIds.parse(text);
     if (key == null) {
-      throw Parameters.invalid("key_id_malformed", "key", text, "must be 32 lower-case hex digits");
+      throw ApiError.KEY_ID_MALFORMED.field("key", text, "must be 32 lower-case hex digits");
     }
     return key;
   }

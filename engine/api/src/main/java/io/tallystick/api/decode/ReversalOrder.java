@@ -2,9 +2,11 @@ package io.tallystick.api.decode;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.format.Json;
-import io.tallystick.api.http.Parameters;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import java.io.IOException;
 import java.util.OptionalInt;
 
@@ -28,14 +30,14 @@ public final class ReversalOrder {
       for (int fields = 0; json.nextToken() == JsonToken.FIELD_NAME; fields++) {
         String name = json.currentName();
         if (!name.equals(ATTEMPT)) {
-          throw Parameters.invalid(
-              "field_unknown", name, null, "only attempt is allowed: a reversal is always in full");
+          throw ProtocolError.FIELD_UNKNOWN.field(
+              name, null, "only attempt is allowed: a reversal is always in full");
         }
         if (fields > 0) {
-          throw Parameters.invalid("field_repeated", name, null, "each field can appear only once");
+          throw ApiError.FIELD_REPEATED.field(name, null, "each field can appear only once");
         }
         if (json.nextToken() != JsonToken.VALUE_NULL) {
-          attempt = OptionalInt.of(attempt(json.getText(), "number_malformed"));
+          attempt = OptionalInt.of(attempt(json.getText(), ApiError.NUMBER_MALFORMED));
         }
       }
       if (json.nextToken() != null) {
@@ -52,14 +54,14 @@ public final class ReversalOrder {
    *
    * @throws TallystickException {@code code} (INVALID)
    */
-  public static int attempt(String text, String code) {
+  public static int attempt(String text, ErrorCode code) {
     if (!text.matches("[1-9][0-9]{0,8}")) {
-      throw Parameters.invalid(code, ATTEMPT, text, "a number from 1 to 999999999");
+      throw code.field(ATTEMPT, text, "a number from 1 to 999999999");
     }
     return Integer.parseInt(text);
   }
 
   private static TallystickException malformed() {
-    return Parameters.invalid("json_malformed", "body", null, "must be one object, such as {}");
+    return ApiError.JSON_MALFORMED.field("body", null, "must be one object, such as {}");
   }
 }

@@ -1,6 +1,7 @@
 package io.tallystick.api.decode;
 
 import com.fasterxml.jackson.core.JsonToken;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.protocol.member.Roles;
 import java.io.IOException;
 
@@ -20,7 +21,8 @@ final class RolesField {
       String name = in.string("the name of a role");
       int role = Roles.of(name);
       if (role == 0) {
-        throw in.refused("role_unknown", name, "one of " + String.join(", ", Roles.names(usual)));
+        throw in.refused(
+            ApiError.ROLE_UNKNOWN, name, "one of " + String.join(", ", Roles.names(usual)));
       }
       roles |= role;
     }

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.format.Json;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
 import io.tallystick.settlement.Views.LedgerRow;
@@ -80,10 +80,9 @@ public final class RowDecoder {
     } catch (JsonProcessingException e) {
       throw malformed(e);
     } catch (CharConversionException e) {
-      throw TallystickException.of(
-          ErrorKind.INVALID, "json_malformed", "The body is not UTF-8 text.");
+      throw ApiError.JSON_MALFORMED.error("The body is not UTF-8 text.");
     } catch (IOException e) {
-      throw TallystickException.of(ErrorKind.INTERNAL, "json_unreadable", "reading memory", e);
+      throw ApiError.JSON_UNREADABLE.error("reading memory", e);
     }
   }
 
@@ -112,15 +111,13 @@ public final class RowDecoder {
       throw BinaryTransfers.empty();
     }
     if (first != JsonToken.START_ARRAY) {
-      throw TallystickException.of(
-          ErrorKind.INVALID, "row_type", "The body must be an array of objects, or one object.");
+      throw ApiError.ROW_TYPE.error("The body must be an array of objects, or one object.");
     }
     for (JsonToken token = parser.nextToken();
         token != JsonToken.END_ARRAY;
         token = parser.nextToken()) {
       if (token != JsonToken.START_OBJECT) {
-        throw TallystickException.field(
-            ErrorKind.INVALID, "row_type", null, null, in.rows(), "Each row must be an object.");
+        throw ApiError.ROW_TYPE.field(null, null, in.rows(), "Each row must be an object.");
       }
       format.readRow(parser, in);
     }
@@ -131,16 +128,12 @@ public final class RowDecoder {
   }
 
   private static TallystickException malformed(JsonProcessingException e) {
-    return TallystickException.of(
-        ErrorKind.INVALID,
-        "json_malformed",
+    return ApiError.JSON_MALFORMED.error(
         "The body is not valid JSON" + TooLong.where(e.getLocation()) + ".");
   }
 
   private static TallystickException malformed(String what, JsonParser parser) {
-    return TallystickException.of(
-        ErrorKind.INVALID,
-        "json_malformed",
+    return ApiError.JSON_MALFORMED.error(
         "The body is not valid JSON: " + what + TooLong.where(parser.currentTokenLocation()) + ".");
   }
 }

@@ -2,6 +2,8 @@ package io.tallystick.api.decode;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.tallystick.api.error.ApiError;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.settlement.BodyKind;
 import java.io.IOException;
 import java.util.Collections;
@@ -58,10 +60,11 @@ abstract class RowFormat<F extends Enum<F>> {
       in.field(name);
       F field = fields.get(name);
       if (field == null) {
-        throw in.refused("field_unknown", null, "one of " + String.join(", ", fields.keySet()));
+        throw in.refused(
+            ProtocolError.FIELD_UNKNOWN, null, "one of " + String.join(", ", fields.keySet()));
       }
       if ((seen & bit(field)) != 0) {
-        throw in.refused("field_repeated", null, "each field can appear only once");
+        throw in.refused(ApiError.FIELD_REPEATED, null, "each field can appear only once");
       }
       seen |= bit(field);
       if (parser.nextToken() != JsonToken.VALUE_NULL) {

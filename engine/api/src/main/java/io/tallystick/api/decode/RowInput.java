@@ -3,11 +3,13 @@ package io.tallystick.api.decode;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.tallystick.api.decode.DecodedRows.UnknownLedger;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.format.TimeFields;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Amounts;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.settlement.Body;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -197,7 +199,7 @@ final class RowInput {
     JsonToken token = parser.currentToken();
     if (token != JsonToken.VALUE_STRING && token != JsonToken.VALUE_NUMBER_INT) {
       if (token == JsonToken.VALUE_NUMBER_FLOAT) {
-        throw refused("number_malformed", parser.getText(), wholeTo(max));
+        throw refused(ApiError.NUMBER_MALFORMED, parser.getText(), wholeTo(max));
       }
       throw wrongType(wholeTo(max));
     }
@@ -208,16 +210,16 @@ final class RowInput {
     for (int i = from; i < from + length; i++) {
       int digit = chars[i] - '0';
       if (digit < 0 || digit > 9) {
-        throw refused("number_malformed", parser.getText(), wholeTo(max));
+        throw refused(ApiError.NUMBER_MALFORMED, parser.getText(), wholeTo(max));
       }
       value = value * 10 + digit;
     }
     if (length == 0) {
-      throw refused("number_malformed", "", wholeTo(max));
+      throw refused(ApiError.NUMBER_MALFORMED, "", wholeTo(max));
     }
     boolean exact = length < NUMBER_CHARS_MAX || fits64Bits(parser.getText());
     if (!exact || Long.compareUnsigned(value, max) > 0) {
-      throw refused("number_out_of_range", parser.getText(), wholeTo(max));
+      throw refused(ProtocolError.NUMBER_OUT_OF_RANGE, parser.getText(), wholeTo(max));
     }
     return value;
   }
@@ -309,19 +311,19 @@ final class RowInput {
         return Id.parse(text, Id.OPERATOR);
       }
     } catch (TallystickException e) {
-      throw refused("number_malformed", text, rule);
+      throw refused(ApiError.NUMBER_MALFORMED, text, rule);
     }
-    throw refused("number_malformed", text, rule);
+    throw refused(ApiError.NUMBER_MALFORMED, text, rule);
   }
 
   // --- refusals ---
 
-  TallystickException refused(String code, String value, String rule) {
-    return TallystickException.field(ErrorKind.INVALID, code, field, value, row(), rule);
+  TallystickException refused(ErrorCode code, String value, String rule) {
+    return code.field(field, value, row(), rule);
   }
 
-  TallystickException refused(ErrorKind kind, String code, String name, String value, String rule) {
-    return TallystickException.field(kind, code, name, value, row(), rule);
+  TallystickException refused(ErrorCode code, String name, String value, String rule) {
+    return code.field(name, value, row(), rule);
   }
 
   TallystickException missing(String name) {
@@ -332,13 +334,13 @@ final class RowInput {
    * @param why it is required
    */
   TallystickException missing(String name, String why) {
-    return TallystickException.field(ErrorKind.INVALID, "field_missing", name, null, row(), why);
+    return ApiError.FIELD_MISSING.field(name, null, row(), why);
   }
 
   TallystickException wrongType(String rule) throws IOException {
     JsonToken token = parser.currentToken();
     String value = token.isStructStart() ? token.asString() : parser.getText();
-    return refused("field_type", value, rule);
+    return refused(ApiError.FIELD_TYPE, value, rule);
   }
 
   /** The error for an overlong value in the current field and row. */

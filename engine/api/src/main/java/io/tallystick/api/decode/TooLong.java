@@ -3,8 +3,8 @@ package io.tallystick.api.decode;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.format.Json;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import java.io.IOException;
 
@@ -33,13 +33,8 @@ final class TooLong {
   static TallystickException refused(JsonParser json, String field, int row) throws IOException {
     // The parser reads a number together with its field's name.
     boolean behindName = json.currentToken() == JsonToken.FIELD_NAME;
-    return TallystickException.field(
-        ErrorKind.INVALID,
-        "value_too_long",
-        behindName ? json.currentName() : field,
-        null,
-        row,
-        RULE + where(json.currentLocation()));
+    return ApiError.VALUE_TOO_LONG.field(
+        behindName ? json.currentName() : field, null, row, RULE + where(json.currentLocation()));
   }
 
   /** A position in a body, for messages. */

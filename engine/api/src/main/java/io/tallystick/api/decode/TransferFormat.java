@@ -5,6 +5,7 @@ import io.tallystick.protocol.Id;
 import io.tallystick.protocol.Notes;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.protocol.member.ValueKind;
 import io.tallystick.settlement.BodyKind;
 import io.tallystick.settlement.Views.LedgerRow;
@@ -94,7 +95,7 @@ final class TransferFormat extends RowFormat<TransferFormat.Field> {
     String text = in.string("a text, " + Notes.RULE);
     byte[] note = text.getBytes(StandardCharsets.UTF_8);
     if (!Notes.acceptable(note) || !new String(note, StandardCharsets.UTF_8).equals(text)) {
-      throw in.refused("note_malformed", text, Notes.RULE);
+      throw in.refused(ProtocolError.NOTE_MALFORMED, text, Notes.RULE);
     }
     in.value(ValueKind.NOTE, note);
   }

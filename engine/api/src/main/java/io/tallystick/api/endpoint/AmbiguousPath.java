@@ -1,9 +1,9 @@
 package io.tallystick.api.endpoint;
 
 import io.tallystick.api.http.ApiRequest;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.error.ProtocolError;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -47,9 +47,7 @@ public final class AmbiguousPath {
   }
 
   private static TallystickException ambiguous(String name, String rest) {
-    return TallystickException.field(
-        ErrorKind.CONFLICT,
-        "path_ambiguous",
+    return ProtocolError.PATH_AMBIGUOUS.field(
         "path",
         name + "/" + rest,
         "since "

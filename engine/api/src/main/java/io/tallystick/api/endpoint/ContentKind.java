@@ -1,8 +1,7 @@
 package io.tallystick.api.endpoint;
 
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.http.ApiRequest;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 
 /**
  * The accepted content types. All others are refused, which also keeps HTML forms from submitting
@@ -26,11 +25,8 @@ public enum ContentKind {
     String type = field == null ? "none" : field.split(";", 2)[0].strip();
     String encoding = request.header("Content-Encoding");
     if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
-      throw unsupported(
-          "content_encoding_unsupported",
-          "Content-Encoding",
-          encoding,
-          "Send the body without Content-Encoding.");
+      throw ApiError.CONTENT_ENCODING_UNSUPPORTED.field(
+          "Content-Encoding", encoding, "Send the body without Content-Encoding.");
     }
     if (type.equalsIgnoreCase(JSON_TYPE)) {
       return JSON;
@@ -41,8 +37,7 @@ public enum ContentKind {
     if (binaryToo && type.equalsIgnoreCase(ANNOTATED_TYPE)) {
       return ANNOTATED_TRANSFERS;
     }
-    throw unsupported(
-        "content_type_unsupported",
+    throw ApiError.CONTENT_TYPE_UNSUPPORTED.field(
         "Content-Type",
         type,
         "Send the header Content-Type: "
@@ -50,10 +45,5 @@ public enum ContentKind {
             + (binaryToo
                 ? "; binary records require " + TRANSFERS_TYPE + " or " + ANNOTATED_TYPE + "."
                 : "."));
-  }
-
-  private static TallystickException unsupported(
-      String code, String field, String value, String rule) {
-    return TallystickException.field(ErrorKind.UNSUPPORTED, code, field, value, rule);
   }
 }

@@ -2,8 +2,8 @@ package io.tallystick.api.endpoint;
 
 import akka.actor.ActorSystem;
 import io.netty.util.Timeout;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.query.QueryError;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -42,8 +42,7 @@ public final class Deadline {
   }
 
   public static TallystickException readTimedOut() {
-    return TallystickException.retry(
-        ErrorKind.UNAVAILABLE, "read_timed_out", "The read timed out.", 1_000);
+    return QueryError.READ_TIMED_OUT.retry("The read timed out.", 1_000);
   }
 
   /** The time until the deadline, in whole milliseconds; negative once it has passed. */

@@ -3,11 +3,11 @@ package io.tallystick.api.endpoint;
 import io.tallystick.api.decode.DecodedRows;
 import io.tallystick.api.decode.DecodedRows.UnknownLedger;
 import io.tallystick.api.http.Parameters;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.LedgerRequest;
 import io.tallystick.protocol.TransferRequest;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.Lookups;
 import io.tallystick.settlement.Views.LedgerRow;
@@ -87,8 +87,7 @@ public final class LedgerCodes {
           orUnknown(lookups.knownLedger(number), text).number());
     }
     if (!LedgerRequest.codeAcceptable(text)) {
-      throw Parameters.invalid(
-          "ledger_code_malformed",
+      throw ProtocolError.LEDGER_CODE_MALFORMED.field(
           "ledger",
           text,
           "must be a number, or a capital letter followed by up to 15 of A-Z 0-9 . _ -");
@@ -105,7 +104,6 @@ public final class LedgerCodes {
   }
 
   private static TallystickException unknown(String code, String field, int row) {
-    return TallystickException.field(
-        ErrorKind.UNPROCESSABLE, "ledger_unknown", field, code, row, "must be a declared ledger");
+    return ProtocolError.LEDGER_UNKNOWN.field(field, code, row, "must be a declared ledger");
   }
 }

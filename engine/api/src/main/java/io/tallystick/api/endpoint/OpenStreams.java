@@ -6,7 +6,7 @@ import akka.stream.SharedKillSwitch;
 import akka.stream.javadsl.Keep;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.base.TallystickException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -40,11 +40,7 @@ public final class OpenStreams {
   public Place enter() {
     if (subscribers.incrementAndGet() > subscribersMax) {
       subscribers.decrementAndGet();
-      throw TallystickException.retry(
-          ErrorKind.UNAVAILABLE,
-          "streams_in_use",
-          "The limit on open streams is reached.",
-          retryAfterMs);
+      throw ApiError.STREAMS_IN_USE.retry("The limit on open streams is reached.", retryAfterMs);
     }
     return new Place();
   }

@@ -6,6 +6,7 @@ import io.tallystick.api.encode.RecordJson;
 import io.tallystick.api.encode.SubmitterText;
 import io.tallystick.api.encode.SumJson;
 import io.tallystick.api.endpoint.submission.Writes;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.format.Json;
 import io.tallystick.api.format.TimeFields;
 import io.tallystick.api.http.Answer;
@@ -15,7 +16,7 @@ import io.tallystick.api.http.ApiSettings;
 import io.tallystick.api.http.Parameters;
 import io.tallystick.api.http.Problem;
 import io.tallystick.api.http.Response;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.member.Roles;
@@ -89,7 +90,7 @@ public final class ReadContext {
       ApiRequest request,
       Consistency consistency,
       Function<Queries, CompletionStage<Optional<T>>> ask,
-      String absent,
+      ErrorCode absent,
       Json.Writer<T> writer) {
     return answer(
         request,
@@ -184,18 +185,16 @@ public final class ReadContext {
     if (text.equals("local")) {
       return Consistency.LOCAL;
     }
-    throw Parameters.invalid("parameter_malformed", CONSISTENCY, text, "linearizable or local");
+    throw ApiError.PARAMETER_MALFORMED.field(CONSISTENCY, text, "linearizable or local");
   }
 
-  public static <T> T orNotFound(Optional<T> found, String code, ApiRequest request) {
+  public static <T> T orNotFound(Optional<T> found, ErrorCode code, ApiRequest request) {
     return orNotFound(found, code, request, "nothing with this name or number exists");
   }
 
-  public static <T> T orNotFound(Optional<T> found, String code, ApiRequest request, String rule) {
-    return found.orElseThrow(
-        () ->
-            TallystickException.field(
-                ErrorKind.NOT_FOUND, code, "path", request.pathValue(0), rule));
+  public static <T> T orNotFound(
+      Optional<T> found, ErrorCode code, ApiRequest request, String rule) {
+    return found.orElseThrow(() -> code.field("path", request.pathValue(0), rule));
   }
 
   /**
@@ -250,7 +249,7 @@ public final class ReadContext {
   public HistoryFilter history(Parameters p) {
     String side = p.text("side");
     if (side != null && !side.equals("debit") && !side.equals("credit")) {
-      throw Parameters.invalid("parameter_malformed", "side", side, "debit or credit");
+      throw ApiError.PARAMETER_MALFORMED.field("side", side, "debit or credit");
     }
     return new HistoryFilter(
         from(p),
@@ -266,8 +265,8 @@ public final class ReadContext {
     long min = Objects.requireNonNullElse(p.unsigned(AMOUNT_MIN, Long.MAX_VALUE), 0L);
     long max = Objects.requireNonNullElse(p.unsigned(AMOUNT_MAX, Long.MAX_VALUE), Long.MAX_VALUE);
     if (min > max) {
-      throw Parameters.invalid(
-          "parameter_malformed", AMOUNT_MIN, p.text(AMOUNT_MIN), "must not exceed amount_max");
+      throw ApiError.PARAMETER_MALFORMED.field(
+          AMOUNT_MIN, p.text(AMOUNT_MIN), "must not exceed amount_max");
     }
     return new AmountRange(min, max);
   }

@@ -1,7 +1,6 @@
 package io.tallystick.api.format;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.base.CommonError;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -56,8 +55,7 @@ public final class Iso4217 {
         }
       }
     } catch (IOException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, "resource_unreadable", "the table of ISO 4217 cannot be read", e);
+      throw CommonError.RESOURCE_UNREADABLE.error("the table of ISO 4217 cannot be read", e);
     }
     return Map.copyOf(byCode);
   }

@@ -1,7 +1,7 @@
 package io.tallystick.api.format;
 
+import io.tallystick.api.error.ApiError;
 import io.tallystick.base.EpochNanos;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 
 /**
@@ -56,6 +56,6 @@ public final class TimeFields {
   }
 
   private static TallystickException refused(String text, String field, String rule) {
-    return TallystickException.field(ErrorKind.INVALID, "time_malformed", field, text, rule);
+    return ApiError.TIME_MALFORMED.field(field, text, rule);
   }
 }

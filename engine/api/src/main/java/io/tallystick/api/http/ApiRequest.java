@@ -1,10 +1,10 @@
 package io.tallystick.api.http;
 
+import io.tallystick.api.error.ApiError;
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.participant.Submitter;
 import io.tallystick.participant.certificate.ClientCertificate;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.protocol.member.Roles;
 import java.util.Arrays;
 import java.util.List;
@@ -128,12 +128,8 @@ public final class ApiRequest {
             && text.chars().allMatch(c -> c >= '0' && c <= '9');
     long timeoutMs = digits ? Long.parseLong(text) : 0;
     if (timeoutMs < 1 || timeoutMs > timeouts.requestTimeoutMsMax()) {
-      throw TallystickException.field(
-          ErrorKind.INVALID,
-          "request_timeout_invalid",
-          TIMEOUT_HEADER,
-          text,
-          "milliseconds, 1 to " + timeouts.requestTimeoutMsMax());
+      throw ApiError.REQUEST_TIMEOUT_INVALID.field(
+          TIMEOUT_HEADER, text, "milliseconds, 1 to " + timeouts.requestTimeoutMsMax());
     }
     return timeoutMs;
   }
@@ -151,9 +147,7 @@ public final class ApiRequest {
    */
   public void require(int anyOf) {
     if (!submitter().may(anyOf)) {
-      throw TallystickException.of(
-          ErrorKind.FORBIDDEN,
-          "role_missing",
+      throw ApiError.ROLE_MISSING.error(
           "This requires a key with the role "
               + String.join(" or ", Roles.names(anyOf | Roles.OPERATOR))
               + ".");
@@ -166,9 +160,7 @@ public final class ApiRequest {
    */
   public void requireUnlimitedKey() {
     if (submitter().isLimited()) {
-      throw TallystickException.of(
-          ErrorKind.FORBIDDEN,
-          "key_limited",
+      throw ProtocolError.KEY_LIMITED.error(
           "This key can only read, and submit the transfers that its limits list. Use a key without limits.");
     }
   }

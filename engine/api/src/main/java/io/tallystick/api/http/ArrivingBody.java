@@ -2,7 +2,7 @@ package io.tallystick.api.http;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.base.TallystickException;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
@@ -203,16 +203,14 @@ final class ArrivingBody {
   /** The connection has closed or sent invalid data. */
   void cut() {
     if (!over) {
-      fail(TallystickException.of(ErrorKind.INVALID, "body_incomplete", "The body is incomplete."));
+      fail(ApiError.BODY_INCOMPLETE.error("The body is incomplete."));
     }
   }
 
   /** Fails if the body is taking too long. */
   void look(long nowNanos) {
     if (asked && !over && nowNanos - deadlineNanos > 0) {
-      fail(
-          TallystickException.of(
-              ErrorKind.INVALID, Bodies.BODY_TIMEOUT, "The body did not arrive in time."));
+      fail(ApiError.BODY_TIMEOUT.error("The body did not arrive in time."));
     }
   }
 

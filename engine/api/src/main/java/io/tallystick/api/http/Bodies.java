@@ -1,6 +1,6 @@
 package io.tallystick.api.http;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.base.TallystickException;
 import java.util.concurrent.CompletionStage;
 
@@ -9,8 +9,6 @@ import java.util.concurrent.CompletionStage;
  * gate has admitted.
  */
 public final class Bodies {
-  /** Code of a body that arrived too slowly (HTTP 408). */
-  static final String BODY_TIMEOUT = "body_timeout";
 
   private static final long RETRY_AFTER_MS = 1_000;
 
@@ -72,17 +70,12 @@ public final class Bodies {
   }
 
   static TallystickException tooLarge(int bytesMax) {
-    return TallystickException.of(
-        ErrorKind.TOO_LARGE,
-        "body_too_large",
+    return ApiError.BODY_TOO_LARGE.error(
         "A body of this type can have at most " + bytesMax + " bytes.");
   }
 
   static TallystickException tooManyBytes() {
-    return TallystickException.retry(
-        ErrorKind.UNAVAILABLE,
-        "bodies_in_flight",
-        "The memory for bodies in flight is full.",
-        RETRY_AFTER_MS);
+    return ApiError.BODIES_IN_FLIGHT.retry(
+        "The memory for bodies in flight is full.", RETRY_AFTER_MS);
   }
 }

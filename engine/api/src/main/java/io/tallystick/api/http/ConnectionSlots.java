@@ -2,8 +2,8 @@ package io.tallystick.api.http;
 
 import static io.tallystick.api.http.ConnectionSlot.ANONYMOUS;
 
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.http.ConnectionSlot.Eviction;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import java.util.Collections;
 import java.util.Comparator;
@@ -143,10 +143,7 @@ final class ConnectionSlots {
   }
 
   static TallystickException inUse() {
-    return TallystickException.retry(
-        ErrorKind.UNAVAILABLE,
-        "connections_in_use",
-        "The limit on connections is reached.",
-        RETRY_AFTER_MS);
+    return ApiError.CONNECTIONS_IN_USE.retry(
+        "The limit on connections is reached.", RETRY_AFTER_MS);
   }
 }

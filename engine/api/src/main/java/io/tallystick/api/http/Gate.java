@@ -1,6 +1,6 @@
 package io.tallystick.api.http;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.participant.Submitter;
 import java.util.concurrent.CompletableFuture;
@@ -23,9 +23,7 @@ public interface Gate {
         @Override
         public CompletionStage<Submitter> admit(ApiRequest request, byte[] body) {
           if (Hop.SIGNED.equals(request.header(Hop.HEADER))) {
-            throw TallystickException.of(
-                ErrorKind.FORBIDDEN,
-                "signatures_not_verified",
+            throw ApiError.SIGNATURES_NOT_VERIFIED.error(
                 "A gateway for signed requests forwarded this request, but this node does not"
                     + " verify signatures: set security.mode to signed here as well.");
           }

@@ -5,6 +5,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.tallystick.api.error.ApiError;
 import java.util.Set;
 
 /** Checks a request's head before routing. */
@@ -16,7 +17,6 @@ final class HeadProblems {
   static final int FIELDS_BYTES_MAX = 8_192;
 
   private static final int FIELDS_MAX = 48;
-  private static final String MALFORMED = "request_malformed";
 
   private static final Set<String> METHODS =
       Set.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS", "TRACE", "CONNECT");
@@ -29,10 +29,11 @@ final class HeadProblems {
       return unreadable(http.decoderResult().cause());
     }
     if (http.protocolVersion().majorVersion() != HttpVersion.HTTP_1_1.majorVersion()) {
-      return Problem.of(505, "http_version_unsupported", "This server supports only HTTP/1.1.");
+      return Problem.of(
+          505, ApiError.HTTP_VERSION_UNSUPPORTED.code(), "This server supports only HTTP/1.1.");
     }
     if (!METHODS.contains(http.method().name())) {
-      return Problem.of(501, "method_unknown", "Unknown HTTP method.");
+      return Problem.of(501, ApiError.METHOD_UNKNOWN.code(), "Unknown HTTP method.");
     }
     if (http.headers().size() > FIELDS_MAX) {
       return malformed("A request can have at most " + FIELDS_MAX + " header fields.");
@@ -50,21 +51,25 @@ final class HeadProblems {
   }
 
   static Problem late() {
-    return Problem.of(408, "head_timeout", "The request's head did not arrive in time.");
+    return Problem.of(
+        408, ApiError.HEAD_TIMEOUT.code(), "The request's head did not arrive in time.");
   }
 
   private static Problem unreadable(Throwable cause) {
     if (cause instanceof TooLongHttpLineException) {
-      return Problem.of(414, "uri_too_long", "A request line can have at most 4 KiB.");
+      return Problem.of(
+          414, ApiError.URI_TOO_LONG.code(), "A request line can have at most 4 KiB.");
     }
     if (cause instanceof TooLongHttpHeaderException) {
       return Problem.of(
-          431, "headers_too_large", "All header fields together can have at most 8 KiB.");
+          431,
+          ApiError.HEADERS_TOO_LARGE.code(),
+          "All header fields together can have at most 8 KiB.");
     }
     return malformed("The request line or a header field is not valid HTTP.");
   }
 
   private static Problem malformed(String why) {
-    return Problem.of(400, MALFORMED, why);
+    return Problem.of(400, ApiError.REQUEST_MALFORMED.code(), why);
   }
 }

@@ -1,6 +1,6 @@
 package io.tallystick.api.http;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
 import java.util.Arrays;
@@ -31,17 +31,17 @@ public final class Parameters {
       if (!known.contains(name)) {
         String rule =
             known.isEmpty() ? "this path has no parameters" : "one of " + String.join(", ", known);
-        throw invalid("parameter_unknown", name, parameter.value(), rule);
+        throw ApiError.PARAMETER_UNKNOWN.field(name, parameter.value(), rule);
       }
       if (parameter.value().isEmpty()) {
         // Treating an empty value as missing would change the meaning: an empty cursor would return
         // the first page.
-        throw invalid(
-            "parameter_malformed", name, "", name + " is empty: give it a value or remove it");
+        throw ApiError.PARAMETER_MALFORMED.field(
+            name, "", name + " is empty: give it a value or remove it");
       }
       if (values.put(name, parameter.value()) != null) {
-        throw invalid(
-            "parameter_repeated", name, parameter.value(), "each parameter can appear only once");
+        throw ApiError.PARAMETER_REPEATED.field(
+            name, parameter.value(), "each parameter can appear only once");
       }
     }
     return new Parameters(values);
@@ -56,11 +56,8 @@ public final class Parameters {
             .filter(value -> !value.isEmpty())
             .toList();
     if (found.size() != 1) {
-      throw invalid(
-          "parameter_missing",
-          name,
-          null,
-          "exactly one " + name + " is required when the path contains a dash");
+      throw ApiError.PARAMETER_MISSING.field(
+          name, null, "exactly one " + name + " is required when the path contains a dash");
     }
     return found.get(0);
   }
@@ -79,7 +76,7 @@ public final class Parameters {
     if (value.equals("true")) {
       return true;
     }
-    throw invalid("parameter_malformed", name, value, "true or false");
+    throw ApiError.PARAMETER_MALFORMED.field(name, value, "true or false");
   }
 
   /** A number from 0 to {@code max} (unsigned), or null if it is missing. */
@@ -103,11 +100,8 @@ public final class Parameters {
     } catch (NumberFormatException e) {
       // Reported below, like a number out of range.
     }
-    throw invalid(
-        "parameter_malformed",
-        name,
-        value,
-        "a number from " + least + " to " + Long.toUnsignedString(most));
+    throw ApiError.PARAMETER_MALFORMED.field(
+        name, value, "a number from " + least + " to " + Long.toUnsignedString(most));
   }
 
   /** 128 arbitrary bits, or null if the parameter is missing. */
@@ -124,20 +118,13 @@ public final class Parameters {
     } catch (TallystickException e) {
       // Reported like a name, which is not allowed either.
     }
-    throw invalid(
-        "parameter_malformed",
-        name,
-        value,
-        "a number below 2^128, a UUID, or 0x and 32 hex digits");
+    throw ApiError.PARAMETER_MALFORMED.field(
+        name, value, "a number below 2^128, a UUID, or 0x and 32 hex digits");
   }
 
   /** The requested page size, 1 … {@code max}. */
   public int limit(int defaultRows, int max) {
     Long limit = number("limit", 1, max);
     return limit == null ? defaultRows : limit.intValue();
-  }
-
-  public static TallystickException invalid(String code, String name, String value, String rule) {
-    return TallystickException.field(ErrorKind.INVALID, code, name, value, rule);
   }
 }

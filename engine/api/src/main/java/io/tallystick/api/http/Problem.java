@@ -1,6 +1,7 @@
 package io.tallystick.api.http;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.format.Json;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
@@ -71,7 +72,7 @@ public record Problem(
     if (cause instanceof TallystickException e) {
       return from(e);
     }
-    return ofFault("internal_error", SEE_LOG, cause);
+    return ofFault(ApiError.INTERNAL_ERROR.code(), SEE_LOG, cause);
   }
 
   private static Problem from(TallystickException e) {

@@ -1,7 +1,6 @@
 package io.tallystick.api.http;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.api.error.ApiError;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -52,20 +51,20 @@ final class RequestGuard {
     }
     TargetUri uri = request.head().uri();
     if (!ownAddress(uri.host(), uri.port())) {
-      throw forbidden("host_refused", "Host", uri.bracketedHost() + ":" + uri.port(), OWN_NAMES);
+      throw ApiError.HOST_REFUSED.field("Host", uri.bracketedHost() + ":" + uri.port(), OWN_NAMES);
     }
     if (request.head().reads()) {
       return;
     }
     String origin = request.header(ORIGIN);
     if (origin != null && !ownOrigin(origin)) {
-      throw forbidden(
-          "origin_refused", "Origin", origin, "submissions from web pages are not accepted");
+      throw ApiError.ORIGIN_REFUSED.field(
+          "Origin", origin, "submissions from web pages are not accepted");
     }
     String site = request.header(SEC_FETCH_SITE);
     if (site != null && !site.equals("same-origin") && !site.equals("none")) {
-      throw forbidden(
-          "origin_refused", "Sec-Fetch-Site", site, "submissions from web pages are not accepted");
+      throw ApiError.ORIGIN_REFUSED.field(
+          "Sec-Fetch-Site", site, "submissions from web pages are not accepted");
     }
   }
 
@@ -100,10 +99,5 @@ final class RequestGuard {
     int named =
         web.group(3) == null ? TargetUri.defaultPort(web.group(1)) : Integer.parseInt(web.group(3));
     return (named == port && tls == isTls && isOwnName(host)) || isNamedWithPort(host, named);
-  }
-
-  private static TallystickException forbidden(
-      String code, String field, String value, String rule) {
-    return TallystickException.field(ErrorKind.FORBIDDEN, code, field, value, rule);
   }
 }

@@ -1,8 +1,9 @@
 package io.tallystick.api.http;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -131,7 +132,7 @@ public final class RequestHandler {
 
   private static Problem problem(Throwable failure) {
     Problem problem = Problem.from(failure);
-    if (problem.code().equals(Bodies.BODY_TIMEOUT)) {
+    if (problem.code().equals(ApiError.BODY_TIMEOUT.code())) {
       return Problem.of(REQUEST_TIMEOUT, problem.code(), problem.detail());
     }
     return problem;
@@ -140,15 +141,14 @@ public final class RequestHandler {
   private static Answer notMatched(Router.Match match) {
     if (match.allowed().isEmpty()) {
       return Problem.from(
-          TallystickException.of(
-              ErrorKind.NOT_FOUND,
-              "path_unknown",
-              "There is no such path. GET / lists the paths."));
+          ProtocolError.PATH_UNKNOWN.error("There is no such path. GET / lists the paths."));
     }
     String allowed = String.join(", ", match.allowed());
     Problem problem =
         Problem.of(
-            METHOD_NOT_ALLOWED, "method_not_allowed", "This path accepts only " + allowed + ".");
+            METHOD_NOT_ALLOWED,
+            ProtocolError.METHOD_NOT_ALLOWED.code(),
+            "This path accepts only " + allowed + ".");
     return () -> problem.toResponse().withField("Allow", allowed);
   }
 

@@ -1,6 +1,7 @@
 package io.tallystick.api.http;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.api.error.ApiError;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
 
 /**
@@ -41,17 +42,12 @@ final class UnreadAnswers {
   }
 
   private static TallystickException unread() {
-    return TallystickException.retry(
-        ErrorKind.UNAVAILABLE,
-        "answers_unread",
-        "The memory for unread responses is full.",
-        RETRY_AFTER_MS);
+    return ApiError.ANSWERS_UNREAD.retry(
+        "The memory for unread responses is full.", RETRY_AFTER_MS);
   }
 
   private static TallystickException untold() {
-    return TallystickException.retry(
-        ErrorKind.OUTCOME_UNKNOWN,
-        "outcome_unknown",
+    return CommonError.OUTCOME_UNKNOWN.retry(
         "The memory for unread responses is full, so the result cannot be sent. Send the same body"
             + " again with the same ids: rows that have settled return exists, and nothing settles"
             + " twice.",

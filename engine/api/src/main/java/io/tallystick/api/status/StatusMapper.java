@@ -8,8 +8,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
@@ -43,19 +43,14 @@ public final class StatusMapper {
    */
   static <T extends Record> T read(JsonNode response, Class<T> type) {
     if (!response.isObject()) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL,
-          "answer_not_understood",
+      throw ProtocolError.ANSWER_NOT_UNDERSTOOD.error(
           "The server's response is not a JSON object.");
     }
     try {
       return MAPPER.readerFor(type).readValue(response);
     } catch (JsonMappingException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL,
-          "answer_not_understood",
-          "The field " + field(e) + " of the server's response is missing or malformed.",
-          e);
+      throw ProtocolError.ANSWER_NOT_UNDERSTOOD.error(
+          "The field " + field(e) + " of the server's response is missing or malformed.", e);
     } catch (IOException e) {
       throw new UncheckedIOException("reading JSON from memory", e);
     }

@@ -1,8 +1,7 @@
 package io.tallystick.batch.merkle;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.batch.error.BatchError;
 import io.tallystick.protocol.hash.Hash;
 import io.tallystick.protocol.hash.LeafSource;
 import io.tallystick.protocol.hash.MerkleHasher;
@@ -94,9 +93,7 @@ public final class MerkleLog {
     Checks.that(position < kept, "the subtree store lacks roots of records before these");
     store.read(position, stored, 0);
     if (!Arrays.equals(stored, 0, HASH, stack, offset, offset + HASH)) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "subtree_differs",
+      throw BatchError.SUBTREE_DIFFERS.error(
           "subtree root "
               + position
               + ": stored "

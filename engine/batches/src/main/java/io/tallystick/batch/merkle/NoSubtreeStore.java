@@ -1,8 +1,6 @@
 package io.tallystick.batch.merkle;
 
-import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.base.CommonError;
 
 /** Stores nothing: for logs of which only the root is needed. */
 public final class NoSubtreeStore implements SubtreeStore {
@@ -22,8 +20,7 @@ public final class NoSubtreeStore implements SubtreeStore {
 
   @Override
   public void read(long position, byte[] into, int offset) {
-    throw TallystickException.of(
-        ErrorKind.INTERNAL, Checks.BROKEN, "subtree roots are not kept here");
+    throw CommonError.INVARIANT_BROKEN.error("subtree roots are not kept here");
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.tallystick.batch.BatchHeader;
 import io.tallystick.batch.SealState;
 import io.tallystick.batch.SealedBatch;
 import io.tallystick.batch.SealedBatchChecker;
+import io.tallystick.batch.error.BatchError;
 import io.tallystick.batch.merkle.MerkleLog;
 import io.tallystick.batch.merkle.NoSubtreeStore;
 import io.tallystick.batch.merkle.SubtreePositions;
@@ -191,7 +192,7 @@ public final class BatchVerifier {
           new BatchFault(
               0,
               0,
-              "cut_end",
+              BatchError.CUT_END.code(),
               hash == null ? expected : expected + " with hash " + hash,
               "the end behind height " + end));
     }

@@ -20,8 +20,6 @@ import org.slf4j.LoggerFactory;
  * knows about all of them, so that even two without a direct connection are compared.
  */
 public final class Agreement implements AutoCloseable {
-  /** Code of the error with which a replica stops. */
-  public static final String REPLICAS_DIFFER = "replicas_differ";
 
   private static final Logger LOG = LoggerFactory.getLogger(Agreement.class);
   private static final long CLOSE_S_MAX = 5;
@@ -46,7 +44,7 @@ public final class Agreement implements AutoCloseable {
    *
    * @param members supplies the group's current members
    * @param onDivergence called once, by one of the actor's threads, if this replica must stop:
-   *     {@link #REPLICAS_DIFFER} (DAMAGED), with heights and both hashes
+   *     {@code replicas_differ} (DAMAGED), with heights and both hashes
    */
   public static Agreement start(
       ActorSystem<?> system,

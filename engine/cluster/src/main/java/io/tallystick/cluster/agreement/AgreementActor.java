@@ -10,11 +10,11 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.agreement.Agreement.AgreementState;
 import io.tallystick.cluster.agreement.AgreementCommand.Signal;
 import io.tallystick.cluster.agreement.AgreementCommand.Table;
+import io.tallystick.cluster.error.ClusterError;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.ordering.transport.PeerAddresses;
@@ -175,9 +175,7 @@ final class AgreementActor extends AbstractBehavior<AgreementCommand> {
             : "no majority with the same batches was found within "
                 + settings.noMajorityAfterMs()
                 + " ms";
-    return TallystickException.of(
-        ErrorKind.DAMAGED,
-        Agreement.REPLICAS_DIFFER,
+    return ClusterError.REPLICAS_DIFFER.error(
         "replica " + settings.self() + " is stopping, because " + why + ": " + differences);
   }
 }

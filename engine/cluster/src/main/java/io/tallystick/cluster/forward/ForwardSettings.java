@@ -1,7 +1,7 @@
 package io.tallystick.cluster.forward;
 
 import com.typesafe.config.Config;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,9 +81,7 @@ public record ForwardSettings(
       wrong.add("akka.remote.artery.large-message-destinations lacks " + largeDestinations());
     }
     if (!wrong.isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "configuration_invalid",
+      throw CommonError.CONFIGURATION_INVALID.error(
           "invalid configuration: " + String.join("; ", wrong));
     }
   }

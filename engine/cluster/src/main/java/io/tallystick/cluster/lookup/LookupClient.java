@@ -11,12 +11,14 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.tallystick.cluster.error.ClusterError;
 import io.tallystick.cluster.lookup.LookupCommand.Put;
 import io.tallystick.cluster.lookup.LookupCommand.Signal;
 import io.tallystick.cluster.lookup.LookupMessage.Ask;
 import io.tallystick.cluster.lookup.LookupMessage.Failed;
 import io.tallystick.cluster.lookup.LookupMessage.Found;
 import io.tallystick.cluster.wire.OwnAddress;
+import io.tallystick.settlement.SettlementError;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -90,7 +92,8 @@ final class LookupClient extends AbstractBehavior<LookupCommand> {
   private Behavior<LookupCommand> askNext() {
     LookupTarget.Node now = target.node();
     if (now == null) {
-      questions.giveUpAll(Questions.retry("no_replica", "no replica is available for lookups"));
+      questions.giveUpAll(
+          Questions.retry(ClusterError.NO_REPLICA, "no replica is available for lookups"));
     } else {
       turnTo(now);
       for (Questions.Turn turn = questions.next(System.nanoTime());
@@ -132,7 +135,7 @@ final class LookupClient extends AbstractBehavior<LookupCommand> {
   }
 
   private Behavior<LookupCommand> giveUpAll() {
-    questions.giveUpAll(Questions.retry("node_stopping", "the node is stopping"));
+    questions.giveUpAll(Questions.retry(SettlementError.NODE_STOPPING, "the node is stopping"));
     return this;
   }
 }

@@ -9,6 +9,7 @@ import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Behaviors;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cluster.error.ClusterError;
 import io.tallystick.cluster.lookup.LookupMessage.Ask;
 import io.tallystick.cluster.lookup.LookupMessage.Failed;
 import io.tallystick.cluster.lookup.LookupMessage.Found;
@@ -118,11 +119,9 @@ public final class LookupServer implements AutoCloseable {
   }
 
   private static TallystickException otherHistory() {
-    return TallystickException.retry(
-        ErrorKind.UNAVAILABLE,
-        "history_differs",
-        "the replica belongs to another history of the group",
-        RETRY_AFTER_MS);
+    return ClusterError.HISTORY_DIFFERS
+        .as(ErrorKind.UNAVAILABLE)
+        .retry("the replica belongs to another history of the group", RETRY_AFTER_MS);
   }
 
   private static TallystickException reason(Throwable failure) {
@@ -131,7 +130,7 @@ public final class LookupServer implements AutoCloseable {
       return known;
     }
     LOG.error("a lookup for another node failed", failure);
-    return TallystickException.of(ErrorKind.INTERNAL, "lookup_failed", "the lookup failed");
+    return ClusterError.LOOKUP_FAILED.error("the lookup failed");
   }
 
   @Override

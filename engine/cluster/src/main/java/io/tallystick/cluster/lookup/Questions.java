@@ -1,7 +1,8 @@
 package io.tallystick.cluster.lookup;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cluster.error.ClusterError;
 import io.tallystick.cluster.lookup.LookupMessage.Found;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ final class Questions {
     if (waiting.size() >= waitingMax) {
       put.reply()
           .completeExceptionally(
-              retry("lookups_in_flight", "too many lookups are waiting for a replica"));
+              retry(ClusterError.LOOKUPS_IN_FLIGHT, "too many lookups are waiting for a replica"));
       return;
     }
     waiting.add(put);
@@ -91,7 +92,7 @@ final class Questions {
     late.forEach(
         reply ->
             reply.completeExceptionally(
-                retry("lookup_timed_out", "no replica responded to a lookup in time")));
+                retry(ClusterError.LOOKUP_TIMED_OUT, "no replica responded to a lookup in time")));
   }
 
   void giveUpAll(TallystickException reason) {
@@ -103,7 +104,7 @@ final class Questions {
     all.forEach(reply -> reply.completeExceptionally(reason));
   }
 
-  static TallystickException retry(String code, String message) {
-    return TallystickException.retry(ErrorKind.UNAVAILABLE, code, message, RETRY_AFTER_MS);
+  static TallystickException retry(ErrorCode code, String message) {
+    return code.retry(message, RETRY_AFTER_MS);
   }
 }

@@ -5,6 +5,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
 import io.tallystick.cluster.lookup.LookupMessage.Found;
 import io.tallystick.settlement.Lookups;
+import io.tallystick.settlement.SettlementError;
 import io.tallystick.settlement.Views.AccountRow;
 import io.tallystick.settlement.Views.LedgerRow;
 import io.tallystick.settlement.Views.StatusRow;
@@ -120,7 +121,8 @@ public final class RemoteLookups implements Lookups, AutoCloseable {
     asker.tell(new LookupCommand.Put(question, reply));
     if (closed) {
       // The actor may have stopped before it received the message.
-      reply.completeExceptionally(Questions.retry("node_stopping", "the node is stopping"));
+      reply.completeExceptionally(
+          Questions.retry(SettlementError.NODE_STOPPING, "the node is stopping"));
     }
     return reply;
   }

@@ -1,5 +1,6 @@
 package io.tallystick.cluster.wire;
 
+import io.tallystick.base.CommonError;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import java.util.concurrent.CompletionException;
@@ -65,7 +66,6 @@ public final class WireErrors {
     TallystickException known = known(problem);
     return known != null
         ? known
-        : TallystickException.of(
-            ErrorKind.OUTCOME_UNKNOWN, "outcome_unknown", "the engine did not respond", problem);
+        : CommonError.OUTCOME_UNKNOWN.error("the engine did not respond", problem);
   }
 }

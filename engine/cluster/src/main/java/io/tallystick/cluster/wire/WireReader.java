@@ -1,7 +1,7 @@
 package io.tallystick.cluster.wire;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.ordering.error.OrderingError;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -126,10 +126,10 @@ public final class WireReader {
   }
 
   public static TallystickException damaged(String why) {
-    return TallystickException.of(ErrorKind.DAMAGED, "message_damaged", why);
+    return OrderingError.MESSAGE_DAMAGED.error(why);
   }
 
   private static TallystickException damaged(String why, RuntimeException cause) {
-    return TallystickException.of(ErrorKind.DAMAGED, "message_damaged", why, cause);
+    return OrderingError.MESSAGE_DAMAGED.error(why, cause);
   }
 }

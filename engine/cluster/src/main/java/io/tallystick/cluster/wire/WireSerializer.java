@@ -2,8 +2,7 @@ package io.tallystick.cluster.wire;
 
 import akka.serialization.ByteBufferSerializer;
 import akka.serialization.SerializerWithStringManifest;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.cluster.error.ClusterError;
 import java.nio.ByteBuffer;
 
 /**
@@ -64,8 +63,7 @@ public abstract class WireSerializer<M> extends SerializerWithStringManifest
 
   private M mine(Object message) {
     if (!family.isInstance(message)) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, "message_foreign", "not a message of " + family.getSimpleName());
+      throw ClusterError.MESSAGE_FOREIGN.error("not a message of " + family.getSimpleName());
     }
     return family.cast(message);
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.cluster.lookup.LookupMessage.Found;
 import io.tallystick.cluster.wire.WireErrors;
+import io.tallystick.settlement.SettlementError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -81,7 +82,7 @@ class QuestionsTest {
     put(1);
     put(2);
     questions.next(0);
-    questions.giveUpAll(Questions.retry("node_stopping", ""));
+    questions.giveUpAll(Questions.retry(SettlementError.NODE_STOPPING, ""));
     replies.forEach(reply -> assertThat(code(reply)).isEqualTo("node_stopping"));
     assertThat(questions.isIdle()).isTrue();
   }

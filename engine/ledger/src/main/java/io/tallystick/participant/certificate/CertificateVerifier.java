@@ -1,7 +1,8 @@
 package io.tallystick.participant.certificate;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
+import io.tallystick.ledger.error.LedgerError;
 import io.tallystick.participant.MemberDirectory;
 import io.tallystick.participant.MemberDirectory.Holder;
 import io.tallystick.participant.Submitter;
@@ -15,8 +16,6 @@ import java.util.function.LongSupplier;
  * participant that has the certificate's key. Takes about a microsecond. Thread-safe.
  */
 public final class CertificateVerifier {
-  /** Error code for a certificate whose key belongs to no participant. */
-  public static final String UNKNOWN = "certificate_unknown";
 
   private static final String FIELD = "client certificate";
 
@@ -40,13 +39,13 @@ public final class CertificateVerifier {
   public void check(ClientCertificate certificate) {
     if (!certificate.hasKeyId()) {
       throw refused(
-          "certificate_key_type",
+          LedgerError.CERTIFICATE_KEY_TYPE,
           certificate.algorithm(),
           "must have an Ed25519 key, which identifies the participant");
     }
     if (certificate.mayBeServers()) {
       throw refused(
-          "certificate_of_server",
+          LedgerError.CERTIFICATE_OF_SERVER,
           KeyIds.text(certificate.keyId()),
           "must be a client certificate (without extended key usage serverAuth, and with a key"
               + " other than this node's): nodes and gateways forward requests of others");
@@ -54,13 +53,13 @@ public final class CertificateVerifier {
     Instant now = Instant.ofEpochSecond(0, nowNanos.getAsLong());
     if (now.isAfter(certificate.until())) {
       throw refused(
-          "certificate_expired",
+          LedgerError.CERTIFICATE_EXPIRED,
           certificate.until().toString(),
           "must not have expired; the server's time is " + now.truncatedTo(ChronoUnit.SECONDS));
     }
     if (now.isBefore(certificate.from())) {
       throw refused(
-          "certificate_not_yet_valid",
+          LedgerError.CERTIFICATE_NOT_YET_VALID,
           certificate.from().toString(),
           "must already be valid; the server's time is " + now.truncatedTo(ChronoUnit.SECONDS));
     }
@@ -69,8 +68,8 @@ public final class CertificateVerifier {
   /**
    * The owner of a certificate.
    *
-   * @throws TallystickException UNAUTHENTICATED: as {@link #check}; {@link #UNKNOWN}; as {@link
-   *     Holder#requireValid}
+   * @throws TallystickException UNAUTHENTICATED: as {@link #check}; {@code certificate_unknown}; as
+   *     {@link Holder#requireValid}
    */
   public Submitter verify(ClientCertificate certificate) {
     check(certificate);
@@ -81,14 +80,13 @@ public final class CertificateVerifier {
 
   private static TallystickException unknown(ClientCertificate certificate) {
     return refused(
-        UNKNOWN,
+        LedgerError.CERTIFICATE_UNKNOWN,
         KeyIds.text(certificate.keyId()),
         "the certificate's key, which has this id, must belong to a participant: an administrator"
             + " can add it (POST /v1/participants/{code}/keys)");
   }
 
-  private static TallystickException refused(String code, String value, String rule) {
-    return TallystickException.field(
-        ErrorKind.UNAUTHENTICATED, code, FIELD, value, TallystickException.NO_ROW, rule);
+  private static TallystickException refused(ErrorCode code, String value, String rule) {
+    return code.field(FIELD, value, TallystickException.NO_ROW, rule);
   }
 }

@@ -1,6 +1,7 @@
 package io.tallystick.participant.signature;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.ledger.error.LedgerError;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.protocol.signature.ContentDigest;
@@ -23,7 +24,6 @@ import java.util.regex.Pattern;
 record ParsedSignature(SignatureParameters parameters, byte[] signature, Id keyId, String digest) {
   static final String INPUT = "signature-input";
   static final String SIGNATURE = "signature";
-  static final String KEY_UNKNOWN = "key_unknown";
 
   private static final Pattern FIELD_NAME = Pattern.compile("[a-z0-9!#$%&'*+.^_`|~-]{1,64}");
   private static final int NONCE_CHARS_MAX = 64;
@@ -70,7 +70,7 @@ record ParsedSignature(SignatureParameters parameters, byte[] signature, Id keyI
 
   static TallystickException keyUnknown(String keyId) {
     return SignatureRefusals.field(
-        KEY_UNKNOWN, "keyid", keyId, "must be the id of a participant's key");
+        LedgerError.KEY_UNKNOWN, "keyid", keyId, "must be the id of a participant's key");
   }
 
   private static Map.Entry<String, Member> only(List<String> lines, String field)
@@ -106,7 +106,7 @@ record ParsedSignature(SignatureParameters parameters, byte[] signature, Id keyI
               : FIELD_NAME.matcher(component).matches();
       if (!known) {
         throw SignatureRefusals.field(
-            "signature_component_unsupported",
+            LedgerError.SIGNATURE_COMPONENT_UNSUPPORTED,
             INPUT,
             component,
             "must be header fields in lower case, or " + String.join(", ", SignatureBase.DERIVED));
@@ -117,7 +117,10 @@ record ParsedSignature(SignatureParameters parameters, byte[] signature, Id keyI
   private static void require(List<String> components, String component) {
     if (!components.contains(component)) {
       throw SignatureRefusals.field(
-          "signature_component_missing", INPUT, component, "the signature must cover " + component);
+          LedgerError.SIGNATURE_COMPONENT_MISSING,
+          INPUT,
+          component,
+          "the signature must cover " + component);
     }
   }
 
@@ -135,7 +138,7 @@ record ParsedSignature(SignatureParameters parameters, byte[] signature, Id keyI
     List<String> lines = message.field(ContentDigest.FIELD);
     if (lines.size() != 1) {
       throw SignatureRefusals.field(
-          "digest_missing",
+          LedgerError.DIGEST_MISSING,
           ContentDigest.FIELD,
           null,
           "must be a single line of Content-Digest (RFC 9530)");

@@ -1,6 +1,7 @@
 package io.tallystick.participant.signature;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.ledger.error.LedgerError;
 import io.tallystick.ledger.member.KeyView;
 import io.tallystick.participant.MemberDirectory;
 import io.tallystick.participant.MemberDirectory.Holder;
@@ -25,8 +26,6 @@ import java.util.function.LongSupplier;
  * serve connections. Thread-safe.
  */
 public final class RequestVerifier {
-  /** Error code for a key that belongs to no participant. */
-  public static final String KEY_UNKNOWN = ParsedSignature.KEY_UNKNOWN;
 
   private final MemberDirectory members;
   private final SignatureSettings settings;
@@ -81,7 +80,7 @@ public final class RequestVerifier {
     KeyType type = KeyType.of(holder.key().type()).orElseThrow();
     if (!parameters.algorithm().equals(type.wireName())) {
       throw SignatureRefusals.field(
-          "algorithm_unsupported", "alg", parameters.algorithm(), type.wireName());
+          LedgerError.ALGORITHM_UNSUPPORTED, "alg", parameters.algorithm(), type.wireName());
     }
     if (body != null) {
       checkDigest(parsed.digest(), body);
@@ -121,7 +120,7 @@ public final class RequestVerifier {
     long created = parameters.created();
     if (created < nowSeconds - settings.ageMaxSeconds()) {
       throw SignatureRefusals.field(
-          "signature_too_old",
+          LedgerError.SIGNATURE_TOO_OLD,
           "created",
           Long.toString(created),
           "must not be older than "
@@ -131,7 +130,7 @@ public final class RequestVerifier {
     }
     if (created > nowSeconds + settings.aheadMaxSeconds()) {
       throw SignatureRefusals.field(
-          "signature_from_the_future",
+          LedgerError.SIGNATURE_FROM_THE_FUTURE,
           "created",
           Long.toString(created),
           "must be at most "
@@ -141,7 +140,7 @@ public final class RequestVerifier {
     }
     if (parameters.expires() != null && parameters.expires() < nowSeconds) {
       throw SignatureRefusals.field(
-          "signature_too_old",
+          LedgerError.SIGNATURE_TOO_OLD,
           "expires",
           Long.toString(parameters.expires()),
           "must not have passed; the server's time is " + nowSeconds);
@@ -155,10 +154,13 @@ public final class RequestVerifier {
       }
     } catch (StructuredField.Malformed e) {
       throw SignatureRefusals.field(
-          "digest_malformed", ContentDigest.FIELD, digest, "must be sha-256=:base64: (RFC 9530)");
+          LedgerError.DIGEST_MALFORMED,
+          ContentDigest.FIELD,
+          digest,
+          "must be sha-256=:base64: (RFC 9530)");
     }
     throw SignatureRefusals.field(
-        "digest_mismatch",
+        LedgerError.DIGEST_MISMATCH,
         ContentDigest.FIELD,
         digest,
         "must be the sha-256 or sha-512 of the body");
@@ -176,8 +178,8 @@ public final class RequestVerifier {
             key,
             SignatureBase.withoutBrackets(message, parameters.components(), parameters.text()),
             parsed)) {
-      throw SignatureRefusals.of(
-          "signature_invalid", "The signature does not match this request and key.");
+      throw LedgerError.SIGNATURE_INVALID.error(
+          "The signature does not match this request and key.");
     }
   }
 
@@ -198,7 +200,7 @@ public final class RequestVerifier {
       case NEW, SAME -> {}
       case OTHER ->
           throw SignatureRefusals.field(
-              "nonce_reused", "nonce", p.nonce(), "must be used for a single request");
+              LedgerError.NONCE_REUSED, "nonce", p.nonce(), "must be used for a single request");
       case FULL -> throw SignatureRefusals.noncesFull();
     }
   }

@@ -1,7 +1,8 @@
 package io.tallystick.participant.signature;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
+import io.tallystick.ledger.error.LedgerError;
 
 /** Creates the errors for signed requests; their codes are stable. */
 final class SignatureRefusals {
@@ -9,29 +10,22 @@ final class SignatureRefusals {
 
   private SignatureRefusals() {}
 
-  static TallystickException of(String code, String why) {
-    return TallystickException.of(ErrorKind.UNAUTHENTICATED, code, why);
-  }
-
-  static TallystickException field(String code, String field, String value, String rule) {
-    return TallystickException.field(
-        ErrorKind.UNAUTHENTICATED, code, field, value, TallystickException.NO_ROW, rule);
+  static TallystickException field(ErrorCode code, String field, String value, String rule) {
+    return code.field(field, value, TallystickException.NO_ROW, rule);
   }
 
   static TallystickException missing(String more) {
     String rule =
         "This server accepts only signed requests: Signature and Signature-Input (RFC 9421).";
-    return of("signature_missing", more.isEmpty() ? rule : rule + " " + more);
+    return LedgerError.SIGNATURE_MISSING.error(more.isEmpty() ? rule : rule + " " + more);
   }
 
   static TallystickException malformed(String field, String rule) {
-    return field("signature_malformed", field, null, rule);
+    return field(LedgerError.SIGNATURE_MALFORMED, field, null, rule);
   }
 
   static TallystickException noncesFull() {
-    return TallystickException.retry(
-        ErrorKind.TOO_MANY,
-        "nonces_full",
+    return LedgerError.NONCES_FULL.retry(
         "Too many nonces were used recently; slow down, or send more rows in each request.",
         RETRY_AFTER_MS);
   }

@@ -1,6 +1,5 @@
 package io.tallystick.node.cluster;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.SealState;
 import io.tallystick.batch.verify.SealedBatchSource;
@@ -9,6 +8,7 @@ import io.tallystick.ordering.raft.LogStart;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.RecoveredLedger;
+import io.tallystick.storage.error.StorageError;
 import io.tallystick.storage.folder.LocalStore;
 import io.tallystick.storage.lifecycle.StartProgress;
 import io.tallystick.storage.replay.BatchWalk;
@@ -122,9 +122,7 @@ public final class CatchUp {
             source,
             StoreRestorer.after(store.store(), store.index(), from.ledger(), from.chain()),
             what ->
-                TallystickException.of(
-                    ErrorKind.DAMAGED,
-                    "peer_chain_differs",
+                StorageError.PEER_CHAIN_DIFFERS.error(
                     "the batches of the nodes "
                         + peers
                         + " after height "

@@ -1,9 +1,9 @@
 package io.tallystick.node.cluster;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.NodeAddress;
 import io.tallystick.config.NodeOptions;
+import io.tallystick.node.error.NodeError;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
 import java.util.ArrayList;
@@ -73,8 +73,7 @@ public final class Formation {
         told = why;
       }
       if (System.nanoTime() - until >= 0 || Thread.currentThread().isInterrupted()) {
-        throw TallystickException.retry(
-            ErrorKind.UNAVAILABLE, "group_not_formed", "no group yet: " + why, PAUSE_MS);
+        throw NodeError.GROUP_NOT_FORMED.retry("no group yet: " + why, PAUSE_MS);
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MS));
     }

@@ -1,7 +1,7 @@
 package io.tallystick.node.cluster;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.node.error.NodeError;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
 import java.util.ArrayList;
@@ -87,9 +87,7 @@ public sealed interface FormationStep {
                   groups.computeIfAbsent(group.id(), id -> new ArrayList<>()).add(answer.from()));
     }
     if (groups.size() > 1) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "peers_of_two_groups",
+      throw NodeError.PEERS_OF_TWO_GROUPS.error(
           "the listed nodes belong to different groups: "
               + groups
               + " (group id: nodes); correct the list of peers, or the --data of the wrong nodes");

@@ -1,7 +1,8 @@
 package io.tallystick.node.cluster;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
+import io.tallystick.node.error.NodeError;
 import io.tallystick.storage.lifecycle.NodeFutures;
 import io.tallystick.storage.lifecycle.StartProgress;
 import java.util.List;
@@ -101,9 +102,7 @@ final class HistoryOffers {
       throw why;
     }
     if (refusals == REFUSALS_MAX) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "history_not_offered",
+      throw NodeError.HISTORY_NOT_OFFERED.error(
           "this node lacks history, and "
               + refusals
               + " times no leader offered it: "
@@ -117,9 +116,7 @@ final class HistoryOffers {
   private void pause() {
     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMs));
     if (Thread.currentThread().isInterrupted()) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "interrupted",
+      throw CommonError.INTERRUPTED.error(
           "interrupted while waiting for a leader that has the missing history");
     }
   }

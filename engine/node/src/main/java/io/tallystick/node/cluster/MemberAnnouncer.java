@@ -2,11 +2,11 @@ package io.tallystick.node.cluster;
 
 import io.tallystick.base.BuildVersion;
 import io.tallystick.base.DaemonThreads;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.NodeOptions;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.OrderingStatus;
+import io.tallystick.ordering.error.OrderingError;
 import io.tallystick.ordering.members.Departures;
 import io.tallystick.ordering.members.MemberChecks;
 import io.tallystick.ordering.members.MembershipManager;
@@ -182,8 +182,7 @@ final class MemberAnnouncer implements AutoCloseable {
   CompletionStage<Void> act(MemberMessage.Act act, int node, String address) {
     if (manager == null || ordering.status().role() != Role.LEADER) {
       return CompletableFuture.failedFuture(
-          TallystickException.retry(
-              ErrorKind.UNAVAILABLE, "not_leader", "this node does not lead", HELLO_MS));
+          OrderingError.NOT_LEADER.retry("this node does not lead", HELLO_MS));
     }
     try {
       return switch (act) {

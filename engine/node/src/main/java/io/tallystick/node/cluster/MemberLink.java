@@ -11,6 +11,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.wire.WireErrors;
+import io.tallystick.node.error.NodeError;
 import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.ordering.transport.PeerAddresses;
 import java.util.Map;
@@ -29,8 +30,6 @@ import org.slf4j.LoggerFactory;
  * short messages, and {@code batches-GROUP}, on the lane for large messages, for batches.
  */
 public final class MemberLink {
-  /** Code of the failure if a node did not respond in time. */
-  public static final String SILENT = "node_silent";
 
   private static final Logger LOG = LoggerFactory.getLogger(MemberLink.class);
   private static final long RETRY_MS = 1_000;
@@ -136,10 +135,7 @@ public final class MemberLink {
   private MemberMessage refused(long request, Throwable problem) {
     TallystickException ours = WireErrors.known(problem);
     TallystickException known =
-        ours == null
-            ? TallystickException.of(
-                ErrorKind.INTERNAL, "internal", String.valueOf(problem.getMessage()))
-            : ours;
+        ours == null ? NodeError.INTERNAL.error(String.valueOf(problem.getMessage())) : ours;
     return new MemberMessage.Refused(
         self,
         request,
@@ -194,7 +190,7 @@ public final class MemberLink {
    * Sends a request to a node.
    *
    * @param request creates the message from its request number
-   * @return fails with the node's error, or with UNAVAILABLE ({@link #SILENT})
+   * @return fails with the node's error, or with UNAVAILABLE ({@code node_silent})
    */
   public <A extends MemberMessage.Answer> CompletionStage<A> ask(
       int node, Class<A> type, LongFunction<MemberMessage> request, long timeoutMs) {
@@ -215,11 +211,8 @@ public final class MemberLink {
       if (refusal != null) {
         throw refusal;
       }
-      throw TallystickException.retry(
-          ErrorKind.UNAVAILABLE,
-          SILENT,
-          "node " + node + " did not respond within " + timeoutMs + " ms",
-          RETRY_MS);
+      throw NodeError.NODE_SILENT.retry(
+          "node " + node + " did not respond within " + timeoutMs + " ms", RETRY_MS);
     }
     return type.cast(answer);
   }

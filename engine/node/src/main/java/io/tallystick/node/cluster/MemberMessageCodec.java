@@ -2,6 +2,7 @@ package io.tallystick.node.cluster;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.node.error.NodeError;
 import io.tallystick.ordering.raft.LogStart;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
@@ -394,10 +395,7 @@ final class MemberMessageCodec {
   }
 
   private static TallystickException damaged(String what, Exception cause) {
-    return TallystickException.of(
-        ErrorKind.DAMAGED,
-        "member_message_damaged",
-        "invalid message from another node: " + what,
-        cause);
+    return NodeError.MEMBER_MESSAGE_DAMAGED.error(
+        "invalid message from another node: " + what, cause);
   }
 }

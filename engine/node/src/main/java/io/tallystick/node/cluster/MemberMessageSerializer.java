@@ -1,8 +1,7 @@
 package io.tallystick.node.cluster;
 
 import akka.serialization.SerializerWithStringManifest;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.node.error.NodeError;
 
 /** Akka's serializer for {@link MemberMessage}, which uses {@link MemberMessageCodec}. */
 public final class MemberMessageSerializer extends SerializerWithStringManifest {
@@ -30,8 +29,7 @@ public final class MemberMessageSerializer extends SerializerWithStringManifest 
   @Override
   public Object fromBinary(byte[] bytes, String manifest) {
     if (!manifest.equals(MANIFEST)) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED, "member_message_damaged", "layout \"" + manifest + "\" is unknown");
+      throw NodeError.MEMBER_MESSAGE_DAMAGED.error("layout \"" + manifest + "\" is unknown");
     }
     return MemberMessageCodec.decode(bytes);
   }

@@ -1,9 +1,10 @@
 package io.tallystick.node.cluster;
 
 import io.tallystick.base.BuildVersion;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.wire.WireErrors;
+import io.tallystick.node.error.NodeError;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.OrderingStatus;
 import io.tallystick.ordering.raft.FollowerStatus;
@@ -11,6 +12,7 @@ import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.ordering.raft.Role;
 import io.tallystick.pipeline.Members;
+import io.tallystick.settlement.SettlementError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -102,9 +104,7 @@ public final class NodeMembers implements Members {
   }
 
   private static TallystickException alone() {
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        "not_a_cluster",
+    return NodeError.NOT_A_CLUSTER.error(
         "this node is not part of a cluster; start nodes of a cluster with --peers");
   }
 
@@ -168,8 +168,7 @@ public final class NodeMembers implements Members {
     }
     if (status.leader() == null) {
       return CompletableFuture.failedFuture(
-          TallystickException.retry(
-              ErrorKind.UNAVAILABLE, "no_leader", "the leader is unknown", RETRY_MS));
+          SettlementError.NO_LEADER.retry("the leader is unknown", RETRY_MS));
     }
     return link.ask(
             status.leader().node(),
@@ -187,13 +186,10 @@ public final class NodeMembers implements Members {
 
   /** Without a response from the leader, the change may have settled or may still settle. */
   static RuntimeException fate(TallystickException known, Throwable problem) {
-    if (known == null || !known.code().equals(MemberLink.SILENT)) {
+    if (known == null || !known.is(NodeError.NODE_SILENT)) {
       return known == null ? new CompletionException(problem) : known;
     }
-    return TallystickException.of(
-        ErrorKind.OUTCOME_UNKNOWN,
-        "outcome_unknown",
-        known.getMessage() + "; see the list of members for the outcome of the change",
-        known);
+    return CommonError.OUTCOME_UNKNOWN.error(
+        known.getMessage() + "; see the list of members for the outcome of the change", known);
   }
 }

@@ -1,9 +1,9 @@
 package io.tallystick.node.cluster;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.base.CommonError;
 import io.tallystick.batch.verify.SealedBatchSource;
 import io.tallystick.batch.verify.SourcedBatch;
+import io.tallystick.node.error.NodeError;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -78,9 +78,7 @@ public final class PeerBatchSource implements SealedBatchSource {
     CompletableFuture<MemberMessage.Batches> awaited = next == null ? request() : next;
     for (int tries = 1; !goesOn(awaited); tries++) {
       if (tries == TRIES_MAX) {
-        throw TallystickException.retry(
-            ErrorKind.UNAVAILABLE,
-            "peer_silent",
+        throw NodeError.PEER_SILENT.retry(
             "the nodes " + peers + " supplied no batch after height " + asked + ": " + refusal,
             ANSWER_MS);
       }
@@ -107,8 +105,7 @@ public final class PeerBatchSource implements SealedBatchSource {
       refusal = problem.toString();
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, "interrupted", "interrupted while fetching batches", stop);
+      throw CommonError.INTERRUPTED.error("interrupted while fetching batches", stop);
     }
     return false;
   }

@@ -6,10 +6,10 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.NodeAddress;
 import io.tallystick.config.NodeOptions;
+import io.tallystick.node.error.NodeError;
 import io.tallystick.ordering.transport.PeerDirectory;
 import io.tallystick.recovery.Peer;
 import io.tallystick.recovery.PeerAnswers;
@@ -50,9 +50,7 @@ public final class PeerProbe {
    */
   public static void requireOwnAddressFree(NodeOptions.Place place) {
     if (PeerReach.isListening(place.address())) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "node_running",
+      throw NodeError.NODE_RUNNING.error(
           "Node %d seems to be running on another folder, since %s accepts connections. Check --node and --data"
               .formatted(place.node(), place.address()));
     }

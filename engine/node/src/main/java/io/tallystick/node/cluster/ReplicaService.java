@@ -2,8 +2,8 @@ package io.tallystick.node.cluster;
 
 import io.tallystick.base.BuildVersion;
 import io.tallystick.base.DaemonThreads;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.node.error.NodeError;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.OrderingStatus;
 import io.tallystick.ordering.members.GroupFormat;
@@ -166,11 +166,7 @@ final class ReplicaService implements MemberService, AutoCloseable {
       return CompletableFuture.supplyAsync(() -> read(now.store, wanted), reads);
     } catch (RejectedExecutionException full) {
       return CompletableFuture.failedFuture(
-          TallystickException.retry(
-              ErrorKind.UNAVAILABLE,
-              "peer_busy",
-              "too many reads of batches are waiting",
-              PRESENT_MS));
+          NodeError.PEER_BUSY.retry("too many reads of batches are waiting", PRESENT_MS));
     }
   }
 
@@ -199,8 +195,7 @@ final class ReplicaService implements MemberService, AutoCloseable {
   }
 
   private static TallystickException starting() {
-    return TallystickException.retry(
-        ErrorKind.UNAVAILABLE, "peer_starting", "its history is not open yet", PRESENT_MS);
+    return NodeError.PEER_STARTING.retry("its history is not open yet", PRESENT_MS);
   }
 
   /** Whether a replica recently announced itself. */

@@ -3,7 +3,6 @@ package io.tallystick.node.launch;
 import akka.actor.typed.ActorSystem;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.tallystick.api.ApiServer;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.CassandraJava;
 import io.tallystick.config.CassandraChoice;
@@ -11,10 +10,12 @@ import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.NodeOptions;
 import io.tallystick.config.NodeRole;
 import io.tallystick.config.NodeSettings;
+import io.tallystick.config.error.ConfigError;
 import io.tallystick.node.NodeLauncher;
 import io.tallystick.node.RunningNode;
 import io.tallystick.node.cluster.PeerProbe;
 import io.tallystick.node.cluster.PeerReach;
+import io.tallystick.node.error.NodeError;
 import io.tallystick.persistence.file.DataFolderLock;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.file.NewFiles;
@@ -95,9 +96,7 @@ public final class EmbeddedLauncher implements NodeLauncher {
   private RunningNode start(
       NodeOptions options, NodeConfiguration configuration, StartProgress progress) {
     if (options.clean() && options.cassandra().mode() == CassandraChoice.Mode.EXTERNAL) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "clean_with_external_cassandra",
+      throw NodeError.CLEAN_WITH_EXTERNAL_CASSANDRA.error(
           "--clean cannot delete the journal in an external Cassandra; delete that yourself, or"
               + " omit --clean");
     }
@@ -134,9 +133,7 @@ public final class EmbeddedLauncher implements NodeLauncher {
       return GatewayNode.start(options, configuration, progress, WarmUp.run(settings, progress));
     }
     if (member) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "gateway_peers_unused",
+      throw NodeError.GATEWAY_PEERS_UNUSED.error(
           "a gateway with URLs of ledger nodes (--ledger, gateway.ledger-urls) is not part of"
               + " their cluster: omit either --peers or the URLs");
     }
@@ -149,9 +146,7 @@ public final class EmbeddedLauncher implements NodeLauncher {
    */
   private static void requireUnsigned(NodeSettings.Security security) {
     if (security.signed()) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "gateway_urls_missing",
+      throw NodeError.GATEWAY_URLS_MISSING.error(
           "a gateway for signed requests must forward them unchanged over HTTP: replace --peers by"
               + " the ledger nodes' URLs, --ledger https://HOST:PORT,… or gateway.ledger-urls");
     }
@@ -159,9 +154,7 @@ public final class EmbeddedLauncher implements NodeLauncher {
 
   private static void requirePeers(boolean member) {
     if (!member) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "peers_missing",
+      throw ConfigError.PEERS_MISSING.error(
           "a gateway requires ledger nodes: use --peers N=HOST:PORT,… to join their cluster, or"
               + " --ledger https://HOST:PORT,… to forward all requests over HTTP");
     }
@@ -170,9 +163,7 @@ public final class EmbeddedLauncher implements NodeLauncher {
   /** In a cluster with TLS, a gateway reads over HTTPS. */
   private static void requireCa(NodeSettings settings) {
     if (settings.http().tls().isPresent() && settings.gateway().ca().isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "gateway_ca_missing",
+      throw NodeError.GATEWAY_CA_MISSING.error(
           "gateway.ca must contain the CAs of the ledger nodes' certificates (ca.crt in their"
               + " folder; tallystick-tls.conf sets it), since the gateway connects to them over"
               + " HTTPS");
@@ -207,9 +198,7 @@ public final class EmbeddedLauncher implements NodeLauncher {
   /** A child Cassandra belongs to a single node, but the nodes of a cluster share one journal. */
   private static void requireOneCassandra(NodeOptions options, NodeSettings.Cassandra named) {
     if (startsChild(options, named)) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "cassandra_not_shared",
+      throw NodeError.CASSANDRA_NOT_SHARED.error(
           "a node of a cluster requires --cassandra HOST:PORT or cassandra.contact-points, the"
               + " same on every node, or --without-cassandra: a child Cassandra would contain only"
               + " this node's journal");
@@ -221,9 +210,7 @@ public final class EmbeddedLauncher implements NodeLauncher {
     NodeSettings.Http http = settings.http();
     boolean asksForCertificates = http.tls().flatMap(NodeSettings.Tls::clientCa).isPresent();
     if (!http.isLoopback() && !asksForCertificates && !settings.security().signed()) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "http_without_credentials",
+      throw NodeError.HTTP_WITHOUT_CREDENTIALS.error(
           "http.host = \""
               + http.host()
               + "\" can be reached from other machines: require signed requests (security.mode ="

@@ -1,7 +1,9 @@
 package io.tallystick.node.launch;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.CommonError;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
+import io.tallystick.node.error.NodeError;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.member.KeyAction;
@@ -28,12 +30,25 @@ final class Enrolment {
 
   private final Intake intake;
   private final Submitter submitter;
-  private final String kind;
+  private final Kind kind;
 
-  /**
-   * @param kind names the participant in errors and their codes: {@code operator} or {@code member}
-   */
-  Enrolment(Intake intake, Submitter submitter, String kind) {
+  /** The participant to create, with its name in messages and its errors. */
+  enum Kind {
+    OPERATOR("operator", NodeError.OPERATOR_REFUSED, NodeError.OPERATOR_NOT_MADE),
+    MEMBER("member", NodeError.MEMBER_REFUSED, NodeError.MEMBER_NOT_MADE);
+
+    private final String noun;
+    private final ErrorCode refused;
+    private final ErrorCode notMade;
+
+    Kind(String noun, ErrorCode refused, ErrorCode notMade) {
+      this.noun = noun;
+      this.refused = refused;
+      this.notMade = notMade;
+    }
+  }
+
+  Enrolment(Intake intake, Submitter submitter, Kind kind) {
     this.intake = intake;
     this.submitter = submitter;
     this.kind = kind;
@@ -42,7 +57,7 @@ final class Enrolment {
   /**
    * @param roles of both the participant and its key
    * @return the key's id
-   * @throws TallystickException {@code KIND_refused} (INVALID), {@code KIND_not_made} (UNAVAILABLE)
+   * @throws TallystickException one of the errors of its {@link Kind}
    */
   Id enrol(String code, String name, int roles, byte[] publicKey) {
     byte[] participant = new byte[ParticipantRequest.BYTES];
@@ -72,11 +87,9 @@ final class Enrolment {
     // If another node was faster, bodies without a key are no longer accepted.
     boolean another = submitter.isNobody() && result == KeyResult.SUBMITTER_NOT_AUTHORISED.number();
     if (result != 0 && result != exists && !another) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          kind + "_refused",
+      throw kind.refused.error(
           "the %s could not be created: the participant %s exists with different values (result %d)"
-              .formatted(kind, code, result));
+              .formatted(kind.noun, code, result));
     }
   }
 
@@ -87,12 +100,10 @@ final class Enrolment {
           intake.submit(body, deadline).toCompletableFuture().get(WAIT_S, TimeUnit.SECONDS);
       return outcome.results()[0];
     } catch (ExecutionException | TimeoutException e) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, kind + "_not_made", "the " + kind + " could not be ordered", e);
+      throw kind.notMade.error("the " + kind.noun + " could not be ordered", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, "interrupted", "interrupted while creating the " + kind, e);
+      throw CommonError.INTERRUPTED.error("interrupted while creating the " + kind.noun, e);
     }
   }
 }

@@ -3,6 +3,7 @@ package io.tallystick.node.launch;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.NodeSettings;
+import io.tallystick.node.error.NodeError;
 import io.tallystick.participant.MemberDirectory;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.Id;
@@ -54,9 +55,7 @@ final class FirstOperator {
       return;
     }
     if (security.operatorKey().isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "operator_key_missing",
+      throw NodeError.OPERATOR_KEY_MISSING.error(
           "requests must be signed, but no operator has a key yet: set security.operator-key to"
               + " the first operator's public key (tallystick key new creates one)");
     }
@@ -90,9 +89,7 @@ final class FirstOperator {
    */
   private void checkMode() {
     if (!security.signed() && members.anyOperatorKey()) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "signatures_required",
+      throw NodeError.SIGNATURES_REQUIRED.error(
           "an operator of this ledger has a key, so the server must require signed requests: start"
               + " it with --security signed (setting security.mode)");
     }
@@ -121,7 +118,7 @@ final class FirstOperator {
 
   /** Creates the operator with this key, and returns the key's id. */
   static Id enrol(Intake intake, byte[] publicKey) {
-    return new Enrolment(intake, Submitter.NOBODY, "operator")
+    return new Enrolment(intake, Submitter.NOBODY, Enrolment.Kind.OPERATOR)
         .enrol(CODE, "Operator", Roles.OF_PARTICIPANTS, publicKey);
   }
 

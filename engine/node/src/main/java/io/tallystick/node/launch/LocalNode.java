@@ -1,7 +1,6 @@
 package io.tallystick.node.launch;
 
 import akka.actor.typed.ActorSystem;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.CassandraChoice;
 import io.tallystick.config.NodeConfiguration;
@@ -19,6 +18,7 @@ import io.tallystick.pipeline.PipelineParts;
 import io.tallystick.pipeline.Pipelines;
 import io.tallystick.pipeline.RecoveredLedger;
 import io.tallystick.pipeline.WallClock;
+import io.tallystick.pipeline.error.RingError;
 import io.tallystick.pipeline.ingress.Admission;
 import io.tallystick.recovery.Drill;
 import io.tallystick.settlement.Intake;
@@ -264,9 +264,7 @@ public final class LocalNode implements RunningNode {
 
   private void refuseRequestsUntilLed() {
     admission.set(
-        Admission.Watcher.LEADERSHIP,
-        TallystickException.retry(
-            ErrorKind.UNAVAILABLE, "starting", "the node is starting", 1_000));
+        Admission.Watcher.LEADERSHIP, RingError.STARTING.retry("the node is starting", 1_000));
   }
 
   private RecoveredLedger restored(

@@ -6,8 +6,8 @@ import io.tallystick.node.NodeExit;
 import io.tallystick.node.cluster.NodeCluster;
 import io.tallystick.ordering.members.RemovalNotice;
 import io.tallystick.ordering.raft.ReplicaId;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.file.FileAccess;
-import io.tallystick.persistence.journal.HistoryVerdict;
 import io.tallystick.pipeline.ingress.Admission;
 import io.tallystick.storage.folder.EpochFiles;
 import io.tallystick.storage.folder.GroupIdentity;
@@ -69,7 +69,7 @@ final class NodeEnd implements NodeCluster.Ends {
    */
   void fenceIfEnded(Throwable problem) {
     if (problem instanceof TallystickException known
-        && known.code().equals(HistoryVerdict.LATER_EPOCH)) {
+        && known.is(PersistenceError.HISTORY_NEWER_EPOCH)) {
       try {
         GroupIdentity.read(FileAccess.standard(), folder.identity())
             .ifPresent(new EpochFiles(folder)::fence);

@@ -4,13 +4,13 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.membership.IdleResolver;
 import io.tallystick.config.NodeAddress;
 import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.NodeOptions;
 import io.tallystick.config.NodeSettings;
+import io.tallystick.node.error.NodeError;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -41,9 +41,7 @@ public final class NodeSystem {
     } catch (RuntimeException problem) {
       for (Throwable cause = problem; cause != null; cause = cause.getCause()) {
         if (cause instanceof BindException) {
-          throw TallystickException.of(
-              ErrorKind.UNAVAILABLE,
-              "remoting_not_bound",
+          throw NodeError.REMOTING_NOT_BOUND.error(
               "node %d cannot listen at %s. Check that --node is this machine's, and that no node or recover runs here"
                   .formatted(place.node(), place.address()),
               problem);
@@ -72,9 +70,7 @@ public final class NodeSystem {
     String bound = artery.getString("bind.hostname");
     String host = bound.isEmpty() ? artery.getString("canonical.hostname") : bound;
     if (!artery.getString("transport").equals("tls-tcp") && !isOfThisMachineAlone(host)) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "remoting_without_tls",
+      throw NodeError.REMOTING_WITHOUT_TLS.error(
           "remoting listens on "
               + host
               + ", which other machines can reach, and without TLS it requires no credentials: include"

@@ -1,6 +1,6 @@
 package io.tallystick.node.launch;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchLimits;
 import io.tallystick.config.NodeSettings;
@@ -40,9 +40,7 @@ public final class PipelineBounds {
   private static void checkProposedBytes(NodeSettings settings) {
     long proposed = (long) settings.ingress().proposalsInFlightMax() * BatchLimits.ENTRY_BYTES_MAX;
     if (proposed > settings.ingress().proposedBytesMax()) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "configuration_invalid",
+      throw CommonError.CONFIGURATION_INVALID.error(
           "ingress.proposals-in-flight-max times the largest entry is "
               + proposed
               + " bytes, above ingress.proposed-bytes-max = "

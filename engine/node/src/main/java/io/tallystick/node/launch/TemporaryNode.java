@@ -8,12 +8,12 @@ import io.tallystick.api.http.Gate;
 import io.tallystick.api.http.Listener;
 import io.tallystick.api.http.PortBinder;
 import io.tallystick.base.DaemonThreads;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.CassandraChoice;
 import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.NodeOptions;
 import io.tallystick.config.NodeSettings;
+import io.tallystick.node.error.NodeError;
 import io.tallystick.participant.Submitter;
 import io.tallystick.pipeline.Pipelines;
 import io.tallystick.pipeline.WallClock;
@@ -129,7 +129,7 @@ public final class TemporaryNode implements AutoCloseable {
    * @throws TallystickException INVALID: {@code participant_code_malformed}, {@code member_refused}
    */
   public void enrolMember(String code, byte[] publicKey) {
-    new Enrolment(pipelines.intake(), operator, "member")
+    new Enrolment(pipelines.intake(), operator, Enrolment.Kind.MEMBER)
         .enrol(code, code, MEMBER_ROLES, publicKey);
   }
 
@@ -145,9 +145,7 @@ public final class TemporaryNode implements AutoCloseable {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_S);
     while (!hasReached(pipelines.gauge(), target)) {
       if (System.nanoTime() - deadline > 0) {
-        throw TallystickException.of(
-            ErrorKind.UNAVAILABLE,
-            "clock_not_advanced",
+        throw NodeError.CLOCK_NOT_ADVANCED.error(
             "the ledger did not reach its new time within " + WAIT_S + " s");
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));

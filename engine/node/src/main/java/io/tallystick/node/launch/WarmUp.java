@@ -4,12 +4,12 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.CassandraChoice;
 import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.NodeOptions;
 import io.tallystick.config.NodeSettings;
+import io.tallystick.node.error.NodeError;
 import io.tallystick.storage.lifecycle.StartProgress;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -104,11 +104,7 @@ final class WarmUp {
       settleAndRemove(progress);
       Runtime.getRuntime().removeShutdownHook(onExit);
     } catch (IllegalStateException ending) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "stopped_at_start",
-          "The node was stopped during its start.",
-          ending);
+      throw NodeError.STOPPED_AT_START.error("The node was stopped during its start.", ending);
     }
     // Releases the temporary node's off-heap memory.
     System.gc();

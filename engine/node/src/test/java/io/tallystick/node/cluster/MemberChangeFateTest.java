@@ -15,7 +15,7 @@ class MemberChangeFateTest {
 
   @Test
   void aSilentLeaderMayHaveSettledIt() {
-    TallystickException told = fate(ErrorKind.UNAVAILABLE, MemberLink.SILENT);
+    TallystickException told = fate(ErrorKind.UNAVAILABLE, "node_silent");
     assertThat(told.kind()).isEqualTo(ErrorKind.OUTCOME_UNKNOWN);
     assertThat(told.code()).isEqualTo("outcome_unknown");
     assertThat(told).hasMessageContaining("node 2 said so").hasMessageContaining("list of members");

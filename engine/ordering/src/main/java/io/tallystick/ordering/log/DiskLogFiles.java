@@ -1,7 +1,7 @@
 package io.tallystick.ordering.log;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.ordering.error.OrderingError;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -44,9 +44,7 @@ public final class DiskLogFiles implements LogFiles {
               folder.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       if (!locked(lockFile)) {
         lockFile.close();
-        throw TallystickException.of(
-            ErrorKind.UNAVAILABLE,
-            "ordering_folder_in_use",
+        throw OrderingError.ORDERING_FOLDER_IN_USE.error(
             "another process uses the ordering log in " + folder);
       }
       return new DiskLogFiles(folder, lockFile);

@@ -1,14 +1,13 @@
 package io.tallystick.ordering.log;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.ordering.error.OrderingError;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.util.Locale;
 
 /** Converts file errors into messages with the remedy. */
 final class LogErrors {
-  static final String DAMAGED_CODE = "ordering_log_damaged";
 
   private LogErrors() {}
 
@@ -20,41 +19,27 @@ final class LogErrors {
   static TallystickException of(IOException cause, String what, String folder) {
     String text = String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
     if (text.contains("no space left") || text.contains("quota exceeded")) {
-      return TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "ordering_disk_full",
-          "no space left in " + folder + " to " + what + "; free some space and restart",
-          cause);
+      return OrderingError.ORDERING_DISK_FULL.error(
+          "no space left in " + folder + " to " + what + "; free some space and restart", cause);
     }
     if (cause instanceof AccessDeniedException
         || text.contains("read-only")
         || text.contains("permission denied")) {
-      return TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "ordering_folder_not_writable",
-          "no permission in " + folder + " to " + what,
-          cause);
+      return OrderingError.ORDERING_FOLDER_NOT_WRITABLE.error(
+          "no permission in " + folder + " to " + what, cause);
     }
-    return TallystickException.of(
-        ErrorKind.INTERNAL,
-        "ordering_log_failed",
-        "could not " + what + " in " + folder + ": " + cause,
-        cause);
+    return OrderingError.ORDERING_LOG_FAILED.error(
+        "could not " + what + " in " + folder + ": " + cause, cause);
   }
 
   /** Entries that could not be read, whether or not the files are intact. */
   static TallystickException notRead(long index, Error cause) {
-    return TallystickException.of(
-        ErrorKind.INTERNAL,
-        "ordering_log_failed",
-        "could not read entry " + index + " of the ordering log: " + cause,
-        cause);
+    return OrderingError.ORDERING_LOG_FAILED.error(
+        "could not read entry " + index + " of the ordering log: " + cause, cause);
   }
 
   static TallystickException damaged(String file, long offset, long index, String what) {
-    return TallystickException.of(
-        ErrorKind.DAMAGED,
-        DAMAGED_CODE,
+    return OrderingError.ORDERING_LOG_DAMAGED.error(
         "ordering log damaged in file "
             + file
             + " at offset "
@@ -69,9 +54,7 @@ final class LogErrors {
 
   /** The newest files are missing, which cannot be repaired. */
   static TallystickException endsEarly(String folder, long last, long newest) {
-    return TallystickException.of(
-        ErrorKind.DAMAGED,
-        "log_ends_early",
+    return OrderingError.LOG_ENDS_EARLY.error(
         "The newest files of the ordering log in "
             + folder
             + " are missing: "
@@ -85,9 +68,7 @@ final class LogErrors {
 
   /** An unknown format, whose content must not be mistaken for damage. */
   static TallystickException unknownVersion(String file, int version) {
-    return TallystickException.of(
-        ErrorKind.DAMAGED,
-        "ordering_log_version",
+    return OrderingError.ORDERING_LOG_VERSION.error(
         "the ordering log's file "
             + file
             + " has format version "
@@ -97,9 +78,7 @@ final class LogErrors {
 
   /** Files that belong to another group or replica. */
   static TallystickException ofAnother(String folder, LogOwner found, LogOwner expected) {
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        "ordering_log_of_another",
+    return OrderingError.ORDERING_LOG_OF_ANOTHER.error(
         folder
             + " contains the log of "
             + found

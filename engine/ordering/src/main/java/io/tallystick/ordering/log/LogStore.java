@@ -1,8 +1,8 @@
 package io.tallystick.ordering.log;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.ordering.error.OrderingError;
 import io.tallystick.ordering.raft.HardState;
 import io.tallystick.ordering.raft.LogEntry;
 import io.tallystick.ordering.raft.Membership;
@@ -132,8 +132,7 @@ public final class LogStore implements AutoCloseable {
   private static void check(LogSettings settings) {
     List<String> problems = settings.problems();
     if (!problems.isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.INVALID, "settings_invalid", String.join("; ", problems));
+      throw OrderingError.SETTINGS_INVALID.error(String.join("; ", problems));
     }
   }
 

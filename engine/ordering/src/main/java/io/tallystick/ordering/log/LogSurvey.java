@@ -1,6 +1,7 @@
 package io.tallystick.ordering.log;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.ordering.error.OrderingError;
 import io.tallystick.ordering.raft.EntryKind;
 import io.tallystick.ordering.raft.HardState;
 import io.tallystick.ordering.raft.Membership;
@@ -80,7 +81,7 @@ final class LogSurvey {
     try {
       header = SegmentHeader.decode(bytes.position(0).limit(read), file.name());
     } catch (TallystickException damaged) {
-      if (!damaged.code().equals(LogErrors.DAMAGED_CODE)) {
+      if (!damaged.is(OrderingError.ORDERING_LOG_DAMAGED)) {
         throw damaged;
       }
       return null;

@@ -1,7 +1,8 @@
 package io.tallystick.ordering.members;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
+import io.tallystick.ordering.error.OrderingError;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
 import java.util.List;
@@ -30,9 +31,7 @@ public final class MemberChecks {
         members.voters().stream()
             .filter(voter -> !voter.equals(leaving) && !active.test(voter))
             .toList();
-    throw TallystickException.field(
-        ErrorKind.UNPROCESSABLE,
-        "membership_not_possible",
+    throw OrderingError.MEMBERSHIP_NOT_POSSIBLE.field(
         "node",
         Integer.toString(leaving.node()),
         TallystickException.NO_ROW,
@@ -66,7 +65,7 @@ public final class MemberChecks {
       boolean there = known.equalsIgnoreCase(address);
       if (there && member.node() != node) {
         throw refused(
-            "address_in_use",
+            OrderingError.ADDRESS_IN_USE,
             address,
             "is the address of node "
                 + member.node()
@@ -74,16 +73,15 @@ public final class MemberChecks {
       }
       if (!there && member.node() == node && active.test(member)) {
         throw refused(
-            "node_address_differs",
+            OrderingError.NODE_ADDRESS_DIFFERS,
             address,
             "must be " + known + ": node " + node + " is a member and responds there");
       }
     }
   }
 
-  private static TallystickException refused(String code, String address, String rule) {
-    return TallystickException.field(
-        ErrorKind.UNPROCESSABLE, code, "address", address, TallystickException.NO_ROW, rule);
+  private static TallystickException refused(ErrorCode code, String address, String rule) {
+    return code.field("address", address, TallystickException.NO_ROW, rule);
   }
 
   private static String names(List<ReplicaId> replicas) {

@@ -1,9 +1,9 @@
 package io.tallystick.ordering.members;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.OrderingStatus;
+import io.tallystick.ordering.error.OrderingError;
 import io.tallystick.ordering.raft.FollowerStatus;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.MembershipChange;
@@ -212,12 +212,7 @@ public final class MembershipManager {
   }
 
   private static TallystickException unknown(int node) {
-    return TallystickException.field(
-        ErrorKind.NOT_FOUND,
-        "node_not_found",
-        "node",
-        Integer.toString(node),
-        TallystickException.NO_ROW,
-        "is not a member of the group");
+    return OrderingError.NODE_NOT_FOUND.field(
+        "node", Integer.toString(node), TallystickException.NO_ROW, "is not a member of the group");
   }
 }

@@ -1,7 +1,6 @@
 package io.tallystick.ordering.raft;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.ordering.error.OrderingError;
 
 /** Type of a log entry. The numbers are part of the log's binary format. */
 public enum EntryKind {
@@ -34,8 +33,7 @@ public enum EntryKind {
       case 2 -> PAYLOAD;
       case 3 -> MEMBERSHIP;
       default ->
-          throw TallystickException.of(
-              ErrorKind.DAMAGED, "entry_kind_unknown", "unknown kind of log entry: " + number);
+          throw OrderingError.ENTRY_KIND_UNKNOWN.error("unknown kind of log entry: " + number);
     };
   }
 }

@@ -1,7 +1,6 @@
 package io.tallystick.ordering.raft;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.ordering.error.OrderingError;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -214,8 +213,7 @@ public record Membership(
           replicas(bytes, learnerCount),
           replicas(bytes, departedCount));
     } catch (IllegalArgumentException | BufferUnderflowException e) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED, "membership_unreadable", "invalid encoding of a membership: " + e, e);
+      throw OrderingError.MEMBERSHIP_UNREADABLE.error("invalid encoding of a membership: " + e, e);
     }
   }
 

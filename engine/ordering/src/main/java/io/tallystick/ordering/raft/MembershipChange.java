@@ -1,7 +1,7 @@
 package io.tallystick.ordering.raft;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.ordering.error.OrderingError;
 
 /**
  * A single step from one membership to the next. New members start as learners.
@@ -44,9 +44,7 @@ public record MembershipChange(Step step, ReplicaId replica, boolean keepsDepart
               now.contains(replica) && !(now.isVoter(replica) && now.voters().size() == 1);
         };
     if (!possible) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "membership_not_possible",
+      throw OrderingError.MEMBERSHIP_NOT_POSSIBLE.error(
           step + " " + replica + " is not possible in " + now);
     }
     Membership next =

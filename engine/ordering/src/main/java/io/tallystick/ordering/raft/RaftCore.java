@@ -1,8 +1,8 @@
 package io.tallystick.ordering.raft;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.ordering.error.OrderingError;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.random.RandomGenerator;
@@ -45,8 +45,7 @@ public final class RaftCore {
       RandomGenerator random) {
     List<String> problems = settings.problems();
     if (!problems.isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.INVALID, "settings_invalid", String.join("; ", problems));
+      throw OrderingError.SETTINGS_INVALID.error(String.join("; ", problems));
     }
     this.state =
         new ReplicaState(
@@ -272,9 +271,7 @@ public final class RaftCore {
             && leading.hasCommittedInTerm()
             && state.members.latestIndex() <= state.commit();
     if (!settled) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "membership_change_not_now",
+      throw OrderingError.MEMBERSHIP_CHANGE_NOT_NOW.error(
           "members can be changed only by a leader that has committed in its term and has no other"
               + " change in progress");
     }

@@ -1,8 +1,8 @@
 package io.tallystick.ordering.transport;
 
 import akka.actor.Address;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.ordering.error.OrderingError;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -78,9 +78,7 @@ public final class PeerDirectory implements PeerAddresses {
   }
 
   private static TallystickException invalid(int node, String hostAndPort) {
-    return TallystickException.of(
-        ErrorKind.INVALID,
-        "peer_address_invalid",
+    return OrderingError.PEER_ADDRESS_INVALID.error(
         "peer " + node + " at \"" + hostAndPort + "\": expected a node from 1 and host:port");
   }
 }

@@ -1,8 +1,8 @@
 package io.tallystick.ordering.transport;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.ordering.error.OrderingError;
 import io.tallystick.ordering.raft.EntryKind;
 import io.tallystick.ordering.raft.LogEntry;
 import io.tallystick.ordering.raft.Membership;
@@ -201,7 +201,6 @@ final class RaftMessageCodec {
   }
 
   static TallystickException damaged(String what) {
-    return TallystickException.of(
-        ErrorKind.DAMAGED, "message_damaged", "invalid message between replicas: " + what);
+    return OrderingError.MESSAGE_DAMAGED.error("invalid message between replicas: " + what);
   }
 }

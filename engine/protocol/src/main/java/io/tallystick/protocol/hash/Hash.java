@@ -1,7 +1,7 @@
 package io.tallystick.protocol.hash;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import java.util.Arrays;
 import java.util.HexFormat;
 
@@ -44,8 +44,7 @@ public final class Hash {
   }
 
   private static TallystickException malformed(String hex) {
-    return TallystickException.field(
-        ErrorKind.INVALID, "hash_malformed", "hash", hex, "a hash has 64 hex digits");
+    return ProtocolError.HASH_MALFORMED.field("hash", hex, "a hash has 64 hex digits");
   }
 
   public void copyTo(byte[] out, int offset) {

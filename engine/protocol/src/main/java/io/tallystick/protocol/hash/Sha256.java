@@ -1,9 +1,7 @@
 package io.tallystick.protocol.hash;
 
-import io.tallystick.base.Checks;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.Digests;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import java.security.DigestException;
 import java.security.MessageDigest;
 
@@ -26,8 +24,7 @@ public final class Sha256 {
     try {
       digest.digest(out, offset, BYTES);
     } catch (DigestException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, Checks.BROKEN, "no room for a hash of 32 bytes", e);
+      throw CommonError.INVARIANT_BROKEN.error("no room for a hash of 32 bytes", e);
     }
   }
 

@@ -1,7 +1,8 @@
 package io.tallystick.protocol.key;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SeekableByteChannel;
@@ -88,7 +89,7 @@ public final class KeyFile {
         out.write(bytes);
       }
     } catch (FileAlreadyExistsException e) {
-      throw refused("key_file_exists", file, "a file with that name already exists", e);
+      throw refused(ProtocolError.KEY_FILE_EXISTS, file, "a file with that name already exists", e);
     }
   }
 
@@ -101,19 +102,19 @@ public final class KeyFile {
    */
   public static SigningKey read(Path file) throws IOException {
     if (Files.isDirectory(file)) {
-      throw refused("key_file_malformed", file, "it is a folder", null);
+      throw refused(ProtocolError.KEY_FILE_MALFORMED, file, "it is a folder", null);
     }
     try {
       if (isPosix(file) && !ALLOWED.containsAll(Files.getPosixFilePermissions(file))) {
         throw refused(
-            "key_file_exposed",
+            ProtocolError.KEY_FILE_EXPOSED,
             file,
             "its group may only read it, and others may have no access: run chmod 600 " + file,
             null);
       }
       return readShared(file);
     } catch (NoSuchFileException e) {
-      throw refused("key_file_missing", file, "the file does not exist", e);
+      throw refused(ProtocolError.KEY_FILE_MISSING, file, "the file does not exist", e);
     }
   }
 
@@ -145,10 +146,12 @@ public final class KeyFile {
     }
     String encoded = block.group(1).replaceAll("\\s", "");
     if (!encoded.startsWith(PUBLIC_PREFIX)) {
-      throw refused("public_key_malformed", file, "its public key is not an Ed25519 key", null);
+      throw refused(
+          ProtocolError.PUBLIC_KEY_MALFORMED, file, "its public key is not an Ed25519 key", null);
     }
     if (block.find()) {
-      throw refused("public_key_malformed", file, "it contains several public keys", null);
+      throw refused(
+          ProtocolError.PUBLIC_KEY_MALFORMED, file, "it contains several public keys", null);
     }
     return PublicKeyText.parse(encoded.substring(PUBLIC_PREFIX.length()), file.toString());
   }
@@ -156,7 +159,10 @@ public final class KeyFile {
   private static SigningKey parse(Path file, String text) {
     if (text.contains("BEGIN ENCRYPTED PRIVATE KEY")) {
       throw refused(
-          "key_file_malformed", file, "it is encrypted; openssl pkey writes a plain copy", null);
+          ProtocolError.KEY_FILE_MALFORMED,
+          file,
+          "it is encrypted; openssl pkey writes a plain copy",
+          null);
     }
     int begin = text.indexOf(BEGIN);
     int end = text.indexOf(END);
@@ -181,16 +187,15 @@ public final class KeyFile {
 
   private static TallystickException malformed(Path file, Throwable cause) {
     return refused(
-        "key_file_malformed",
+        ProtocolError.KEY_FILE_MALFORMED,
         file,
         "it does not contain an Ed25519 private key in PKCS#8 PEM",
         cause);
   }
 
-  private static TallystickException refused(String code, Path file, String why, Throwable cause) {
+  private static TallystickException refused(
+      ErrorCode code, Path file, String why, Throwable cause) {
     String message = "The key file " + file + " cannot be used: " + why + ".";
-    return cause == null
-        ? TallystickException.of(ErrorKind.INVALID, code, message)
-        : TallystickException.of(ErrorKind.INVALID, code, message, cause);
+    return cause == null ? code.error(message) : code.error(message, cause);
   }
 }

@@ -1,8 +1,7 @@
 package io.tallystick.protocol.key;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.protocol.member.KeyType;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -57,8 +56,7 @@ public final class PublicKeyInfo {
               : KeyFactory.getInstance("Ed25519", provider);
       return factory.generatePublic(new X509EncodedKeySpec(info));
     } catch (GeneralSecurityException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, "ed25519_missing", "this Java cannot read an Ed25519 key", e);
+      throw ProtocolError.ED25519_MISSING.error("this Java cannot read an Ed25519 key", e);
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.tallystick.protocol.key;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import java.util.Base64;
 import java.util.HexFormat;
 
@@ -39,6 +39,6 @@ public final class PublicKeyText {
   }
 
   private static TallystickException malformed(String text, String field) {
-    return TallystickException.field(ErrorKind.INVALID, "public_key_malformed", field, text, RULE);
+    return ProtocolError.PUBLIC_KEY_MALFORMED.field(field, text, RULE);
   }
 }

@@ -3,10 +3,10 @@ package io.tallystick.protocol.member;
 import static io.tallystick.base.LittleEndian.getShort;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
+import io.tallystick.protocol.error.ProtocolError;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -152,9 +152,7 @@ public record KeyLimit(
             : Optional.empty();
     return limit.orElseThrow(
         () ->
-            TallystickException.of(
-                ErrorKind.INVALID,
-                "limit_malformed",
+            ProtocolError.LIMIT_MALFORMED.error(
                 "write KIND:CODE:DEBIT_ACCOUNT_CODE:CREDIT_ACCOUNT_CODE[:own], with codes from 1 to 65535 and one of the kinds "
                     + Kind.names()));
   }

@@ -1,8 +1,8 @@
 package io.tallystick.protocol.policy;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.error.ProtocolError;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -185,7 +185,6 @@ public record Policy(
   }
 
   private static TallystickException invalid(Object value, String field, String rule) {
-    return TallystickException.field(
-        ErrorKind.INVALID, "policy_invalid", field, value.toString(), rule);
+    return ProtocolError.POLICY_INVALID.field(field, value.toString(), rule);
   }
 }

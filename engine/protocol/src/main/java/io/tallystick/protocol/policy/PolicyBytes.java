@@ -1,8 +1,8 @@
 package io.tallystick.protocol.policy;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.protocol.hash.Sha256;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -151,7 +151,6 @@ public final class PolicyBytes {
   }
 
   private static TallystickException damaged() {
-    return TallystickException.of(
-        ErrorKind.DAMAGED, "policy_damaged", "the bytes are not a policy in a known format");
+    return ProtocolError.POLICY_DAMAGED.error("the bytes are not a policy in a known format");
   }
 }

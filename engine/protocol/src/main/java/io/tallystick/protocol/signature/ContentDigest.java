@@ -1,7 +1,6 @@
 package io.tallystick.protocol.signature;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.base.CommonError;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
@@ -47,8 +46,7 @@ public final class ContentDigest {
     try {
       return MessageDigest.getInstance(algorithm);
     } catch (NoSuchAlgorithmException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, "digest_missing", "this Java has no " + algorithm, e);
+      throw CommonError.DIGEST_MISSING.error("this Java has no " + algorithm, e);
     }
   }
 }

@@ -1,7 +1,5 @@
 package io.tallystick.recovery.verify;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchHead;
 import io.tallystick.batch.merkle.SubtreeStore;
 import io.tallystick.batch.verify.BatchFailure;
@@ -19,6 +17,7 @@ import io.tallystick.persistence.segment.BatchStoreSettings;
 import io.tallystick.pipeline.commit.BatchLinks;
 import io.tallystick.pipeline.commit.SegmentFamilies;
 import io.tallystick.protocol.hash.Hash;
+import io.tallystick.recovery.error.RecoveryError;
 import io.tallystick.storage.archive.EpochArchives;
 import io.tallystick.storage.folder.BalanceEntriesReplay;
 import java.time.Instant;
@@ -86,9 +85,7 @@ public final class ArchiveVerify {
     Optional<EpochArchives.Successor> later =
         EpochArchives.successor(store.address(), epoch, settings);
     if (later.isPresent()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "archive_replaced",
+      throw RecoveryError.ARCHIVE_REPLACED.error(
           "A recovery has replaced %s. Verify the archive in use with --archive %s, or the former one with --expect HEIGHT:HASH"
               .formatted(store.address(), later.get().address()));
     }

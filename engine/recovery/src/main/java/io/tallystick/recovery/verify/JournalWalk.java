@@ -3,6 +3,7 @@ package io.tallystick.recovery.verify;
 import com.datastax.oss.driver.api.core.CqlSession;
 import io.tallystick.batch.BatchFault;
 import io.tallystick.batch.SealedBatch;
+import io.tallystick.batch.error.BatchError;
 import io.tallystick.batch.verify.BatchFailure;
 import io.tallystick.batch.verify.BatchVerifier;
 import io.tallystick.batch.verify.LedgerRecordReplay;
@@ -10,6 +11,7 @@ import io.tallystick.batch.verify.RecordReplay;
 import io.tallystick.batch.verify.VerifyPlan;
 import io.tallystick.batch.verify.VerifyResult;
 import io.tallystick.ledger.Ledger;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.journal.HistoryRow;
 import io.tallystick.persistence.journal.HistoryTable;
 import io.tallystick.persistence.journal.JournalPosition;
@@ -18,6 +20,7 @@ import io.tallystick.persistence.journal.JournalSessions;
 import io.tallystick.persistence.journal.JournalSettings;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.protocol.hash.Hash;
+import io.tallystick.recovery.error.RecoveryError;
 import io.tallystick.storage.folder.GroupIdentity;
 import io.tallystick.storage.folder.NodeFolder;
 import io.tallystick.storage.folder.OldHistory;
@@ -29,7 +32,7 @@ import java.util.Optional;
 
 /** Verifies the history in Cassandra against the local one, which has been verified before. */
 final class JournalWalk {
-  private static final String DIFFERS = "journal_differs";
+  private static final String DIFFERS = PersistenceError.JOURNAL_DIFFERS.code();
 
   private final NodeFolder folder;
   private final OldHistory history;
@@ -171,7 +174,7 @@ final class JournalWalk {
               folder.segments().toString(),
               -1,
               -1,
-              "cut_end",
+              BatchError.CUT_END.code(),
               "the local store ends at height "
                   + localHeight
                   + ", but Cassandra reaches "
@@ -193,7 +196,7 @@ final class JournalWalk {
               source.place(),
               -1,
               -1,
-              "journal_cut",
+              RecoveryError.JOURNAL_CUT.code(),
               "Cassandra had the journal up to height "
                   + reached
                   + " but now ends at "

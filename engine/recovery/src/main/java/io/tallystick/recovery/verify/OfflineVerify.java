@@ -12,13 +12,14 @@ import io.tallystick.ledger.Ledger;
 import io.tallystick.ledger.LedgerLimits;
 import io.tallystick.ledger.LedgerView;
 import io.tallystick.ledger.TransferLookup;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.file.FileAccess;
-import io.tallystick.persistence.journal.JournalSessions;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.commit.BatchLinks;
 import io.tallystick.pipeline.commit.SegmentFamilies;
 import io.tallystick.pipeline.commit.SegmentSubtrees;
 import io.tallystick.protocol.hash.Hash;
+import io.tallystick.recovery.error.RecoveryError;
 import io.tallystick.storage.folder.BalanceEntriesReplay;
 import io.tallystick.storage.folder.GroupIdentity;
 import io.tallystick.storage.folder.NodeFolder;
@@ -55,9 +56,7 @@ public final class OfflineVerify {
         GroupIdentity.read(FileAccess.standard(), folder.identity())
             .orElseThrow(
                 () ->
-                    TallystickException.of(
-                        ErrorKind.NOT_FOUND,
-                        "no_history",
+                    RecoveryError.NO_HISTORY.error(
                         "the folder " + options.data() + " contains no settled history"));
 
     OldHistory history = new OldHistory(folder, configuration.settings().archive().folder());
@@ -94,7 +93,7 @@ public final class OfflineVerify {
       }
       // Report the result for the local store anyway, since it may include damage.
       journalHeight =
-          away.code().equals(JournalSessions.LOGIN_REFUSED)
+          away.is(PersistenceError.CASSANDRA_LOGIN_REFUSED)
               ? VerifyReport.JOURNAL_LOGIN_REFUSED
               : VerifyReport.JOURNAL_AWAY;
       notes.add("Cassandra was not verified: " + away.getMessage());
@@ -182,8 +181,7 @@ public final class OfflineVerify {
 
       @Override
       public void read(long number, byte[] into, int offset) {
-        throw TallystickException.of(
-            ErrorKind.INTERNAL, "no_lookup", "a replay performs no lookups");
+        throw RecoveryError.NO_LOOKUP.error("a replay performs no lookups");
       }
     };
   }

@@ -1,8 +1,6 @@
 package io.tallystick.pipeline.commit;
 
 import com.lmax.disruptor.EventHandler;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchStamps;
 import io.tallystick.batch.BodyFlags;
 import io.tallystick.batch.EntryReader;
@@ -16,6 +14,7 @@ import io.tallystick.ledger.member.MemberReads;
 import io.tallystick.ordering.raft.EntryKind;
 import io.tallystick.participant.MemberDirectory;
 import io.tallystick.pipeline.checkpoint.CheckpointScheduler;
+import io.tallystick.pipeline.error.RingError;
 import io.tallystick.pipeline.ingress.LedgerGauge;
 import io.tallystick.pipeline.ingress.PendingBatch;
 import io.tallystick.pipeline.ingress.ProposalsInFlight;
@@ -206,8 +205,7 @@ public final class ApplyStage implements EventHandler<CommitSlot> {
     } else if (kind == BodyKind.CLAIMS.wireNumber()) {
       ledger.applyClaims(b, at, rows, key);
     } else {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED, "body_kind_unknown", "an ordered body has the unknown kind " + kind);
+      throw RingError.BODY_KIND_UNKNOWN.error("an ordered body has the unknown kind " + kind);
     }
   }
 

@@ -1,9 +1,9 @@
 package io.tallystick.pipeline.commit;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.ordering.CommittedEntries;
 import io.tallystick.ordering.CommittedEntry;
+import io.tallystick.pipeline.error.RingError;
 import io.tallystick.pipeline.thread.FatalFailure;
 import java.util.concurrent.TimeUnit;
 
@@ -52,11 +52,7 @@ public final class CommitFeeder implements Runnable {
       failures.report(
           problem instanceof TallystickException
               ? problem
-              : TallystickException.of(
-                  ErrorKind.INTERNAL,
-                  "commit_feeder_failed",
-                  "settled entries cannot be read",
-                  problem));
+              : RingError.COMMIT_FEEDER_FAILED.error("settled entries cannot be read", problem));
     }
   }
 }

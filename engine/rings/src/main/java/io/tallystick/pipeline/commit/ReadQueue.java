@@ -1,7 +1,7 @@
 package io.tallystick.pipeline.commit;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.pipeline.error.RingError;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -55,11 +55,8 @@ public final class ReadQueue {
 
   /** The error if too many reads are waiting. */
   static TallystickException full() {
-    return TallystickException.retry(
-        ErrorKind.UNAVAILABLE,
-        "reads_queue_full",
-        "too many reads are waiting; slow down",
-        RETRY_AFTER_MS);
+    return RingError.READS_QUEUE_FULL.retry(
+        "too many reads are waiting; slow down", RETRY_AFTER_MS);
   }
 
   /** Serves some reads; returns whether more are waiting. Apply thread only. */

@@ -2,8 +2,6 @@ package io.tallystick.pipeline.commit;
 
 import com.lmax.disruptor.EventHandler;
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchDraft;
 import io.tallystick.batch.BatchHeader;
 import io.tallystick.batch.EntryReader;
@@ -14,6 +12,7 @@ import io.tallystick.ledger.StoredRecord;
 import io.tallystick.ledger.format.BatchFormat;
 import io.tallystick.persistence.segment.FixedSegments;
 import io.tallystick.persistence.segment.SealedBatchStore;
+import io.tallystick.pipeline.error.RingError;
 import io.tallystick.protocol.hash.Hash;
 import io.tallystick.settlement.Body;
 import java.util.Arrays;
@@ -149,9 +148,7 @@ public final class SealStage implements EventHandler<CommitSlot> {
   private void compare(long height) {
     if (!Arrays.equals(store.readHash(height), hash)) {
       HexFormat hex = HexFormat.of();
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "replay_differs",
+      throw RingError.REPLAY_DIFFERS.error(
           "batch "
               + height
               + ", applied again from the log, has the hash "

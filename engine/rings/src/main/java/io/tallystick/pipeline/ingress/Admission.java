@@ -1,7 +1,7 @@
 package io.tallystick.pipeline.ingress;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.pipeline.error.RingError;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -33,8 +33,7 @@ public final class Admission {
   /** Refuses all further bodies, because the node has failed. Returns the refusal. */
   public TallystickException fail() {
     TallystickException failed =
-        TallystickException.retry(
-            ErrorKind.UNAVAILABLE, "node_failed", "the node has failed and is stopping", 5_000);
+        RingError.NODE_FAILED.retry("the node has failed and is stopping", 5_000);
     set(Watcher.RECOVERY, failed);
     return failed;
   }

@@ -1,7 +1,6 @@
 package io.tallystick.pipeline.ingress;
 
 import com.lmax.disruptor.EventHandler;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchFlags;
 import io.tallystick.batch.BatchStamps;
@@ -11,8 +10,10 @@ import io.tallystick.batch.Salt;
 import io.tallystick.ledger.LedgerLimits;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.members.GroupFormat;
+import io.tallystick.pipeline.error.RingError;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.BodyKind;
+import io.tallystick.settlement.SettlementError;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -134,11 +135,8 @@ public final class Batcher implements EventHandler<IngressSlot> {
 
   private void require(IngressSlot slot) {
     if (slot.deadlineNanos - nanoTime.getAsLong() <= 0) {
-      throw TallystickException.retry(
-          ErrorKind.UNAVAILABLE,
-          "deadline_passed",
-          "the deadline passed before the body was proposed",
-          1_000);
+      throw SettlementError.DEADLINE_PASSED.retry(
+          "the deadline passed before the body was proposed", 1_000);
     }
     if (!format.allows(slot.body.rowsFormat())) {
       throw slot.body.rowsUnreadable();
@@ -225,8 +223,7 @@ public final class Batcher implements EventHandler<IngressSlot> {
     try {
       long term = leaderTerm;
       if (term < 0) {
-        throw TallystickException.retry(
-            ErrorKind.UNAVAILABLE, "no_leader", "this node does not lead now", 1_000);
+        throw SettlementError.NO_LEADER.retry("this node does not lead now", 1_000);
       }
       long stamp =
           Math.max(clock.now(), BatchStamps.stampMinAfter(newestStamp.get(), entry.eventCount()));
@@ -285,7 +282,6 @@ public final class Batcher implements EventHandler<IngressSlot> {
         problem.getCause() instanceof TallystickException ? problem.getCause() : problem;
     return cause instanceof TallystickException known
         ? known
-        : TallystickException.of(
-            ErrorKind.INTERNAL, "propose_failed", "the proposal was refused", problem);
+        : RingError.PROPOSE_FAILED.error("the proposal was refused", problem);
   }
 }

@@ -6,11 +6,12 @@ import com.lmax.disruptor.RingBuffer;
 import com.lmax.disruptor.WaitStrategy;
 import com.lmax.disruptor.dsl.Disruptor;
 import com.lmax.disruptor.dsl.ProducerType;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.pipeline.error.RingError;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.Intake;
 import io.tallystick.settlement.Outcome;
+import io.tallystick.settlement.SettlementError;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadFactory;
@@ -90,9 +91,7 @@ public final class IngressRing implements Intake, AutoCloseable {
     CompletableFuture<Outcome> reply = new CompletableFuture<>();
     TallystickException refusal = admission.refusal();
     if (refusal == null && closed) {
-      refusal =
-          TallystickException.retry(
-              ErrorKind.UNAVAILABLE, "node_stopping", "the node is stopping", 1_000);
+      refusal = SettlementError.NODE_STOPPING.retry("the node is stopping", 1_000);
     }
     if (refusal != null) {
       reply.completeExceptionally(refusal);
@@ -108,11 +107,8 @@ public final class IngressRing implements Intake, AutoCloseable {
             })) {
       queuedBytes.addAndGet(-bytes);
       reply.completeExceptionally(
-          TallystickException.retry(
-              ErrorKind.TOO_MANY,
-              "queue_full",
-              "too many bodies are waiting to be batched; slow down",
-              RETRY_AFTER_MS));
+          RingError.QUEUE_FULL.retry(
+              "too many bodies are waiting to be batched; slow down", RETRY_AFTER_MS));
     } else if (ring.getCursor() >= wakeAt) {
       flight.wake();
     }

@@ -1,9 +1,9 @@
 package io.tallystick.pipeline.ingress;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.ledger.LedgerLimits;
 import io.tallystick.participant.Submitter;
+import io.tallystick.pipeline.error.RingError;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.BodyKind;
 import java.util.OptionalInt;
@@ -128,9 +128,7 @@ public final class LedgerRoom {
     if (bytes < accountsUntilBytes) {
       return null;
     }
-    return TallystickException.retry(
-        ErrorKind.UNAVAILABLE,
-        "ledger_heap_full",
+    return RingError.LEDGER_HEAP_FULL.retry(
         "the ledger uses "
             + bytes / MIB
             + " MiB of heap, and accounts can only be created below "

@@ -1,7 +1,7 @@
 package io.tallystick.pipeline.ingress;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.base.CommonError;
+import io.tallystick.settlement.SettlementError;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -135,8 +135,7 @@ public final class ProposalsInFlight {
   /** Records a proposal before it is passed to the log, in order. */
   synchronized void depart(PendingBatch batch) {
     if (closed) {
-      throw TallystickException.retry(
-          ErrorKind.UNAVAILABLE, "node_stopping", "the node is stopping", 1_000);
+      throw SettlementError.NODE_STOPPING.retry("the node is stopping", 1_000);
     }
     waiting.addLast(batch);
     recent.add(batch.callers().size());
@@ -194,11 +193,7 @@ public final class ProposalsInFlight {
 
   private static void fail(List<PendingBatch> lost, String why) {
     for (PendingBatch batch : lost) {
-      batch.fail(
-          TallystickException.of(
-              ErrorKind.OUTCOME_UNKNOWN,
-              "outcome_unknown",
-              why + "; retrying the same ids is safe"));
+      batch.fail(CommonError.OUTCOME_UNKNOWN.error(why + "; retrying the same ids is safe"));
     }
   }
 }

@@ -1,7 +1,8 @@
 package io.tallystick.pipeline.ingress;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
+import io.tallystick.pipeline.error.RingError;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -190,7 +191,7 @@ public final class StampClock {
 
   private static TallystickException jumped(long nanos) {
     return refused(
-        "clock_jumped",
+        RingError.CLOCK_JUMPED,
         "the wall clock jumped forward by "
             + TimeUnit.NANOSECONDS.toSeconds(nanos)
             + " s; correct it, or restart the node to accept the new time");
@@ -199,14 +200,14 @@ public final class StampClock {
   private TallystickException differs() {
     long ahead = aheadNanos;
     return refused(
-        "clock_differs",
+        RingError.CLOCK_DIFFERS,
         "the wall clock is "
             + TimeUnit.NANOSECONDS.toMillis(Math.abs(ahead))
             + (ahead < 0 ? " ms behind" : " ms ahead of")
             + " those of the other members; correct it");
   }
 
-  private static TallystickException refused(String code, String why) {
-    return TallystickException.retry(ErrorKind.UNAVAILABLE, code, why, RETRY_AFTER_MS);
+  private static TallystickException refused(ErrorCode code, String why) {
+    return code.retry(why, RETRY_AFTER_MS);
   }
 }

@@ -1,8 +1,8 @@
 package io.tallystick.pipeline.leader;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.ordering.LeadershipListener;
+import io.tallystick.ordering.error.OrderingError;
 import io.tallystick.pipeline.commit.ApplyStage;
 import io.tallystick.pipeline.commit.Milestone;
 import io.tallystick.pipeline.ingress.Admission;
@@ -10,6 +10,7 @@ import io.tallystick.pipeline.ingress.Batcher;
 import io.tallystick.pipeline.ingress.LedgerGauge;
 import io.tallystick.pipeline.ingress.ProposalsInFlight;
 import io.tallystick.pipeline.ingress.UnitClock;
+import io.tallystick.settlement.SettlementError;
 import java.util.function.LongSupplier;
 
 /**
@@ -82,9 +83,7 @@ public final class Leadership implements LeadershipListener {
 
   /** Nothing is sealed before its entry is durable, so entries must have been lost since. */
   private static TallystickException logEndsEarly(long applied, long stored) {
-    return TallystickException.of(
-        ErrorKind.DAMAGED,
-        "log_ends_early",
+    return OrderingError.LOG_ENDS_EARLY.error(
         "the log ends with the batch of height "
             + applied
             + ", but batches up to height "
@@ -105,7 +104,6 @@ public final class Leadership implements LeadershipListener {
     parts.duties.end();
     parts.admission.set(
         Admission.Watcher.LEADERSHIP,
-        TallystickException.retry(
-            ErrorKind.UNAVAILABLE, "no_leader", "the leader is unknown", 1_000));
+        SettlementError.NO_LEADER.retry("the leader is unknown", 1_000));
   }
 }

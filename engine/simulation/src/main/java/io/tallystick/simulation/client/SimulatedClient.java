@@ -2,6 +2,7 @@ package io.tallystick.simulation.client;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.Outcome;
 import io.tallystick.simulation.node.SimulatedNode;
@@ -203,7 +204,7 @@ public final class SimulatedClient {
   /** As with the Java client, there is no retry: a run may end before its upgrade does. */
   private static boolean awaitsUpgrade(Throwable problem) {
     return cause(problem) instanceof TallystickException known
-        && known.code().equals("upgrade_unfinished");
+        && known.is(ProtocolError.UPGRADE_UNFINISHED);
   }
 
   private static Throwable cause(Throwable problem) {

@@ -1,14 +1,14 @@
 package io.tallystick.simulation.node;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
-import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchHeader;
+import io.tallystick.batch.error.BatchError;
 import io.tallystick.ledger.ApplyOutput;
 import io.tallystick.ordering.CommittedEntry;
 import io.tallystick.ordering.LeadershipListener;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.SteppedReplica;
+import io.tallystick.ordering.error.OrderingError;
 import io.tallystick.ordering.log.LogStore;
 import io.tallystick.ordering.log.LogWriter;
 import io.tallystick.ordering.members.Departures;
@@ -215,9 +215,7 @@ final class NodeLife {
   private void open(RecoveredLedger restored) {
     LogStore log = replica.store();
     if (log.firstIndex() > restored.logIndex() + 1 || log.lastIndex() < restored.logIndex()) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "ordering_log_does_not_follow",
+      throw OrderingError.ORDERING_LOG_DOES_NOT_FOLLOW.error(
           "applied up to entry " + restored.logIndex() + ", log from " + log.firstIndex());
     }
     pipelines = new SteppedPipelines(parts(restored));
@@ -294,9 +292,7 @@ final class NodeLife {
           default -> GroupFormat.FIRST;
         };
     if (version != GroupFormat.FIRST) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "entry_damaged",
+      throw BatchError.ENTRY_DAMAGED.error(
           "a node of the first release got an " + entry.kind() + " of version " + version);
     }
   }

@@ -1,6 +1,5 @@
 package io.tallystick.simulation.node;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.SealState;
 import io.tallystick.ledger.Ledger;
@@ -12,6 +11,7 @@ import io.tallystick.pipeline.RecoveredLedger;
 import io.tallystick.pipeline.commit.BatchLinks;
 import io.tallystick.pipeline.commit.LedgerPast;
 import io.tallystick.pipeline.commit.SettledIds;
+import io.tallystick.storage.error.StorageError;
 import io.tallystick.storage.replay.SegmentReplay;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -74,9 +74,7 @@ final class NodeStores {
           new NodeStores(store, checkpoints, ids, past, checkpoints.newest(), group);
       long height = opened.restored.chain().head().height();
       if (height > store.lastHeight()) {
-        throw TallystickException.of(
-            ErrorKind.DAMAGED,
-            "segments_behind_checkpoint",
+        throw StorageError.SEGMENTS_BEHIND_CHECKPOINT.error(
             "checkpoint at " + height + ", batches to " + store.lastHeight());
       }
       return opened;

@@ -1,7 +1,5 @@
 package io.tallystick.simulation.node;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.batch.SealState;
 import io.tallystick.batch.verify.SealedBatchSource;
 import io.tallystick.batch.verify.SourcedBatch;
@@ -12,6 +10,7 @@ import io.tallystick.persistence.segment.BatchCursor;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.RecoveredLedger;
 import io.tallystick.pipeline.SteppedPipelines;
+import io.tallystick.storage.error.StorageError;
 import io.tallystick.storage.replay.BatchWalk;
 import io.tallystick.storage.replay.SegmentReplay;
 import io.tallystick.storage.replay.StoreBatchSource;
@@ -115,7 +114,7 @@ final class SimulatedCatchUp {
             from.chain(),
             new Received(history.batches().iterator()),
             StoreRestorer.after(stores.store, stores.ids, from.ledger(), from.chain()),
-            what -> TallystickException.of(ErrorKind.DAMAGED, "peer_chain_differs", what));
+            what -> StorageError.PEER_CHAIN_DIFFERS.error(what));
     stores.store.forceAll();
     boolean unitOpen = SegmentReplay.unitOpenAt(stores.store, end.head().height());
     replica

@@ -9,6 +9,7 @@ import io.tallystick.ordering.raft.RaftMessage;
 import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.SteppedPipelines;
+import io.tallystick.pipeline.error.RingError;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.Outcome;
 import io.tallystick.simulation.disk.Loss;
@@ -283,8 +284,7 @@ public final class SimulatedNode {
   public CompletionStage<Outcome> submit(Body body, long patienceNanos) {
     if (pipelines() == null) {
       return CompletableFuture.failedFuture(
-          TallystickException.retry(
-              ErrorKind.UNAVAILABLE, "starting", "the node is starting", 1_000));
+          RingError.STARTING.retry("the node is starting", 1_000));
     }
     CompletionStage<Outcome> reply =
         pipelines().submit(body, machine.clock().nanoTime() + patienceNanos);

@@ -1,10 +1,11 @@
 package io.tallystick.storage.archive;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.persistence.archive.PackRepair;
 import io.tallystick.persistence.archive.PackStore;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.file.DataFolderLock;
+import io.tallystick.storage.error.StorageError;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -14,7 +15,6 @@ import org.slf4j.LoggerFactory;
 
 /** Holds the lock of an archive's folder, and counts what happens to its packs. Thread-safe. */
 final class ArchiveOwner implements PackRepair.Owner, AutoCloseable {
-  static final String IN_USE = "archive_in_use";
 
   private static final Logger LOG = LoggerFactory.getLogger(ArchiveOwner.class);
 
@@ -30,7 +30,7 @@ final class ArchiveOwner implements PackRepair.Owner, AutoCloseable {
   /**
    * Creates the folder if it is missing, so the caller must know that it may be written.
    *
-   * @throws TallystickException {@value #IN_USE}, {@code archive_unavailable}
+   * @throws TallystickException {@code archive_in_use}, {@code archive_unavailable}
    */
   @Override
   public synchronized void lock() {
@@ -42,16 +42,14 @@ final class ArchiveOwner implements PackRepair.Owner, AutoCloseable {
       close();
       lock = Optional.of(DataFolderLock.take(folder));
     } catch (TallystickException problem) {
-      throw problem.code().equals("data_folder_in_use")
+      throw problem.is(PersistenceError.DATA_FOLDER_IN_USE)
           ? inUse(problem)
           : PackStore.unavailable(folder.toString(), problem.getMessage());
     }
   }
 
   private static TallystickException inUse(TallystickException locked) {
-    return TallystickException.of(
-        ErrorKind.UNAVAILABLE,
-        IN_USE,
+    return StorageError.ARCHIVE_IN_USE.error(
         locked.getMessage().replace("The data folder", "The archive")
             + "; every node requires a folder of its own, apart from its data folder",
         locked);

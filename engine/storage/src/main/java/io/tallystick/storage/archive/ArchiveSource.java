@@ -1,11 +1,11 @@
 package io.tallystick.storage.archive;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.persistence.archive.PackFolder;
 import io.tallystick.persistence.archive.PackStore;
 import io.tallystick.persistence.file.FileAccess;
+import io.tallystick.storage.error.StorageError;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,9 +54,7 @@ public final class ArchiveSource implements PackStore {
   }
 
   public static TallystickException missing(String address) {
-    return TallystickException.of(
-        ErrorKind.NOT_FOUND,
-        "archive_missing",
+    return StorageError.ARCHIVE_MISSING.error(
         "There is no archive in " + address + "; name the folder or prefix that contains packs/");
   }
 

@@ -3,6 +3,7 @@ package io.tallystick.storage.archive;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.persistence.archive.PackStore;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.protocol.Restores;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +60,7 @@ public final class EpochArchives {
       return store.newest() > 0;
     } catch (TallystickException problem) {
       // A reader's permissions may end at the prefix that it was given.
-      if (address.startsWith(former) || !problem.code().equals(PackStore.UNAVAILABLE)) {
+      if (address.startsWith(former) || !problem.is(PersistenceError.ARCHIVE_UNAVAILABLE)) {
         throw problem;
       }
       return false;

@@ -1,11 +1,11 @@
 package io.tallystick.storage.archive;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.persistence.archive.PackFolder;
 import io.tallystick.persistence.file.ChecksummedFile;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.file.StorageFailure;
+import io.tallystick.storage.error.StorageError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,9 +27,7 @@ public final class NewArchive {
   public static void allow(Path folder) {
     FileAccess files = FileAccess.standard();
     if (new PackFolder(folder, files).hasPacks()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "archive_not_empty",
+      throw StorageError.ARCHIVE_NOT_EMPTY.error(
           folder + " already has an archive. Keep it, and name an empty folder");
     }
     try {

@@ -3,10 +3,10 @@ package io.tallystick.storage.archive;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tallystick.account.journal.EntityJournal;
 import io.tallystick.api.endpoint.batch.PublicLog;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.persistence.archive.KnownArchive;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.segment.ColdFiles;
 import io.tallystick.persistence.segment.SealedBatchStore;
@@ -66,9 +66,7 @@ public final class NodeArchive {
 
   private static void requireNone(boolean needsArchive, String why) {
     if (needsArchive) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "archive_required",
+      throw PersistenceError.ARCHIVE_REQUIRED.error(
           why + ", so this node requires an archive: set --archive DIR or archive.folder");
     }
   }

@@ -2,6 +2,7 @@ package io.tallystick.storage.archive;
 
 import io.tallystick.account.journal.EntityJournal;
 import io.tallystick.api.endpoint.batch.PublicLog;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchHeader;
 import io.tallystick.config.NodeSettings;
@@ -16,13 +17,14 @@ import io.tallystick.persistence.archive.PackRepair;
 import io.tallystick.persistence.archive.PackStore;
 import io.tallystick.persistence.archive.PackWriter;
 import io.tallystick.persistence.archive.RequestBudget;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.file.FileAccess;
-import io.tallystick.persistence.journal.HistoryVerdict;
 import io.tallystick.persistence.segment.BatchStoreSettings;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.commit.BatchLinks;
 import io.tallystick.protocol.Id;
 import io.tallystick.settlement.RecoveryState;
+import io.tallystick.storage.error.StorageError;
 import io.tallystick.storage.folder.GroupIdentity;
 import io.tallystick.storage.folder.NodeFolder;
 import io.tallystick.storage.journal.JournalFollower;
@@ -48,8 +50,8 @@ final class RunningArchive {
   /** A failed comparison has read a whole file, so it is not repeated soon. */
   private static final Chore.Pauses DELETIONS = new Chore.Pauses(500, 60_000);
 
-  private static final Set<String> OTHER_HISTORY =
-      Set.of(PackStore.DIFFERS, HistoryVerdict.LATER_EPOCH);
+  private static final Set<ErrorCode> OTHER_HISTORY =
+      Set.of(PersistenceError.ARCHIVE_DIFFERS, PersistenceError.HISTORY_NEWER_EPOCH);
 
   private final FileAccess files = FileAccess.standard();
   private final InstantSource clock = InstantSource.system();
@@ -116,7 +118,7 @@ final class RunningArchive {
       known.requirePresent();
     }
     refuseOnly(
-        Set.of(ArchiveOwner.IN_USE),
+        Set.of(StorageError.ARCHIVE_IN_USE),
         () -> {
           known.requirePresent();
           owner.lock();
@@ -124,11 +126,11 @@ final class RunningArchive {
   }
 
   /** Any other failure recurs in the background, which reports it. */
-  private static void refuseOnly(Set<String> codes, Runnable check) {
+  private static void refuseOnly(Set<ErrorCode> codes, Runnable check) {
     try {
       check.run();
     } catch (TallystickException problem) {
-      if (codes.contains(problem.code())) {
+      if (problem.isAnyOf(codes)) {
         throw problem;
       }
     }

@@ -1,9 +1,9 @@
 package io.tallystick.storage.archive;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.persistence.archive.PackStore;
+import io.tallystick.storage.error.StorageError;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -103,7 +103,7 @@ public final class S3Packs implements PackStore {
 
   private static void require(boolean holds, String otherwise) {
     if (!holds) {
-      throw TallystickException.of(ErrorKind.INVALID, "s3_settings_invalid", otherwise);
+      throw StorageError.S3_SETTINGS_INVALID.error(otherwise);
     }
   }
 

@@ -1,12 +1,11 @@
 package io.tallystick.storage.folder;
 
 import io.tallystick.base.DaemonThreads;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.persistence.file.FreeSpace;
 import io.tallystick.pipeline.ingress.Admission;
 import io.tallystick.pipeline.ingress.LedgerRoom;
+import io.tallystick.storage.error.StorageError;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -75,9 +74,7 @@ public final class CapacityWatch implements AutoCloseable {
     admission.set(
         Admission.Watcher.DISK,
         full
-            ? TallystickException.retry(
-                ErrorKind.UNAVAILABLE,
-                "disk_nearly_full",
+            ? StorageError.DISK_NEARLY_FULL.retry(
                 "only " + free + " bytes are free for the data folder; free some space",
                 RETRY_AFTER_MS)
             : null);
@@ -112,9 +109,7 @@ public final class CapacityWatch implements AutoCloseable {
     admission.set(
         Admission.Watcher.BACKLOG,
         full
-            ? TallystickException.retry(
-                ErrorKind.UNAVAILABLE,
-                "journal_backlog_full",
+            ? StorageError.JOURNAL_BACKLOG_FULL.retry(
                 backlog
                     + " bytes are waiting to be journalled in Cassandra, above"
                     + " journal.backlog-bytes-max",

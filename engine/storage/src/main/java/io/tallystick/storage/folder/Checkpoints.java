@@ -1,7 +1,5 @@
 package io.tallystick.storage.folder;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.batch.SealState;
 import io.tallystick.ledger.Ledger;
 import io.tallystick.ledger.LedgerCheckpoint;
@@ -18,6 +16,7 @@ import io.tallystick.persistence.file.FreeSpace;
 import io.tallystick.pipeline.RecoveredLedger;
 import io.tallystick.pipeline.checkpoint.CheckpointState;
 import io.tallystick.pipeline.checkpoint.CheckpointTarget;
+import io.tallystick.pipeline.error.RingError;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
@@ -110,9 +109,7 @@ public final class Checkpoints implements CheckpointTarget {
   private void requireHeap(long[] pages) {
     long bytes = LongStream.of(pages).sum() * PAGE_BYTES;
     if (bytes > heapBytes / 100 * HEAP_PERCENT_MAX) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "ledger_heap_full",
+      throw RingError.LEDGER_HEAP_FULL.error(
           "the accounts and holds in "
               + folder
               + " use "

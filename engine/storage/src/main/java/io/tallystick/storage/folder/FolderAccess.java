@@ -1,7 +1,7 @@
 package io.tallystick.storage.folder;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.file.StorageFailure;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -59,9 +59,7 @@ public final class FolderAccess {
   }
 
   private static TallystickException refused(NodeFolder data, AccessDeniedException denied) {
-    return TallystickException.of(
-        ErrorKind.INTERNAL,
-        "folder_read_only",
+    return PersistenceError.FOLDER_READ_ONLY.error(
         "%1$s is read-only or unreadable for the user %2$s. If another user owns it, run: chown -R %2$s: %3$s"
             .formatted(denied.getFile(), System.getProperty("user.name"), data.root()),
         denied);

@@ -1,9 +1,8 @@
 package io.tallystick.storage.folder;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.persistence.file.ChecksummedFile;
 import io.tallystick.persistence.file.FileAccess;
+import io.tallystick.storage.error.StorageError;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -96,9 +95,7 @@ public record GroupIdentity(
   private static GroupIdentity parse(Path file, byte[] payload) {
     String[] lines = new String(payload, StandardCharsets.UTF_8).split("\n", -1);
     if (lines.length != FIELDS && lines.length != FIELDS_WITH_RECOVERY) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "group_file_damaged",
+      throw StorageError.GROUP_FILE_DAMAGED.error(
           file
               + " has "
               + lines.length

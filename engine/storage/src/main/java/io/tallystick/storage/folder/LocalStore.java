@@ -1,6 +1,5 @@
 package io.tallystick.storage.folder;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchHeader;
 import io.tallystick.batch.SealState;
@@ -19,6 +18,7 @@ import io.tallystick.pipeline.commit.BatchLinks;
 import io.tallystick.pipeline.commit.LedgerPast;
 import io.tallystick.pipeline.commit.SettledIds;
 import io.tallystick.query.TransferColumns;
+import io.tallystick.storage.error.StorageError;
 import io.tallystick.storage.replay.SegmentReplay;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -93,9 +93,7 @@ public final class LocalStore implements AutoCloseable {
                         0,
                         false));
     if (restored.chain().head().height() > store.lastHeight()) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "segments_behind_checkpoint",
+      throw StorageError.SEGMENTS_BEHIND_CHECKPOINT.error(
           "the checkpoint has height "
               + restored.chain().head().height()
               + ", but the local batches end at "

@@ -1,11 +1,12 @@
 package io.tallystick.storage.folder;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.ordering.error.OrderingError;
 import io.tallystick.persistence.file.ChecksummedFile;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.file.FileTree;
 import io.tallystick.persistence.file.StorageFailure;
+import io.tallystick.storage.error.StorageError;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -59,9 +60,7 @@ public final class LogFolders {
     }
     Optional<byte[]> note = ChecksummedFile.read(files, healing.resolve(NOTE));
     if (note.isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "log_folder_missing",
+      throw StorageError.LOG_FOLDER_MISSING.error(
           "The folder "
               + log
               + " is missing and "
@@ -86,9 +85,7 @@ public final class LogFolders {
    */
   public void requireLogOf(long storedHeight, long restoredHeight) {
     if (storedHeight > restoredHeight && !hasFiles(log)) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "log_ends_early",
+      throw OrderingError.LOG_ENDS_EARLY.error(
           "There is no log in "
               + log
               + ", but batches up to height "

@@ -1,9 +1,9 @@
 package io.tallystick.storage.folder;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchHeader;
 import io.tallystick.ordering.OrderingSettings;
+import io.tallystick.ordering.error.OrderingError;
 import io.tallystick.ordering.log.DamagedSpot;
 import io.tallystick.ordering.log.DiskLogFiles;
 import io.tallystick.ordering.log.LogBeginning;
@@ -28,8 +28,6 @@ import org.slf4j.LoggerFactory;
  * log and fetch the rest from the others, without a vote until it has caught up.)
  */
 public final class LogHealing {
-  /** Code of the error for a log that cannot be opened because of damage. */
-  static final String DAMAGED_CODE = "ordering_log_damaged";
 
   private static final Logger LOG = LoggerFactory.getLogger(LogHealing.class);
 
@@ -159,9 +157,7 @@ public final class LogHealing {
         JournalPosition.noted(folder.journalPosition())
             .map(position -> "height " + position.height())
             .orElse("an unknown height");
-    return TallystickException.of(
-        ErrorKind.DAMAGED,
-        DAMAGED_CODE,
+    return OrderingError.ORDERING_LOG_DAMAGED.error(
         "ordering log damaged in "
             + folder.log()
             + ": "
@@ -189,7 +185,8 @@ public final class LogHealing {
 
   /** The damage behind a failed opening; empty if it cannot be repaired. */
   public static Optional<TallystickException> damage(Throwable problem) {
-    return problem instanceof TallystickException known && known.code().equals(DAMAGED_CODE)
+    return problem instanceof TallystickException known
+            && known.is(OrderingError.ORDERING_LOG_DAMAGED)
         ? Optional.of(known)
         : Optional.empty();
   }

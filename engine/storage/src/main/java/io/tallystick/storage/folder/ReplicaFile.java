@@ -1,11 +1,11 @@
 package io.tallystick.storage.folder;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.persistence.file.ChecksummedFile;
 import io.tallystick.persistence.file.FileAccess;
+import io.tallystick.storage.error.StorageError;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.HexFormat;
@@ -48,9 +48,7 @@ public record ReplicaFile(ReplicaId replica, Optional<Membership> members) {
    */
   public static void requireNode(NodeFolder folder, int stored, int given) {
     if (stored != given) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "node_number_differs",
+      throw StorageError.NODE_NUMBER_DIFFERS.error(
           "the data folder "
               + folder.root()
               + " belongs to node "
@@ -86,9 +84,7 @@ public record ReplicaFile(ReplicaId replica, Optional<Membership> members) {
   private static ReplicaFile parse(NodeFolder folder, byte[] payload) {
     String[] lines = new String(payload, StandardCharsets.UTF_8).split("\n", -1);
     if (lines.length != LINES) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "replica_file_damaged",
+      throw StorageError.REPLICA_FILE_DAMAGED.error(
           folder.replica() + " has " + lines.length + " lines, expected " + LINES);
     }
     Optional<Membership> members = Optional.empty();

@@ -6,6 +6,7 @@ import io.tallystick.persistence.childprocess.CassandraChild;
 import io.tallystick.persistence.file.DataFolderLock;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.file.FileTree;
+import io.tallystick.storage.error.StorageError;
 import io.tallystick.storage.folder.EpochFiles;
 import io.tallystick.storage.folder.GroupIdentity;
 import io.tallystick.storage.folder.LogFolders;
@@ -33,22 +34,16 @@ public final class DataFolders {
     if (known.isPresent()) {
       requireCurrent(known.get(), groupName, folder);
       if (new EpochFiles(folder).isLogRetired(known.get())) {
-        throw TallystickException.of(
-            ErrorKind.UNPROCESSABLE,
-            "rebuild_interrupted",
+        throw StorageError.REBUILD_INTERRUPTED.error(
             "rebuild --from-survivor was interrupted in " + folder.root() + ". Run it again");
       }
     } else if (Files.exists(folder.rebuildMark())) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "rebuild_interrupted",
+      throw StorageError.REBUILD_INTERRUPTED.error(
           "A rebuild into "
               + folder.root()
               + " was interrupted. Run it again; it restarts from the beginning");
     } else if (holdsData(folder)) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "group_file_missing",
+      throw StorageError.GROUP_FILE_MISSING.error(
           "The file "
               + folder.identity()
               + " is missing although there is settled data; run recover");
@@ -59,9 +54,7 @@ public final class DataFolders {
   /** Refuses a folder in which a recovery was interrupted. */
   private static void requireNoRecovery(NodeFolder folder) {
     if (Files.exists(folder.recoveryMark())) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "rebuild_interrupted",
+      throw StorageError.REBUILD_INTERRUPTED.error(
           "A recovery of "
               + folder.root()
               + " was interrupted. Run the same command again, or recover");
@@ -71,9 +64,7 @@ public final class DataFolders {
   /** Refuses the folder of a drill as the source or target of a recovery. */
   public static void requireNoDrill(NodeFolder folder) {
     if (folder.isDrill()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "drill_folder",
+      throw StorageError.DRILL_FOLDER.error(
           folder.root()
               + " is the folder of a drill. It may contain test payments, so no recovery uses it."
               + " Name another folder");
@@ -116,9 +107,7 @@ public final class DataFolders {
   private static void requireCurrent(GroupIdentity identity, String groupName, NodeFolder folder) {
     new EpochFiles(folder).requireNotFenced(identity);
     if (!identity.name().equals(groupName)) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "group_name_differs",
+      throw StorageError.GROUP_NAME_DIFFERS.error(
           "The data folder "
               + folder.root()
               + " belongs to the group "
@@ -153,9 +142,7 @@ public final class DataFolders {
         || Files.exists(folder.identity())
         || Files.exists(folder.index())
         || Files.exists(folder.checkpoints())) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "data_folder_not_empty",
+      throw StorageError.DATA_FOLDER_NOT_EMPTY.error(
           "The folder "
               + folder.root()
               + " contains a local store. A rebuild requires an empty one: run recover, which sets it aside");
@@ -206,8 +193,7 @@ public final class DataFolders {
     try {
       FileTree.remove(path);
     } catch (IOException problem) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, "clean_failed", "cannot remove " + path + ": " + problem, problem);
+      throw StorageError.CLEAN_FAILED.error("cannot remove " + path + ": " + problem, problem);
     }
   }
 }

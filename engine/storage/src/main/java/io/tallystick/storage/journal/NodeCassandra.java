@@ -3,6 +3,7 @@ package io.tallystick.storage.journal;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.CassandraChoice;
@@ -18,6 +19,7 @@ import io.tallystick.persistence.journal.JournalSessions;
 import io.tallystick.persistence.journal.JournalSettings;
 import io.tallystick.persistence.journal.WriterLease;
 import io.tallystick.persistence.journal.WriterPlace;
+import io.tallystick.storage.error.StorageError;
 import io.tallystick.storage.folder.EpochNames;
 import io.tallystick.storage.folder.NodeFolder;
 import io.tallystick.storage.lifecycle.StartProgress;
@@ -189,9 +191,7 @@ public final class NodeCassandra implements AutoCloseable {
    */
   private static TallystickException refused(
       JournalSettings here, QueryValidationException refused) {
-    return TallystickException.of(
-        ErrorKind.INVALID,
-        "cassandra_refused",
+    return StorageError.CASSANDRA_REFUSED.error(
         "Cassandra at "
             + here.contactPoints()
             + " refuses keyspace "
@@ -210,9 +210,7 @@ public final class NodeCassandra implements AutoCloseable {
   void requireNoHistory(String groupName) {
     List<HistoryRow> rows = histories(groupName);
     if (!rows.isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "history_exists",
+      throw StorageError.HISTORY_EXISTS.error(
           "Cassandra has a history of "
               + rows.get(rows.size() - 1)
               + ", but this data folder is empty. Run recover with the node's options (for cluster"
@@ -259,9 +257,7 @@ public final class NodeCassandra implements AutoCloseable {
             EpochNames.keyspace(here.entityKeyspace(), own.epoch()));
     if (JournalSchema.hasSettlement(session, moved)
         && new HistoryTable(session, moved.keyspace()).rows(own.groupName()).contains(own)) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "journal_moved",
+      throw StorageError.JOURNAL_MOVED.error(
           ("The journal of epoch %d is in keyspace %s, but this node's settings name %s. Copy the folder"
                   + " epoch-%d of the recovered node into the data folder. If it has no start.conf, or"
                   + " is there already, include its group.conf at the end of the settings")
@@ -276,8 +272,7 @@ public final class NodeCassandra implements AutoCloseable {
       }
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, "interrupted", "interrupted while waiting for Cassandra", stop);
+      throw CommonError.INTERRUPTED.error("interrupted while waiting for Cassandra", stop);
     } finally {
       steps.over = true;
     }

@@ -3,12 +3,12 @@ package io.tallystick.storage.journal;
 import io.tallystick.account.guard.CarriedPolicies;
 import io.tallystick.account.journal.EntityJournal;
 import io.tallystick.account.journal.FileJournal;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.persistence.entity.EntityHost;
 import io.tallystick.persistence.file.ChecksummedFile;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.file.StorageFailure;
+import io.tallystick.storage.error.StorageError;
 import io.tallystick.storage.folder.GroupIdentity;
 import io.tallystick.storage.folder.NodeFolder;
 import io.tallystick.storage.lifecycle.NodeFutures;
@@ -120,9 +120,7 @@ public final class RestoredFolder {
   }
 
   private TallystickException notEmpty(String what) {
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        "restore_needs_empty_cassandra",
+    return StorageError.RESTORE_NEEDS_EMPTY_CASSANDRA.error(
         "This folder was restored, but Cassandra still has "
             + what
             + " of the group "

@@ -1,7 +1,8 @@
 package io.tallystick.storage.lifecycle;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
+import io.tallystick.storage.error.StorageError;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -24,18 +25,12 @@ public final class NodeFutures {
     } catch (ExecutionException problem) {
       throw problem.getCause() instanceof TallystickException known
           ? known
-          : TallystickException.of(
-              ErrorKind.INTERNAL,
-              "start_failed",
-              "failed while waiting for " + what,
-              problem.getCause());
+          : StorageError.START_FAILED.error("failed while waiting for " + what, problem.getCause());
     } catch (TimeoutException late) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, "start_timeout", "waited " + seconds + " s for " + what, late);
+      throw StorageError.START_TIMEOUT.error("waited " + seconds + " s for " + what, late);
     } catch (InterruptedException stop) {
       Thread.currentThread().interrupt();
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE, "interrupted", "interrupted while waiting for " + what, stop);
+      throw CommonError.INTERRUPTED.error("interrupted while waiting for " + what, stop);
     }
   }
 }

@@ -3,6 +3,7 @@ package io.tallystick.storage.publiclog;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.persistence.file.FileAccess;
+import io.tallystick.storage.error.StorageError;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -55,7 +56,8 @@ final class DurableFile {
   }
 
   private TallystickException unusable(String what, IOException cause) {
-    return TallystickException.of(
-        ErrorKind.INTERNAL, "checkpoint_file", file + " cannot be " + what + ": " + cause, cause);
+    return StorageError.CHECKPOINT_FILE
+        .as(ErrorKind.INTERNAL)
+        .error(file + " cannot be " + what + ": " + cause, cause);
   }
 }

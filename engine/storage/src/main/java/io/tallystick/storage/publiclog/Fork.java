@@ -1,8 +1,7 @@
 package io.tallystick.storage.publiclog;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.hash.Sha256;
+import io.tallystick.storage.error.StorageError;
 import io.tallystick.transparency.note.SignedNote;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -44,9 +43,7 @@ record Fork(
   static Fork read(byte[] bytes) {
     Matcher lines = FORM.matcher(new String(bytes, StandardCharsets.UTF_8));
     if (!lines.matches()) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "checkpoint_file",
+      throw StorageError.CHECKPOINT_FILE.error(
           "a file fork-… in public-log/ is damaged; remove it and set a new log.origin");
     }
     Optional<SignedCheckpoint> proof =

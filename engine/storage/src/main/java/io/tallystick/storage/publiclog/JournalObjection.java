@@ -1,6 +1,8 @@
 package io.tallystick.storage.publiclog;
 
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,14 +23,18 @@ public record JournalObjection(Path folder, String origin, long epoch) {
   private static final Logger LOG = LoggerFactory.getLogger(JournalObjection.class);
 
   /** The journal is this ledger's, and continues differently or further. */
-  private static final Set<String> CODES =
-      Set.of("journal_ahead", "journal_differs", "history_newer_epoch", "history_other_restore");
+  private static final Set<ErrorCode> CODES =
+      Set.of(
+          PersistenceError.JOURNAL_AHEAD,
+          PersistenceError.JOURNAL_DIFFERS,
+          PersistenceError.HISTORY_NEWER_EPOCH,
+          PersistenceError.HISTORY_OTHER_RESTORE);
 
   /** Call this before the node stops because of a failure of its journal. Never throws. */
   public void record(Throwable failure) {
     if (origin.isEmpty()
         || !(failure instanceof TallystickException known)
-        || !CODES.contains(known.code())) {
+        || !known.isAnyOf(CODES)) {
       return;
     }
     String why = "the journal holds batches that this history lacks (" + known.code() + ")";

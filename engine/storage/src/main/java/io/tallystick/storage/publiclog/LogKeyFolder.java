@@ -4,8 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.transparency.error.TransparencyError;
 import io.tallystick.transparency.note.NoteKey;
 import io.tallystick.transparency.note.VerifierKey;
 import java.io.IOException;
@@ -63,9 +62,7 @@ public final class LogKeyFolder {
    */
   public List<VerifierKey> add(String origin, SecureRandom random) {
     if (origin.getBytes(StandardCharsets.UTF_8).length > ORIGIN_BYTES_MAX) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "key_name_malformed",
+      throw TransparencyError.KEY_NAME_MALFORMED.error(
           "the origin is longer than " + ORIGIN_BYTES_MAX + " bytes");
     }
     List<NoteKey> keys =

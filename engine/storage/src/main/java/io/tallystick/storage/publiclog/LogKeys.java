@@ -1,8 +1,8 @@
 package io.tallystick.storage.publiclog;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.persistence.file.FileAccess;
+import io.tallystick.storage.error.StorageError;
 import io.tallystick.storage.lifecycle.StartProgress;
 import io.tallystick.transparency.note.NoteKey;
 import io.tallystick.transparency.note.SignatureType;
@@ -93,6 +93,6 @@ public final class LogKeys {
   }
 
   static TallystickException refused(String what, Exception cause) {
-    return TallystickException.of(ErrorKind.INVALID, "log_key_unusable", what, cause);
+    return StorageError.LOG_KEY_UNUSABLE.error(what, cause);
   }
 }

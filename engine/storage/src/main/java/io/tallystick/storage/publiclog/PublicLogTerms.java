@@ -1,8 +1,8 @@
 package io.tallystick.storage.publiclog;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.NodeSettings.Publication;
+import io.tallystick.storage.error.StorageError;
 import io.tallystick.storage.folder.GroupIdentity;
 import io.tallystick.storage.folder.NodeFolder;
 import io.tallystick.storage.lifecycle.StartProgress;
@@ -59,8 +59,7 @@ public final class PublicLogTerms {
     try {
       return TrustPolicy.parseWitnesses(SavedText.read(file));
     } catch (IOException e) {
-      throw TallystickException.of(
-          ErrorKind.INVALID, "witnesses_unreadable", place + "it cannot be read", e);
+      throw StorageError.WITNESSES_UNREADABLE.error(place + "it cannot be read", e);
     } catch (TallystickException e) {
       throw TallystickException.of(e.kind(), e.code(), place + e.getMessage(), e);
     }

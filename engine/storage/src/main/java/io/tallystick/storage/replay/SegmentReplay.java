@@ -1,6 +1,5 @@
 package io.tallystick.storage.replay;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchHead;
 import io.tallystick.batch.BatchHeader;
@@ -9,6 +8,7 @@ import io.tallystick.batch.verify.LedgerRecordReplay;
 import io.tallystick.ledger.Ledger;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.protocol.hash.Hash;
+import io.tallystick.storage.error.StorageError;
 
 /**
  * Updates a ledger to the end of the stored batches by replaying their records, after verifying
@@ -54,9 +54,7 @@ public final class SegmentReplay {
   }
 
   private static TallystickException damaged(String what) {
-    return TallystickException.of(
-        ErrorKind.DAMAGED,
-        "segments_damaged",
+    return StorageError.SEGMENTS_DAMAGED.error(
         "the log does not contain what follows the newest usable checkpoint, and the stored"
             + " batches are damaged: "
             + what

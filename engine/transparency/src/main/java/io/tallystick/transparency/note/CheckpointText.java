@@ -1,8 +1,7 @@
 package io.tallystick.transparency.note;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.hash.Hash;
+import io.tallystick.transparency.error.TransparencyError;
 import java.util.Base64;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -44,9 +43,7 @@ public record CheckpointText(String origin, long size, Hash root, String extensi
     } catch (IllegalArgumentException malformed) {
       // Handled below: the size is above 2^63-1, or the root is not base64.
     }
-    throw TallystickException.of(
-        ErrorKind.INVALID,
-        "checkpoint_malformed",
+    throw TransparencyError.CHECKPOINT_MALFORMED.error(
         "the signed text is not a checkpoint, which contains the log's name, size and root");
   }
 

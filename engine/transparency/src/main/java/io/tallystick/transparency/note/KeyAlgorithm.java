@@ -1,7 +1,6 @@
 package io.tallystick.transparency.note;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.transparency.error.TransparencyError;
 import org.bouncycastle.crypto.CryptoException;
 import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
 import org.bouncycastle.crypto.params.Ed25519PublicKeyParameters;
@@ -54,8 +53,7 @@ enum KeyAlgorithm {
       try {
         return signer.generateSignature();
       } catch (CryptoException e) {
-        throw TallystickException.of(
-            ErrorKind.INTERNAL, "not_signed", "a checkpoint cannot be signed", e);
+        throw TransparencyError.NOT_SIGNED.error("a checkpoint cannot be signed", e);
       }
     }
 

@@ -1,7 +1,6 @@
 package io.tallystick.transparency.note;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.transparency.error.TransparencyError;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.Arrays;
@@ -27,9 +26,7 @@ public final class NoteKey {
   /** A new key. */
   public static NoteKey create(String name, SignatureType type, SecureRandom random) {
     if (!VerifierKey.isName(name)) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "key_name_malformed",
+      throw TransparencyError.KEY_NAME_MALFORMED.error(
           "\""
               + name
               + "\" is not a valid key name, such as ledger.example.com/eur; spaces and + are not"
@@ -59,9 +56,7 @@ public final class NoteKey {
     } catch (IllegalArgumentException | NoSuchElementException malformed) {
       // Handled below, without quoting the key.
     }
-    throw TallystickException.of(
-        ErrorKind.INVALID,
-        "signing_key_malformed",
+    throw TransparencyError.SIGNING_KEY_MALFORMED.error(
         "the file does not contain a signing key of a log");
   }
 

@@ -1,7 +1,7 @@
 package io.tallystick.transparency.note;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -118,7 +118,6 @@ public record SignedNote(String text, List<NoteSignature> signatures) {
   }
 
   private static TallystickException malformed(String rule) {
-    return TallystickException.of(
-        ErrorKind.INVALID, "note_malformed", "this is not a signed note, which must have " + rule);
+    return ProtocolError.NOTE_MALFORMED.error("this is not a signed note, which must have " + rule);
   }
 }

@@ -1,8 +1,8 @@
 package io.tallystick.transparency.note;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.hash.Sha256;
+import io.tallystick.transparency.error.TransparencyError;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -58,9 +58,7 @@ public record VerifierKey(String name, SignatureType type, byte[] publicKey) {
         // Reported below.
       }
     }
-    throw TallystickException.of(
-        ErrorKind.INVALID,
-        "verifier_key_malformed",
+    throw TransparencyError.VERIFIER_KEY_MALFORMED.error(
         "\""
             + text.strip().substring(0, Math.min(text.strip().length(), 60))
             + "\" is not a verifier key for Ed25519 or ML-DSA-44, such as name+12345678+AbCd…");
@@ -97,8 +95,7 @@ public record VerifierKey(String name, SignatureType type, byte[] publicKey) {
       if (isOf(signature)) {
         OptionalLong time = verify(checkpoint, signature);
         if (time.isEmpty()) {
-          throw TallystickException.of(
-              ErrorKind.UNPROCESSABLE, "signature_wrong", "the signature of " + name + " is wrong");
+          throw TransparencyError.SIGNATURE_WRONG.error("the signature of " + name + " is wrong");
         }
         first = first.isPresent() ? first : time;
       }

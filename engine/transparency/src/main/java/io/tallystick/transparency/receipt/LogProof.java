@@ -1,9 +1,9 @@
 package io.tallystick.transparency.receipt;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.hash.Hash;
 import io.tallystick.protocol.hash.InclusionProof;
+import io.tallystick.transparency.error.TransparencyError;
 import io.tallystick.transparency.note.CheckpointText;
 import io.tallystick.transparency.note.SignedNote;
 import java.nio.charset.StandardCharsets;
@@ -104,9 +104,7 @@ public record LogProof(byte[] extra, long index, List<Hash> path, SignedNote che
   }
 
   private static TallystickException malformed(String what) {
-    return TallystickException.of(
-        ErrorKind.INVALID,
-        "proof_malformed",
+    return TransparencyError.PROOF_MALFORMED.error(
         "this is not a proof from a transparency log: " + what);
   }
 }

@@ -1,7 +1,7 @@
 package io.tallystick.transparency.receipt;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.transparency.error.TransparencyError;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,9 +30,7 @@ public final class SavedText {
       bytes = in.readNBytes(BYTES_MAX + 1);
     }
     if (bytes.length > BYTES_MAX) {
-      throw TallystickException.of(
-          ErrorKind.TOO_LARGE,
-          "file_too_large",
+      throw TransparencyError.FILE_TOO_LARGE.error(
           file
               + " is larger than "
               + (BYTES_MAX >> 20)

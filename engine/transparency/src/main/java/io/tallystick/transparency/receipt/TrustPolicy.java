@@ -1,7 +1,7 @@
 package io.tallystick.transparency.receipt;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.transparency.error.TransparencyError;
 import io.tallystick.transparency.note.CheckpointText;
 import io.tallystick.transparency.note.SignedNote;
 import io.tallystick.transparency.note.VerifierKey;
@@ -66,8 +66,7 @@ public final class TrustPolicy {
   public static TrustPolicy parse(String text) {
     TrustPolicy policy = parseLines(text);
     if (policy.quorum == null) {
-      throw TallystickException.of(
-          ErrorKind.INVALID, "policy_malformed", "the policy has no line \"quorum …\"");
+      throw TransparencyError.POLICY_MALFORMED.error("the policy has no line \"quorum …\"");
     }
     return policy;
   }
@@ -76,8 +75,7 @@ public final class TrustPolicy {
   public static List<Witness> parseWitnesses(String text) {
     TrustPolicy policy = parseLines(text);
     if (policy.witnesses.isEmpty() && policy.quorum == null) {
-      throw TallystickException.of(
-          ErrorKind.INVALID, "policy_malformed", "it has no line \"witness NAME KEY URL\"");
+      throw TransparencyError.POLICY_MALFORMED.error("it has no line \"witness NAME KEY URL\"");
     }
     return List.copyOf(policy.witnesses.values());
   }
@@ -96,11 +94,8 @@ public final class TrustPolicy {
           policy.read(words, grouped);
         }
       } catch (TallystickException | IllegalArgumentException e) {
-        throw TallystickException.of(
-            ErrorKind.INVALID,
-            "policy_malformed",
-            "line " + number + " of the policy: " + e.getMessage(),
-            e);
+        throw TransparencyError.POLICY_MALFORMED.error(
+            "line " + number + " of the policy: " + e.getMessage(), e);
       }
     }
     return policy;
@@ -203,8 +198,7 @@ public final class TrustPolicy {
       }
     }
     if (log.isEmpty()) {
-      throw refused(
-          "log_not_trusted",
+      throw TransparencyError.LOG_NOT_TRUSTED.error(
           "no trusted log signed this checkpoint: the policy has no key of "
               + checkpoint.origin()
               + " that did");
@@ -216,8 +210,7 @@ public final class TrustPolicy {
     Set<String> names = new LinkedHashSet<>();
     vouching.keySet().forEach(witness -> names.add(witness.name()));
     if (!quorum.equals(NONE) && !hasQuorum(names)) {
-      throw refused(
-          "quorum_missing",
+      throw TransparencyError.QUORUM_MISSING.error(
           "too few trusted witnesses signed this checkpoint: "
               + (names.isEmpty() ? "none" : String.join(", ", names))
               + "; the policy requires "
@@ -236,9 +229,5 @@ public final class TrustPolicy {
           }
         });
     return reached.contains(quorum);
-  }
-
-  private static TallystickException refused(String code, String text) {
-    return TallystickException.of(ErrorKind.UNPROCESSABLE, code, text);
   }
 }

@@ -1,8 +1,8 @@
 package io.tallystick.persistence.index.column;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.file.ReadChannels;
 import java.nio.ByteBuffer;
 
@@ -108,6 +108,6 @@ final class ColumnFile {
   }
 
   private static TallystickException damaged() {
-    return TallystickException.of(ErrorKind.DAMAGED, "column_damaged", "A column is damaged");
+    return PersistenceError.COLUMN_DAMAGED.error("A column is damaged");
   }
 }

@@ -2,9 +2,9 @@ package io.tallystick.persistence.index.column;
 
 import io.tallystick.base.Checks;
 import io.tallystick.base.DaemonThreads;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LittleEndian;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.file.Pacer;
 import java.util.HashSet;
@@ -100,7 +100,7 @@ final class ColumnMaker implements AutoCloseable {
     } catch (TallystickException e) {
       failed(e);
     } catch (RuntimeException e) {
-      failed(TallystickException.of(ErrorKind.INTERNAL, "columns_failed", "" + e, e));
+      failed(PersistenceError.COLUMNS_FAILED.error("" + e, e));
     }
   }
 
@@ -212,11 +212,9 @@ final class ColumnMaker implements AutoCloseable {
           .get();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, "write_interrupted", "Interrupted while removing columns", e);
+      throw PersistenceError.WRITE_INTERRUPTED.error("Interrupted while removing columns", e);
     } catch (ExecutionException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, "write_failed", "Columns not removed: " + e.getCause(), e);
+      throw PersistenceError.WRITE_FAILED.error("Columns not removed: " + e.getCause(), e);
     }
   }
 

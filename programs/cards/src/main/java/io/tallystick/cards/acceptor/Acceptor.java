@@ -27,6 +27,7 @@ import io.tallystick.cards.route.CardNumberStore;
 import io.tallystick.cards.route.OwedLimits;
 import io.tallystick.cards.token.CardKeys;
 import io.tallystick.iso8583.FrameDecoder;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ledger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -161,11 +162,11 @@ public final class Acceptor implements AutoCloseable {
     listener = bound.channel();
     if (!bound.isSuccess()) {
       close();
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "port_in_use",
-          "cannot listen on port %d (%s): choose another with --port"
-              .formatted(settings.address().getPort(), bound.cause().getMessage()));
+      throw ProgramError.PORT_IN_USE
+          .as(ErrorKind.INVALID)
+          .error(
+              "cannot listen on port %d (%s): choose another with --port"
+                  .formatted(settings.address().getPort(), bound.cause().getMessage()));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.tallystick.cards.acceptor;
 
 import io.tallystick.cards.card.AcquirerTag;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.program.ledger.HoldRoom;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.projection.Projection;
@@ -98,7 +99,7 @@ public final class AcquirerShares {
     if (!hasReportedUnknownLimit) {
       hasReportedUnknownLimit = true;
       alarms.alarm(
-          "holds_limit_unknown",
+          CardError.HOLDS_LIMIT_UNKNOWN.code(),
           "the server does not report its limit on holds, so one acquirer can use them all: start"
               + " the acceptor with --holds-max N");
     }
@@ -184,14 +185,14 @@ public final class AcquirerShares {
     if (100 * own >= ALARM_PERCENT * share && !acquirer.isWarned) {
       acquirer.isWarned = true;
       alarms.alarm(
-          "holds_share_near",
+          CardError.HOLDS_SHARE_NEAR.code(),
           "%s has %d open holds, and its share is %d: ask it to present or reverse them, or raise ledger.pendings-max"
               .formatted(member, own, share));
     }
     if (own >= share && !acquirer.isStopped) {
       acquirer.isStopped = true;
       alarms.alarm(
-          "holds_share_reached",
+          CardError.HOLDS_SHARE_REACHED.code(),
           "%s has reached its share of %d holds: its requests get 91, and its advices hold nothing"
               .formatted(member, share));
     }

@@ -1,8 +1,9 @@
 package io.tallystick.cards.acceptor;
 
+import io.tallystick.base.CommonError;
 import io.tallystick.base.DaemonThreads;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.client.Retries.Pause;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -76,8 +77,7 @@ final class Batcher<C, R> implements AutoCloseable {
 
   /** The failure of a call that has had no effect, because the acceptor has stopped. */
   static TallystickException stopped() {
-    return TallystickException.of(
-        ErrorKind.UNAVAILABLE, "acceptor_stopped", "the acceptor has stopped using the ledger");
+    return CardError.ACCEPTOR_STOPPED.error("the acceptor has stopped using the ledger");
   }
 
   synchronized CompletableFuture<R> add(C call) {
@@ -176,10 +176,8 @@ final class Batcher<C, R> implements AutoCloseable {
     thread.interrupt();
     // Outside the lock, since dependent stages run here.
     TallystickException unknown =
-        TallystickException.of(
-            ErrorKind.OUTCOME_UNKNOWN,
-            "outcome_unknown",
-            "the acceptor has stopped before the ledger responded");
+        CommonError.OUTCOME_UNKNOWN.error("the acceptor has stopped before the ledger responded");
+
     unanswered.forEach(result -> result.completeExceptionally(unknown));
     TallystickException stopped = stopped();
     unsent.forEach(result -> result.completeExceptionally(stopped));

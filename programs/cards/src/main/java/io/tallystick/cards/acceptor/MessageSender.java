@@ -1,12 +1,11 @@
 package io.tallystick.cards.acceptor;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.cards.card.Authorisation;
 import io.tallystick.cards.card.CardHistories;
 import io.tallystick.cards.card.CardHistory;
 import io.tallystick.cards.card.CardRequest;
 import io.tallystick.cards.card.MessageRows;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Ledger;
@@ -83,9 +82,7 @@ final class MessageSender {
 
   <T> CompletableFuture<T> read(Function<Ledger, T> query) {
     if (++reads > READS_MAX) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "hold_busy",
+      throw CardError.HOLD_BUSY.error(
           "a hold was read " + READS_MAX + " times for one message, and kept changing");
     }
     return calls.read(query);

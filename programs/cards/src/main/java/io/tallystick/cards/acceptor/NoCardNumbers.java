@@ -1,7 +1,7 @@
 package io.tallystick.cards.acceptor;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.route.CardNumberStore;
 import io.tallystick.protocol.Id;
 import java.time.Instant;
@@ -31,9 +31,7 @@ final class NoCardNumbers implements CardNumberStore {
   public void erase(Instant storedBefore, Set<String> except) {}
 
   private static TallystickException missing() {
-    return TallystickException.of(
-        ErrorKind.UNAVAILABLE,
-        "card_numbers_missing",
+    return CardError.CARD_NUMBERS_MISSING.error(
         "routed ranges require a folder that all acceptors share: start each with --card-numbers DIR");
   }
 }

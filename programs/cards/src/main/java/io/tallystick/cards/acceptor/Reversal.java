@@ -6,6 +6,7 @@ import io.tallystick.cards.card.Authorisation;
 import io.tallystick.cards.card.CardHistory;
 import io.tallystick.cards.card.CardRequest;
 import io.tallystick.cards.card.MessageRows;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.event.cardholder.MessageAnswered;
 import io.tallystick.cards.event.cardholder.MessageKey;
 import io.tallystick.cards.event.cardholder.ResponseCode;
@@ -153,7 +154,7 @@ final class Reversal {
     }
     if (!request.currency().equals(found.accounts().currency())) {
       alarms.alarm(
-          "reversal_amount_differs",
+          CardError.REVERSAL_AMOUNT_DIFFERS.code(),
           "a reversal from %s (STAN %s) is not in %s, the currency of authorisation %d. Nothing was released"
               .formatted(
                   request.acquirer(),
@@ -184,7 +185,7 @@ final class Reversal {
   private CompletableFuture<ResponseCode> refuse(Authorisation found, Id original, long stated) {
     String currency = found.accounts().currency();
     alarms.alarm(
-        "reversal_amount_differs",
+        CardError.REVERSAL_AMOUNT_DIFFERS.code(),
         ("a reversal from %s (STAN %s) has DE4 %s %s and no DE95, but authorisation %d is for %s."
                 + " Nothing was released: the acquirer must send the full amount, or the new total"
                 + " in DE95. To free the hold, run cards authorisation release")

@@ -2,6 +2,7 @@ package io.tallystick.cards.acceptor;
 
 import io.tallystick.cards.card.CardRequest;
 import io.tallystick.cards.card.MessageRows;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.event.cardholder.LockOutLifted;
 import io.tallystick.cards.event.cardholder.WrongExpirySent;
 import io.tallystick.cards.ledger.Code;
@@ -158,7 +159,7 @@ public final class WrongExpiries {
     }
     if (!isStopped(guesser)) {
       alarms.alarm(
-          "expiry_guessed",
+          CardError.EXPIRY_GUESSED.code(),
           "%s has sent %d wrong expiry dates for card %s: its requests for the card get 59 until %s"
               .formatted(
                   guesser.acquirer(),

@@ -1,7 +1,7 @@
 package io.tallystick.cards.audit;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.event.clearing.CreditResolved;
 import io.tallystick.cards.ledger.Answers;
 import io.tallystick.cards.ledger.Code;
@@ -82,9 +82,7 @@ public final class Audit {
       if (ledger.find(CreditResolved.id(id)).isPresent()) {
         return PaymentOutcome.DONE_BEFORE;
       }
-      throw TallystickException.of(
-          ErrorKind.NOT_FOUND,
-          "credit_not_found",
+      throw CardError.CREDIT_NOT_FOUND.error(
           id.toReference() + " is no unbacked credit: ./tallystick cards posting check lists them");
     }
     ResolutionRows rows = new ResolutionRows(credit.get(), isHold(credit.get()), keeps);

@@ -1,5 +1,6 @@
 package io.tallystick.cards.bank;
 
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.payment.CardPayments;
 import io.tallystick.cards.payment.CardPayments.Payment;
@@ -7,6 +8,7 @@ import io.tallystick.cards.payment.DuePayOuts;
 import io.tallystick.cards.payment.PayOutGate;
 import io.tallystick.cards.table.Catalogue;
 import io.tallystick.cards.table.TableName;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.orderbook.OrderBook;
@@ -16,11 +18,11 @@ import io.tallystick.nostro.payout.PayOutRunner;
 import io.tallystick.nostro.payout.PayOutSchedule;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.cli.Failures;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.PayOutTerms;
 import io.tallystick.program.forgotten.Due;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
-import io.tallystick.program.treasury.Treasury;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,7 +40,8 @@ import java.util.Set;
  */
 public final class AutomaticPayOuts implements PayOutSchedule {
   /** Codes of a pay-out whose amount the member's account or the nostro account lacks. */
-  private static final Set<String> LACKS_MONEY = Set.of(Treasury.FUNDS_MISSING, "nostro_short");
+  private static final Set<ErrorCode> LACKS_MONEY =
+      Set.of(ProgramError.FUNDS_MISSING, BankError.NOSTRO_SHORT);
 
   /** A pay-out that the gate refuses for so long is withheld again, well before it is given up. */
   private static final Duration AT_GATE_MAX = Duration.ofDays(4);
@@ -186,8 +189,7 @@ public final class AutomaticPayOuts implements PayOutSchedule {
   public void refused(PayOut payOut, TallystickException reason) {
     Payment payment = Payment.of(payOut);
     boolean isOld = ledger.newestNs() - payOuts.fixedNs(payment) > AT_GATE_MAX.toNanos();
-    boolean isStuck =
-        LACKS_MONEY.contains(reason.code()) || (PayOutGate.CODES.contains(reason.code()) && isOld);
+    boolean isStuck = reason.isAnyOf(LACKS_MONEY) || (reason.isAnyOf(PayOutGate.CODES) && isOld);
     if (isStuck && !isCollateral(payment) && !plan.notApproved().contains(payOut)) {
       withholdAgain(payment);
     }

@@ -1,6 +1,6 @@
 package io.tallystick.cards.card;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.event.cardholder.CardFunded;
 import io.tallystick.cards.file.CardNumbers;
@@ -84,7 +84,7 @@ public record CardEntry(
   }
 
   /** The refusal of its file. */
-  public TallystickException refused(String code, String rule) {
-    return TallystickException.of(ErrorKind.INVALID, code, "line " + line + ": " + rule);
+  public TallystickException refused(ErrorCode code, String rule) {
+    return code.error("line " + line + ": " + rule);
   }
 }

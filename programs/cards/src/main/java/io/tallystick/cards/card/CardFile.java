@@ -1,11 +1,12 @@
 package io.tallystick.cards.card;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.file.CardSeal;
 import io.tallystick.cards.file.CardTokenForm;
 import io.tallystick.cards.file.SealedCard;
 import io.tallystick.iso8583.Luhn;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.tables.Column;
 import io.tallystick.tables.ReadOptions;
 import io.tallystick.tables.Row;
@@ -76,10 +77,8 @@ public final class CardFile {
 
   private static void check(TableSummary found, Consumer<String> notices) {
     if (found.rows() == 0 || found.rows() > ROWS_MAX) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          found.rows() == 0 ? "table_empty" : "rows_too_many",
-          "it has " + found.rows() + " rows; a file of cards has 1 to " + ROWS_MAX);
+      throw (found.rows() == 0 ? ProgramError.TABLE_EMPTY : CardError.ROWS_TOO_MANY)
+          .error("it has " + found.rows() + " rows; a file of cards has 1 to " + ROWS_MAX);
     }
     BiConsumer<String, List<String>> notice =
         (what, names) -> {
@@ -173,9 +172,7 @@ public final class CardFile {
   }
 
   private static TallystickException malformed(Row row, String column, String rule) {
-    return TallystickException.of(
-        ErrorKind.INVALID,
-        "table_value_malformed",
+    return CardError.TABLE_VALUE_MALFORMED.error(
         "line " + row.line() + ", " + column + ": " + rule);
   }
 }

@@ -1,8 +1,11 @@
 package io.tallystick.cards.card;
 
+import io.tallystick.base.ErrorKind;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.event.cardholder.CardStatus;
 import io.tallystick.cards.table.Member;
 import io.tallystick.cards.table.Tables;
+import io.tallystick.program.error.ProgramError;
 import java.time.YearMonth;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -31,30 +34,32 @@ public final class CardOpening {
       CardAccounts before = existing == null ? accounts.get(entry.token()) : existing.accounts();
       if (before != null && !before.currency().equals(entry.currency())) {
         throw entry.refused(
-            "card_currency_differs", "a card has one currency; this one has " + before.currency());
+            CardError.CARD_CURRENCY_DIFFERS,
+            "a card has one currency; this one has " + before.currency());
       }
       if (before == null && tables.bins().isRouted(entry.card().first())) {
         throw entry.refused(
-            "card_routed", "the card is in a routed range, so its issuer keeps it: remove the row");
+            CardError.CARD_ROUTED,
+            "the card is in a routed range, so its issuer keeps it: remove the row");
       }
       if (before == null && entry.isToken()) {
         throw entry.refused(
-            "card_not_found", "no card has this token; a new card needs its number");
+            CardError.CARD_NOT_FOUND, "no card has this token; a new card needs its number");
       }
       if (before == null && entry.expiry() == null) {
-        throw entry.refused("card_expiry_missing", "a new card needs its expiry, as YYMM");
+        throw entry.refused(CardError.CARD_EXPIRY_MISSING, "a new card needs its expiry, as YYMM");
       }
       if (entry.expiry() != null
           && !expiries
               .computeIfAbsent(entry.token(), any -> entry.expiry())
               .equals(entry.expiry())) {
         throw entry.refused(
-            "card_expiry_differs", "an earlier line has another expiry for this card");
+            CardError.CARD_EXPIRY_DIFFERS, "an earlier line has another expiry for this card");
       }
       Long other = referenceLines.put(entry.token() + '/' + entry.reference(), entry.line());
       if (other != null && entry.amount() != 0) {
         throw entry.refused(
-            "reference_used",
+            ProgramError.REFERENCE_USED.as(ErrorKind.INVALID),
             "line " + other + " has the same card and reference: use another reference");
       }
       // Of two lines that disagree, the safer one applies.
@@ -72,10 +77,12 @@ public final class CardOpening {
             .find(entry.card().first())
             .map(range -> tables.members().get(range.member()))
             .orElseThrow(
-                () -> entry.refused("card_unknown", "the table bins has no range for this card"));
+                () ->
+                    entry.refused(
+                        CardError.CARD_UNKNOWN, "the table bins has no range for this card"));
     if (!issuer.currencies().contains(entry.currency())) {
       throw entry.refused(
-          "currency_not_cleared",
+          CardError.CURRENCY_NOT_CLEARED,
           "the issuer " + issuer.code() + " does not clear " + entry.currency());
     }
     return issuer.code();

@@ -2,6 +2,7 @@ package io.tallystick.cards.card;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.event.cardholder.CardChanged;
 import io.tallystick.cards.event.cardholder.CardStatus;
 import io.tallystick.cards.ledger.Answers;
@@ -45,10 +46,9 @@ public final class CardStates {
     return find(token)
         .orElseThrow(
             () ->
-                TallystickException.of(
-                    ErrorKind.NOT_FOUND,
-                    "card_not_found",
-                    "no card has this token: cards card import lists the tokens of a file"));
+                CardError.CARD_NOT_FOUND
+                    .as(ErrorKind.NOT_FOUND)
+                    .error("no card has this token: cards card import lists the tokens of a file"));
   }
 
   /** The current states of those cards that exist, by token. */

@@ -1,7 +1,7 @@
 package io.tallystick.cards.card;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.file.WireNames;
 import io.tallystick.cards.ledger.Answers;
 import io.tallystick.client.ChainResult;
@@ -38,8 +38,7 @@ public final class HoldRelease {
       if (RequestingLedger.approval(ledger, rows.id()).isPresent()) {
         return new Released(found, PaymentOutcome.DONE_BEFORE);
       }
-      throw refused(
-          "hold_ended",
+      throw CardError.HOLD_ENDED.error(
           "authorisation %d holds nothing: it is %s"
               .formatted(
                   networkId, found.isDeclined() ? "declined" : WireNames.of(found.status())));
@@ -54,7 +53,8 @@ public final class HoldRelease {
           found, decisive.isCreated() ? PaymentOutcome.DONE : PaymentOutcome.DONE_BEFORE);
     }
     if (MessageRows.isOvertaken(decisive)) {
-      throw refused("hold_changed", "the hold has just changed or ended: run this command again");
+      throw CardError.HOLD_CHANGED.error(
+          "the hold has just changed or ended: run this command again");
     }
     throw Answers.refused(results);
   }
@@ -70,9 +70,7 @@ public final class HoldRelease {
   private Authorisation find(long networkId, Optional<String> token) {
     List<Authorisation> all = candidates(networkId, token);
     if (all.isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.NOT_FOUND,
-          "authorisation_not_found",
+      throw CardError.AUTHORISATION_NOT_FOUND.error(
           "no hold%s has the network id %d: cards card show TOKEN lists a card's holds"
               .formatted(token.isPresent() ? " of this card" : "", networkId));
     }
@@ -82,13 +80,8 @@ public final class HoldRelease {
 
   public static void refuseAmbiguous(long networkId, int cards) {
     if (cards > 1) {
-      throw refused(
-          "network_id_ambiguous",
+      throw CardError.NETWORK_ID_AMBIGUOUS.error(
           cards + " cards have the network id " + networkId + ": choose one with --card");
     }
-  }
-
-  private static TallystickException refused(String code, String text) {
-    return TallystickException.of(ErrorKind.UNPROCESSABLE, code, text);
   }
 }

@@ -12,6 +12,7 @@ import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.table.HoldTerms;
 import io.tallystick.client.RowResult;
 import io.tallystick.client.UserData;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
@@ -340,9 +341,7 @@ public final class MessageRows {
           refusal.result(),
           "the ledger takes no further hold: see ledger.pendings-max");
     }
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        "transfer_refused",
+    return ProgramError.TRANSFER_REFUSED.error(
         "the ledger refused a transfer: " + refusal.result());
   }
 }

@@ -1,7 +1,6 @@
 package io.tallystick.cards.clearing;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.ClearingError;
 import io.tallystick.cards.event.clearing.FileReferred;
 import io.tallystick.cards.event.clearing.SaleReferred;
 import io.tallystick.cards.event.clearing.SalesAdmitted;
@@ -131,9 +130,7 @@ public final class Admissions {
     return new Treasury.Booking(
         attempt -> new SalesAdmitted(file, who).posting(attempt, ids),
         () ->
-            TallystickException.of(
-                ErrorKind.CONFLICT,
-                "request_waiting",
+            ClearingError.REQUEST_WAITING.error(
                 "another request for " + file.name() + " waits: approve or decline that one first"),
         Answers::refused);
   }

@@ -6,6 +6,7 @@ import io.tallystick.cards.clearing.BookingState.Clearable;
 import io.tallystick.cards.clearing.BookingState.Cleared;
 import io.tallystick.cards.clearing.BookingState.Open;
 import io.tallystick.cards.clearing.BookingState.Rejected;
+import io.tallystick.cards.error.ClearingError;
 import io.tallystick.cards.event.cardholder.RecordMatched;
 import io.tallystick.cards.event.clearing.RecordRejected;
 import io.tallystick.cards.file.Field;
@@ -115,7 +116,7 @@ final class Booking implements Judged {
         record().reversal()
             ? "original already reversed"
             : "another record was cleared under this ARN";
-    return Rejection.of(record(), Field.ARN, "arn_duplicate", why);
+    return Rejection.of(record(), Field.ARN, ClearingError.ARN_DUPLICATE, why);
   }
 
   /** See {@link ChainOutcome#byAccount}. */

@@ -2,6 +2,7 @@ package io.tallystick.cards.clearing;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.ClearingError;
 import io.tallystick.cards.event.clearing.SchemeFeeCharged;
 import io.tallystick.cards.fee.SchemeFees.SchemeFee;
 import io.tallystick.cards.file.MemberName;
@@ -99,17 +100,17 @@ final class FeeSender {
         .findFirst()
         .ifPresent(
             currency -> {
-              throw TallystickException.of(
-                  ErrorKind.UNPROCESSABLE,
-                  "network_currency_missing",
-                  "file "
-                      + file.name()
-                      + " owes scheme fees in "
-                      + currency
-                      + ", which NETWORK does not clear: add "
-                      + currency
-                      + " to the currencies of NETWORK in the table of members, load it, and clear"
-                      + " the file again");
+              throw ClearingError.NETWORK_CURRENCY_MISSING
+                  .as(ErrorKind.UNPROCESSABLE)
+                  .error(
+                      "file "
+                          + file.name()
+                          + " owes scheme fees in "
+                          + currency
+                          + ", which NETWORK does not clear: add "
+                          + currency
+                          + " to the currencies of NETWORK in the table of members, load it, and clear"
+                          + " the file again");
             });
   }
 }

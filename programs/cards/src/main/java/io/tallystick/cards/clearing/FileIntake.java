@@ -2,6 +2,7 @@ package io.tallystick.cards.clearing;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.ClearingError;
 import io.tallystick.cards.event.clearing.FileAbandoned;
 import io.tallystick.cards.event.clearing.FileAccepted;
 import io.tallystick.cards.file.FileHeader;
@@ -12,6 +13,7 @@ import io.tallystick.cards.presentment.TakenFile;
 import io.tallystick.cards.table.Catalogue;
 import io.tallystick.cards.table.Member;
 import io.tallystick.client.RowResult;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.NumberedTransfers;
 import io.tallystick.program.ledger.Posting;
@@ -50,9 +52,7 @@ public final class FileIntake {
     Posting posting = new FileAccepted(summary).posting(ids);
     RowResult result = ledger.submit(List.of(posting)).join().get(0);
     if (result.isTakenOtherwise()) {
-      throw TallystickException.of(
-          ErrorKind.CONFLICT,
-          "file_already_accepted",
+      throw ClearingError.FILE_ALREADY_ACCEPTED.error(
           "file "
               + header.sequence()
               + " of "
@@ -110,9 +110,7 @@ public final class FileIntake {
     Optional<Settled> earlier = find(member, before);
     if (earlier.isEmpty()) {
       NumberedTransfers taken = new NumberedTransfers(ledger, number -> ids.file(member, number));
-      throw TallystickException.of(
-          ErrorKind.CONFLICT,
-          "file_sequence_gap",
+      throw ClearingError.FILE_SEQUENCE_GAP.error(
           "file "
               + header.sequence()
               + " of "
@@ -122,9 +120,7 @@ public final class FileIntake {
     }
     if (isUnfinished(earlier.get(), member, before)) {
       // Not a refusal: the file must wait, since it may reverse records of the other one.
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "file_unfinished",
+      throw ClearingError.FILE_UNFINISHED.error(
           String.format(
               "file %1$s/%2$d waits, since %1$s/%3$d is not cleared to its end: wait while that"
                   + " runs, or submit %1$s/%3$d again; if it is lost, run cards file abandon"
@@ -149,14 +145,14 @@ public final class FileIntake {
         find(member, sequence)
             .orElseThrow(
                 () ->
-                    TallystickException.of(
-                        ErrorKind.NOT_FOUND,
-                        "file_not_found",
-                        "no file "
-                            + member
-                            + '/'
-                            + sequence
-                            + " was accepted: see cards file list"));
+                    ProgramError.FILE_NOT_FOUND
+                        .as(ErrorKind.NOT_FOUND)
+                        .error(
+                            "no file "
+                                + member
+                                + '/'
+                                + sequence
+                                + " was accepted: see cards file list"));
     if (!isUnfinished(taken, member, sequence)) {
       return false;
     }
@@ -174,13 +170,11 @@ public final class FileIntake {
         member(name)
             .orElseThrow(
                 () ->
-                    TallystickException.of(
-                        ErrorKind.CONFLICT,
-                        "member_unknown",
-                        name + " is not a member: see members.csv"));
+                    ProgramError.MEMBER_UNKNOWN
+                        .as(ErrorKind.CONFLICT)
+                        .error(name + " is not a member: see members.csv"));
     if (member.left() && !hasDisputes) {
-      throw TallystickException.of(
-          ErrorKind.CONFLICT, "member_left", name + " has left the scheme: see members.csv");
+      throw ClearingError.MEMBER_LEFT.error(name + " has left the scheme: see members.csv");
     }
   }
 

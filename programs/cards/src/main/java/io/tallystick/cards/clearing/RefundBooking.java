@@ -5,6 +5,7 @@ import io.tallystick.cards.card.RecordRows;
 import io.tallystick.cards.clearing.BookingState.Principal;
 import io.tallystick.cards.dispute.CaseState;
 import io.tallystick.cards.dispute.Sales;
+import io.tallystick.cards.error.ClearingError;
 import io.tallystick.cards.event.clearing.DisputeStep;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.Judged;
@@ -129,7 +130,10 @@ final class RefundBooking {
       } else if (slot.isDisputed()) {
         one.reject(
             Rejection.of(
-                one.record(), Field.ARN, "disputed", "a disputed sale cannot be reversed"));
+                one.record(),
+                Field.ARN,
+                ClearingError.DISPUTED,
+                "a disputed sale cannot be reversed"));
       }
     }
   }

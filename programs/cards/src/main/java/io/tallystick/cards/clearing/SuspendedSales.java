@@ -1,6 +1,7 @@
 package io.tallystick.cards.clearing;
 
 import io.tallystick.base.Lazy;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.event.clearing.FileReferred;
 import io.tallystick.cards.event.clearing.SaleExempted;
 import io.tallystick.cards.event.clearing.SaleReferred;
@@ -142,7 +143,7 @@ final class SuspendedSales {
             rules.suspendedParty(sale.transfers).orElseThrow(),
             reason);
     String why = referred.cause() + "; if the network admits the sale, send it again in a new file";
-    Rejection rejection = Rejection.of(record, Field.CARD, "member_suspended", why);
+    Rejection rejection = Rejection.of(record, Field.CARD, CardError.MEMBER_SUSPENDED, why);
     Posting referral =
         referred.posting(referralId(file.takenNs(), sale)).with(file.userData(sale.line()));
     sale.moveTo(sale.clearable().referred(rejection, referral));

@@ -5,6 +5,7 @@ import io.tallystick.cards.acceptor.CardDirectory;
 import io.tallystick.cards.acceptor.ResponseCounts;
 import io.tallystick.cards.acceptor.SampleLoad;
 import io.tallystick.cards.acceptor.routing.IssuerFailure;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.event.cardholder.ResponseCode;
 import io.tallystick.cards.file.WireNames;
 import io.tallystick.cards.route.CardNumberFolder;
@@ -103,7 +104,7 @@ final class AcceptorCommand extends LedgerCommand {
     directory.refresh();
     Acceptor acceptor = new Acceptor(ledger, directory, keys, settings, context.clock(), events);
     addRoutingMetrics(health, acceptor);
-    health.require("card_numbers_unavailable", acceptor::isFolderAvailable);
+    health.require(CardError.CARD_NUMBERS_UNAVAILABLE, acceptor::isFolderAvailable);
     Runtime.getRuntime().addShutdownHook(new Thread(acceptor::close, "card-acceptor-stop"));
     try (ServerTasks tasks = new ServerTasks(3, log::failure)) {
       tasks.every(FAILURES_EVERY, () -> logFailures(counts, log));

@@ -1,8 +1,7 @@
 package io.tallystick.cards.cli;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.cards.acceptor.AcceptorKey;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.table.Catalogue;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.cli.LedgerCommand;
@@ -47,9 +46,7 @@ final class AcceptorKeyCommand extends LedgerCommand {
       result = connection.addLimitedKey(publicKey, registered);
     }
     if (!result.isSettled()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "key_refused",
+      throw CardError.KEY_REFUSED.error(
           "the ledger refused the key in %s: %s. It takes signed requests, and a key that was never registered otherwise: create one with ./tallystick key create"
               .formatted(file, result.result()));
     }

@@ -1,10 +1,9 @@
 package io.tallystick.cards.cli;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.cards.card.AuthorisationEvent;
 import io.tallystick.cards.card.CardHistories;
 import io.tallystick.cards.card.References;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.event.cardholder.MessageAnswered;
 import io.tallystick.cards.route.RoutedTrace;
 import io.tallystick.program.cli.LedgerCommand;
@@ -40,8 +39,7 @@ final class AuthorisationCommand extends LedgerCommand {
                 routed.events().stream())
             .toList();
     if (events.isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.NOT_FOUND, "authorisation_not_found", "no approval has this network id");
+      throw CardError.AUTHORISATION_NOT_FOUND.error("no approval has this network id");
     }
     List<String> tokens =
         Stream.concat(

@@ -1,8 +1,7 @@
 package io.tallystick.cards.cli;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.cards.demo.DemoRun;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.mailbox.KeyPlace;
 import io.tallystick.cards.token.CardKeys;
@@ -40,9 +39,7 @@ final class CardKeyOptions {
   /** The keys, which are created only for a ledger without tokens. */
   CardKeys keys(ProgramContext context, Ledger ledger) throws IOException {
     if (!mayReplace && !place(context).exists() && hasTokens(ledger)) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "card_keys_missing",
+      throw CardError.CARD_KEYS_MISSING.error(
           file
               + " is missing, but the ledger has cleared files or cards, and a new key would give"
               + " every card another token. Restore the file from its backup, or name it with"
@@ -78,9 +75,7 @@ final class CardKeyOptions {
   private KeyPlace place(ProgramContext context) {
     String password = context.environment().get(PASSWORD);
     if (password == null || password.isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "card_password_missing",
+      throw CardError.CARD_PASSWORD_MISSING.error(
           "set " + PASSWORD + " to the password of " + file + ", or to a new one");
     }
     return new KeyPlace(file, password.toCharArray());

@@ -4,13 +4,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.bank.AutomaticPayOuts;
 import io.tallystick.cards.bank.AutomaticPayOuts.Withheld;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.mailbox.Statements.Written;
 import io.tallystick.cards.mailbox.WindowReports;
 import io.tallystick.nostro.cli.BankLog;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.program.cli.MemberAmount;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.cli.ServerLog;
+import io.tallystick.program.error.ProgramError;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -52,7 +55,7 @@ final class DayLog implements WindowReports.Results, AutomaticPayOuts.Results {
     log.log(
         text(rest) + " is withheld: " + part.reason(),
         event(rest)
-            .put("alarm", "pay_out_withheld")
+            .put("alarm", CardError.PAY_OUT_WITHHELD.code())
             .put("withheld", true)
             .put("owes", Long.toString(part.owes()))
             .put("reason", part.reason()));
@@ -62,14 +65,18 @@ final class DayLog implements WindowReports.Results, AutomaticPayOuts.Results {
   public void refused(PayOut payment, TallystickException reason) {
     log.log(
         text(payment) + " is not made: " + reason.getMessage(),
-        event(payment).put("refused", reason.code()).put("alarm", "pay_out_refused"));
+        event(payment)
+            .put("refused", reason.code())
+            .put("alarm", BankError.PAY_OUT_REFUSED.code()));
   }
 
   @Override
   public void notWritten(PayOut payOut, String cause) {
     log.log(
         text(payOut) + " waits for its file, which cannot be written: " + cause,
-        event(payOut).put("refused", "booked_unfinished").put("alarm", "pay_out_refused"));
+        event(payOut)
+            .put("refused", ProgramError.BOOKED_UNFINISHED.code())
+            .put("alarm", BankError.PAY_OUT_REFUSED.code()));
   }
 
   @Override

@@ -1,8 +1,6 @@
 package io.tallystick.cards.cli;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.cards.dispute.Arbitrations;
 import io.tallystick.cards.dispute.CaseState;
 import io.tallystick.cards.dispute.DisputeReads;
@@ -17,6 +15,7 @@ import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Listing;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.cli.RequestOptions;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ledger;
 import java.time.LocalDate;
 import java.util.List;
@@ -74,8 +73,7 @@ final class DisputeCommands {
       String code = member.toUpperCase(Locale.ROOT);
       if (new Catalogue(ledger)
           .membersAsOf(Long.MAX_VALUE).stream().noneMatch(one -> one.code().equals(code))) {
-        throw TallystickException.of(
-            ErrorKind.NOT_FOUND, "member_unknown", code + " is not a member: see members.csv");
+        throw ProgramError.MEMBER_UNKNOWN.error(code + " is not a member: see members.csv");
       }
       return state -> state.step().issuer().equals(code) || state.step().acquirer().equals(code);
     }

@@ -1,9 +1,9 @@
 package io.tallystick.cards.cli;
 
 import io.tallystick.cards.clearing.Admissions;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.event.clearing.FileReferred;
 import io.tallystick.cards.event.clearing.SalesAdmitted;
-import io.tallystick.cards.ledger.Answers;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ProgramJson;
 import io.tallystick.program.cli.RequestOptions;
@@ -38,8 +38,7 @@ final class FileAdmitCommand extends LedgerCommand {
             .findFirst()
             .orElseThrow(
                 () ->
-                    Answers.refused(
-                        "nothing_to_admit",
+                    CardError.NOTHING_TO_ADMIT.error(
                         "no finished file " + file + " has sales to admit: see cards file list"));
     PaymentOutcome outcome = admissions.request(referred, who());
     printJson(new Answer(file, referred.count(), ProgramJson.code(outcome)));

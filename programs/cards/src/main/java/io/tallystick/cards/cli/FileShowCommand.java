@@ -1,7 +1,6 @@
 package io.tallystick.cards.cli;
 
 import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.cards.event.clearing.FileAccepted;
 import io.tallystick.cards.file.Kind;
 import io.tallystick.cards.ledger.Code;
@@ -9,6 +8,7 @@ import io.tallystick.cards.ledger.Ids;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Listing;
 import io.tallystick.program.cli.Money;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
@@ -60,10 +60,9 @@ final class FileShowCommand extends LedgerCommand {
             .find(id)
             .orElseThrow(
                 () ->
-                    TallystickException.of(
-                        ErrorKind.NOT_FOUND,
-                        "file_not_found",
-                        "no file " + file + " was accepted: see cards file list"));
+                    ProgramError.FILE_NOT_FOUND
+                        .as(ErrorKind.NOT_FOUND)
+                        .error("no file " + file + " was accepted: see cards file list"));
     List<Sum> sums = new ArrayList<>();
     for (int code : CODES) {
       Map<String, LongSummaryStatistics> byCurrency = new TreeMap<>();

@@ -1,7 +1,5 @@
 package io.tallystick.cards.cli;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.base.WholeFile;
 import io.tallystick.cards.card.References;
 import io.tallystick.cards.event.cardholder.ResponseCode;
@@ -22,6 +20,7 @@ import io.tallystick.program.currency.MinorUnits;
 import io.tallystick.traffic.card.AcquirerLink;
 import io.tallystick.traffic.card.SamplePurchase;
 import io.tallystick.traffic.card.TestCard;
+import io.tallystick.traffic.error.TrafficError;
 import io.tallystick.traffic.link.Connector;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -221,9 +220,7 @@ final class SampleCommands {
             .send(purchase)
             .join();
       } catch (CompletionException e) {
-        throw TallystickException.of(
-            ErrorKind.UNAVAILABLE,
-            "link_failed",
+        throw TrafficError.LINK_FAILED.error(
             "the purchase may be held (%s): read the acceptor's log"
                 .formatted(e.getCause().getMessage()));
       }

@@ -6,6 +6,7 @@ import io.tallystick.cards.bank.AutomaticPayOuts;
 import io.tallystick.cards.bank.CardBank;
 import io.tallystick.cards.clearing.FileClearing;
 import io.tallystick.cards.console.CardsPages;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.event.settlement.StateChange;
 import io.tallystick.cards.mailbox.ClearedFile;
 import io.tallystick.cards.mailbox.Exchange;
@@ -228,7 +229,11 @@ final class ServeCommand extends LedgerCommand {
 
   private void warnOfForeignMoney(Ledger ledger) {
     for (String warning : ForeignView.warnings(ledger, Program.CARDS)) {
-      log.log(warning, log.event("foreign").put("alarm", "foreign_money").put("message", warning));
+      log.log(
+          warning,
+          log.event("foreign")
+              .put("alarm", CardError.FOREIGN_MONEY.code())
+              .put("message", warning));
     }
   }
 
@@ -260,7 +265,7 @@ final class ServeCommand extends LedgerCommand {
         "alarm: window %d is held in %s: %s"
             .formatted(held.window(), held.currency(), held.reason()),
         log.event("alarm")
-            .put("code", "window_held")
+            .put("code", CardError.WINDOW_HELD.code())
             .put("window", held.window())
             .put("currency", held.currency())
             .put("reason", held.reason()));
@@ -270,7 +275,7 @@ final class ServeCommand extends LedgerCommand {
     log.log(
         alarm.toString(),
         log.event("alarm")
-            .put("code", "cap_" + alarm.percent())
+            .put("code", alarm.code().code())
             .put("member", alarm.cap().member())
             .put("currency", alarm.cap().currency())
             .put("percent", alarm.percent())

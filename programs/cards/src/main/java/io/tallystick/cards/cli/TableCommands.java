@@ -1,12 +1,11 @@
 package io.tallystick.cards.cli;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.cards.event.table.TableChanged;
 import io.tallystick.cards.table.Catalogue;
 import io.tallystick.cards.table.TableName;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Listing;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
 import java.time.temporal.ChronoUnit;
@@ -58,9 +57,7 @@ final class TableCommands {
       Catalogue catalogue = new Catalogue(ledger);
       Settled change = catalogue.inForce(Long.MAX_VALUE).get(table());
       if (change == null) {
-        throw TallystickException.of(
-            ErrorKind.NOT_FOUND,
-            "table_not_loaded",
+        throw ProgramError.TABLE_NOT_LOADED.error(
             "no table " + table().wireName() + " is loaded: see cards table import");
       }
       printCsv(table().wireName(), catalogue.text(change));

@@ -2,10 +2,10 @@ package io.tallystick.cards.cli;
 
 import static java.time.temporal.ChronoUnit.SECONDS;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
 import io.tallystick.cards.bank.CardBank;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.event.settlement.StateChange;
 import io.tallystick.cards.event.settlement.WindowState;
 import io.tallystick.cards.window.WindowClosing;
@@ -257,7 +257,6 @@ final class WindowCommands {
   }
 
   private static TallystickException notClosed(int window) {
-    return TallystickException.of(
-        ErrorKind.NOT_FOUND, "window_not_closed", "window " + window + " was not closed yet");
+    return CardError.WINDOW_NOT_CLOSED.error("window " + window + " was not closed yet");
   }
 }

@@ -1,5 +1,6 @@
 package io.tallystick.cards.console;
 
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.event.clearing.FileAccepted;
 import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.ledger.Code;
@@ -31,7 +32,7 @@ final class FileLog {
   static final int REJECTS_MAX = 50_000;
 
   /** The reason of rejects whose result file is not in this server's folder. */
-  private static final String UNKNOWN = "result_file_missing";
+  private static final String UNKNOWN = CardError.RESULT_FILE_MISSING.code();
 
   private final Ledger ledger;
   private final KeptTransfers records;

@@ -1,6 +1,5 @@
 package io.tallystick.cards.demo;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.bank.AutomaticPayOuts;
 import io.tallystick.cards.bank.AutomaticPayOuts.Withheld;
@@ -22,6 +21,7 @@ import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.simulator.BankDay;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.currency.SettlementZones;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ledger;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -249,10 +249,7 @@ final class DemoDay implements WindowReports.Results, AutomaticPayOuts.Results {
 
   @Override
   public void failed(int window, String reason) {
-    throw TallystickException.of(
-        ErrorKind.UNAVAILABLE,
-        "files_not_written",
-        "statements of window " + window + ": " + reason);
+    throw ProgramError.FILES_NOT_WRITTEN.error("statements of window " + window + ": " + reason);
   }
 
   @Override

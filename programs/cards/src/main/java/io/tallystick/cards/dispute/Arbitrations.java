@@ -1,9 +1,8 @@
 package io.tallystick.cards.dispute;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.cards.card.CardAccounts;
 import io.tallystick.cards.card.KeptCards;
+import io.tallystick.cards.error.ClearingError;
 import io.tallystick.cards.event.clearing.DisputeStep;
 import io.tallystick.cards.file.Stage;
 import io.tallystick.cards.ledger.Answers;
@@ -36,22 +35,20 @@ public final class Arbitrations {
     Sale sale = new DisputeReads(ledger).sale(arn);
     CaseState state = sale.cases().get(reference);
     if (state == null) {
-      throw TallystickException.of(
-          ErrorKind.NOT_FOUND,
-          "case_not_found",
+      throw ClearingError.CASE_NOT_FOUND.error(
           "the sale has no case " + reference + ": cards dispute " + arn + " lists its cases");
     }
     DisputeStep latest = state.step();
     if (!winner.equals(latest.issuer()) && !winner.equals(latest.acquirer())) {
-      throw refused("not_a_party", "the winner is " + latest.issuer() + " or " + latest.acquirer());
+      throw ClearingError.NOT_A_PARTY.error(
+          "the winner is " + latest.issuer() + " or " + latest.acquirer());
     }
     if (latest.stage() == Stage.DECISION && latest.party().equals(winner)) {
       return new Decided(latest, PaymentOutcome.DONE_BEFORE);
     }
     if (!state.isInArbitration()) {
       String party = latest.stage() == Stage.DECISION ? " for " : " of ";
-      throw refused(
-          "not_in_arbitration",
+      throw ClearingError.NOT_IN_ARBITRATION.error(
           "the case's latest step is the " + latest.stage().wireName() + party + latest.party());
     }
     DisputeStep decision = DisputeRules.decision(sale, state, winner, who);
@@ -73,13 +70,8 @@ public final class Arbitrations {
         .orElseThrow(
             () ->
                 isOvertaken
-                    ? refused(
-                        "case_changed_meanwhile",
+                    ? ClearingError.CASE_CHANGED_MEANWHILE.error(
                         "the sale has just had another step: run this again")
                     : Answers.refused(results));
-  }
-
-  private static TallystickException refused(String code, String text) {
-    return TallystickException.of(ErrorKind.UNPROCESSABLE, code, text);
   }
 }

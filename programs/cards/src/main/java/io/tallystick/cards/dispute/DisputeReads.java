@@ -1,7 +1,7 @@
 package io.tallystick.cards.dispute;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.ClearingError;
 import io.tallystick.cards.event.clearing.DisputeStep;
 import io.tallystick.cards.file.Stage;
 import io.tallystick.cards.ledger.Accounts;
@@ -51,10 +51,7 @@ public final class DisputeReads {
             new Sales(ledger).read(new Originals(ledger).find(List.of(arn))).get(arn))
         .orElseThrow(
             () ->
-                TallystickException.of(
-                    ErrorKind.NOT_FOUND,
-                    "original_not_found",
-                    "nothing was cleared under the ARN " + arn));
+                ClearingError.ORIGINAL_NOT_FOUND.error("nothing was cleared under the ARN " + arn));
   }
 
   /**

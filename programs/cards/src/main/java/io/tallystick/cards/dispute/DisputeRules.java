@@ -1,6 +1,8 @@
 package io.tallystick.cards.dispute;
 
 import io.tallystick.base.Checks;
+import io.tallystick.base.ErrorCode;
+import io.tallystick.cards.error.ClearingError;
 import io.tallystick.cards.event.clearing.DisputePayment;
 import io.tallystick.cards.event.clearing.DisputeStep;
 import io.tallystick.cards.file.CardNumbers;
@@ -50,7 +52,7 @@ public final class DisputeRules {
     if (found.isEmpty() || !isParty(found.get().original())) {
       return record.rejected(
           "arn",
-          "original_not_found",
+          ClearingError.ORIGINAL_NOT_FOUND,
           "nothing that concerns the sender was cleared under this ARN");
     }
     Sale sale = found.get();
@@ -74,23 +76,27 @@ public final class DisputeRules {
   private static Optional<Rejection> refuseSale(DisputeRecord record, Sale sale) {
     if (sale.isRefund() && !sale.isReversed()) {
       return rejected(
-          record, "arn", "kind_not_disputable", "a refund cannot be disputed, only its reversal");
+          record,
+          "arn",
+          ClearingError.KIND_NOT_DISPUTABLE,
+          "a refund cannot be disputed, only its reversal");
     }
     if (!sale.isRefund() && sale.isReversed()) {
-      return rejected(record, "arn", "reversed_before", "the acquirer has reversed this sale");
+      return rejected(
+          record, "arn", ClearingError.REVERSED_BEFORE, "the acquirer has reversed this sale");
     }
     if (!record.currency().equals(sale.currency())) {
       return rejected(
           record,
           "currency",
-          "original_differs",
+          ClearingError.ORIGINAL_DIFFERS,
           "amounts are in the sale's currency, " + sale.currency());
     }
     return sale.hasCardNumber(record.reference()) || sale.hasCardNumber(record.reason())
         ? rejected(
             record,
             "case",
-            "card_number_repeated",
+            ClearingError.CARD_NUMBER_REPEATED,
             "case and reason may not contain the card number")
         : Optional.empty();
   }
@@ -105,12 +111,15 @@ public final class DisputeRules {
       return rejected(
           record,
           "case",
-          "card_number_repeated",
+          ClearingError.CARD_NUMBER_REPEATED,
           "a case may not be a card number: choose another reference");
     }
     if (sale.cases().size() >= CASES_MAX) {
       return rejected(
-          record, "case", "too_many_cases", "a sale has at most " + CASES_MAX + " cases");
+          record,
+          "case",
+          ClearingError.TOO_MANY_CASES,
+          "a sale has at most " + CASES_MAX + " cases");
     }
     if (row.isEmpty()) {
       return reasonUnknown(record);
@@ -136,7 +145,7 @@ public final class DisputeRules {
       return rejected(
           record,
           "reason",
-          "reason_unknown",
+          ClearingError.REASON_UNKNOWN,
           "empty, or the reason of the case: " + latest.reason());
     }
     // A stage that the case was promised remains possible if its row is removed.
@@ -161,13 +170,13 @@ public final class DisputeRules {
     return rejected(
         record,
         "reason",
-        "reason_unknown",
+        ClearingError.REASON_UNKNOWN,
         "no " + record.stage().wireName() + " in " + record.currency() + " has this reason");
   }
 
   private Optional<Rejection> refuseLate(DisputeRecord record, LocalDate last) {
     return day.isAfter(last)
-        ? rejected(record, "stage", "too_late", "the last day was " + last)
+        ? rejected(record, "stage", ClearingError.TOO_LATE, "the last day was " + last)
         : Optional.empty();
   }
 
@@ -177,13 +186,16 @@ public final class DisputeRules {
   private static Optional<Rejection> refuseAmount(DisputeRecord record, long most) {
     if (record.amount() > most) {
       return rejected(
-          record, "amount", "amount_exceeds_original", "the remainder is " + most + " minor units");
+          record,
+          "amount",
+          ClearingError.AMOUNT_EXCEEDS_ORIGINAL,
+          "the remainder is " + most + " minor units");
     }
     return record.stage() == Stage.ACCEPTANCE && record.amount() < most
         ? rejected(
             record,
             "amount",
-            "original_differs",
+            ClearingError.ORIGINAL_DIFFERS,
             "an acceptance concedes all that is contested: " + most + " minor units")
         : Optional.empty();
   }
@@ -276,11 +288,11 @@ public final class DisputeRules {
   }
 
   private static Optional<Rejection> outOfOrder(DisputeRecord record, String why) {
-    return rejected(record, "stage", "stage_out_of_order", why);
+    return rejected(record, "stage", ClearingError.STAGE_OUT_OF_ORDER, why);
   }
 
   private static Optional<Rejection> rejected(
-      DisputeRecord record, String field, String code, String why) {
+      DisputeRecord record, String field, ErrorCode code, String why) {
     return Optional.of(record.rejected(field, code, why));
   }
 }

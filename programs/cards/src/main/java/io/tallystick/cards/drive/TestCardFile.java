@@ -1,10 +1,9 @@
 package io.tallystick.cards.drive;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.cards.card.CardFile;
 import io.tallystick.cards.file.CardSeal;
 import io.tallystick.cards.file.SealedCard;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.tables.ReadOptions;
 import io.tallystick.traffic.card.TestCard;
 import java.io.IOException;
@@ -27,9 +26,7 @@ public final class TestCardFile {
             .map(entry -> new TestCard(entry.token(), entry.currency(), entry.expiry()))
             .toList();
     if (cards.isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "table_empty",
+      throw ProgramError.TABLE_EMPTY.error(
           file.getFileName() + ": no row has a card number and an expiry");
     }
     return cards;

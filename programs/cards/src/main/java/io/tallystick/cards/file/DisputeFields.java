@@ -1,5 +1,6 @@
 package io.tallystick.cards.file;
 
+import io.tallystick.cards.error.ClearingError;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -27,16 +28,16 @@ final class DisputeFields {
     if (!checks.check(
         line.fields() == TEXT + 1,
         "arn",
-        "field_count",
+        ClearingError.FIELD_COUNT,
         "a dispute has D and " + TEXT + " fields after it")) {
       return checks.rejection().orElseThrow();
     }
     String arn = checks.arn();
     checks.checkArnDigit();
     String reference = line.text(CASE);
-    checks.check(isName(reference), "case", "case_malformed", DisputeRecord.NAME_RULE);
+    checks.check(isName(reference), "case", ClearingError.CASE_MALFORMED, DisputeRecord.NAME_RULE);
     Optional<Stage> stage = Stage.ofMember(line.text(STAGE));
-    checks.check(stage.isPresent(), "stage", "stage_unknown", Stage.CHOICES);
+    checks.check(stage.isPresent(), "stage", ClearingError.STAGE_UNKNOWN, Stage.CHOICES);
     long amount = checks.amount(AMOUNT);
     String currency = checks.currency(CURRENCY);
     String reason = line.text(REASON);
@@ -44,13 +45,13 @@ final class DisputeFields {
     checks.check(
         isInherited || isName(reason),
         "reason",
-        "reason_unknown",
+        ClearingError.REASON_UNKNOWN,
         "a reason of the network's table reasons");
     String evidence = line.text(EVIDENCE);
     checks.check(
         SHA_256.matcher(evidence).matches(),
         "evidence",
-        "evidence_malformed",
+        ClearingError.EVIDENCE_MALFORMED,
         "empty, or SHA-256 in 64 hex digits");
     String text = line.text(TEXT);
     checks.checkText(TEXT, Field.TEXT);

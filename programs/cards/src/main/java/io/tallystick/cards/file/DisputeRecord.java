@@ -1,5 +1,6 @@
 package io.tallystick.cards.file;
 
+import io.tallystick.base.ErrorCode;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -75,7 +76,7 @@ public record DisputeRecord(
   }
 
   /** Rejects this record. */
-  public Rejection rejected(String field, String code, String why) {
-    return new Rejection(line, arn, field, code, why);
+  public Rejection rejected(String field, ErrorCode code, String why) {
+    return new Rejection(line, arn, field, code.code(), why);
   }
 }

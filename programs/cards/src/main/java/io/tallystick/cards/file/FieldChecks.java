@@ -1,6 +1,10 @@
 package io.tallystick.cards.file;
 
+import io.tallystick.base.ErrorCode;
+import io.tallystick.cards.error.ClearingError;
 import io.tallystick.iso8583.Luhn;
+import io.tallystick.program.error.ProgramError;
+import io.tallystick.tables.TableError;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -36,9 +40,9 @@ final class FieldChecks {
   }
 
   /** Returns whether the rule holds. */
-  boolean check(boolean holds, String field, String code, String rule) {
+  boolean check(boolean holds, String field, ErrorCode code, String rule) {
     if (!holds && first.isEmpty()) {
-      first = Optional.of(new Rejection(line.number(), arn, field, code, rule));
+      first = Optional.of(new Rejection(line.number(), arn, field, code.code(), rule));
     }
     return holds;
   }
@@ -54,7 +58,7 @@ final class FieldChecks {
 
   /** Empty if it is malformed. */
   String arn() {
-    check(!arn.isEmpty(), "arn", "arn_malformed", "23 digits");
+    check(!arn.isEmpty(), "arn", ClearingError.ARN_MALFORMED, "23 digits");
     return arn;
   }
 
@@ -62,23 +66,30 @@ final class FieldChecks {
     check(
         !arn.isEmpty() && passesLuhn(ARN),
         "arn",
-        "arn_check_digit",
+        ClearingError.ARN_CHECK_DIGIT,
         "the last digit is the Luhn digit of those before");
   }
 
   long amount(int place) {
     boolean digits =
-        check(line.isDigits(place), "amount", "amount_malformed", "a whole number of minor units");
+        check(
+            line.isDigits(place),
+            "amount",
+            TableError.AMOUNT_MALFORMED,
+            "a whole number of minor units");
     long amount =
         digits && line.length(place) <= Field.AMOUNT.charactersMax() ? line.number(place) : 0;
-    check(amount > 0, "amount", "amount_out_of_range", "1 to " + Tcf.AMOUNT_MAX);
+    check(amount > 0, "amount", ClearingError.AMOUNT_OUT_OF_RANGE, "1 to " + Tcf.AMOUNT_MAX);
     return amount;
   }
 
   String currency(int place) {
     String currency = line.text(place);
     check(
-        CURRENCIES.contains(currency), "currency", "currency_unknown", "three letters of ISO 4217");
+        CURRENCIES.contains(currency),
+        "currency",
+        ProgramError.CURRENCY_UNKNOWN,
+        "three letters of ISO 4217");
     return currency;
   }
 
@@ -93,7 +104,7 @@ final class FieldChecks {
       check(
           false,
           field.wireName(),
-          "text_too_long",
+          ClearingError.TEXT_TOO_LONG,
           "at most " + field.charactersMax() + " characters");
     }
   }
@@ -111,12 +122,16 @@ final class FieldChecks {
       refuseControl(
           line.text(place).chars().takeWhile(c -> c < 0x80).anyMatch(Character::isISOControl),
           field);
-      check(false, field, "text_not_utf8", "UTF-8: the text was saved in another encoding");
+      check(
+          false,
+          field,
+          ClearingError.TEXT_NOT_UTF8,
+          "UTF-8: the text was saved in another encoding");
       return 0;
     }
   }
 
   void refuseControl(boolean hasControl, String field) {
-    check(!hasControl, field, "text_control_character", "no control characters");
+    check(!hasControl, field, ClearingError.TEXT_CONTROL_CHARACTER, "no control characters");
   }
 }

@@ -1,7 +1,7 @@
 package io.tallystick.cards.file;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.ClearingError;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -63,6 +63,6 @@ record FileTrailer(long records, List<CurrencyTotal> currencies, long hash, Stri
   }
 
   private static TallystickException malformed(String text) {
-    return TallystickException.of(ErrorKind.INVALID, "file_trailer_malformed", text);
+    return ClearingError.FILE_TRAILER_MALFORMED.error(text);
   }
 }

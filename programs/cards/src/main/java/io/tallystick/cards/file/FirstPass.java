@@ -1,7 +1,8 @@
 package io.tallystick.cards.file;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.ClearingError;
 import io.tallystick.program.ledger.KeyedIds;
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,22 +50,21 @@ public final class FirstPass {
 
   private FileSummary read() throws IOException {
     if (!lines.next(line)) {
-      throw refused("file_empty", "the file is empty");
+      throw ClearingError.FILE_EMPTY.error("the file is empty");
     }
     FileHeader header = FileHeader.of(line);
     digestLine();
     while (true) {
       if (!lines.next(line)) {
-        throw refused(
-            "file_trailer_missing",
+        throw ClearingError.FILE_TRAILER_MISSING.error(
             "the file ends after " + totals.records() + " records without a trailer: it was cut");
       }
       if (line.isType('T')) {
         break;
       }
       if (!line.isType('P') && !line.isType('D')) {
-        throw refused(
-            "file_line_unknown", "line " + line.number() + " begins with none of P|, D| and T|");
+        throw ClearingError.FILE_LINE_UNKNOWN.error(
+            "line " + line.number() + " begins with none of P|, D| and T|");
       }
       totals.add(line);
       digestLine();
@@ -84,22 +84,25 @@ public final class FirstPass {
   private void refuseMore() throws IOException {
     while (lines.next(line)) {
       if (line.to() > line.from()) {
-        throw refused("file_trailer_not_last", "line " + line.number() + " follows the trailer");
+        throw ClearingError.FILE_TRAILER_NOT_LAST.error(
+            "line " + line.number() + " follows the trailer");
       }
     }
   }
 
   private void compare(FileTrailer trailer, String found) {
     if (trailer.records() != totals.records()) {
-      throw mismatch("trailer_count_mismatch", "records", trailer.records(), totals.records());
+      throw mismatch(
+          ClearingError.TRAILER_COUNT_MISMATCH, "records", trailer.records(), totals.records());
     }
     compareCurrencies(trailer.currencies(), totals.currencies());
     if (trailer.hash() != totals.hash()) {
-      throw mismatch("trailer_hash_mismatch", "sum of ARNs", trailer.hash(), totals.hash());
+      throw mismatch(
+          ClearingError.TRAILER_HASH_MISMATCH, "sum of ARNs", trailer.hash(), totals.hash());
     }
     if (!trailer.digest().equals(found)) {
       throw mismatch(
-          "file_digest_mismatch",
+          ClearingError.FILE_DIGEST_MISMATCH,
           "the file was changed after its trailer was written; SHA-256",
           trailer.digest(),
           found);
@@ -116,23 +119,19 @@ public final class FirstPass {
             && said.get(at).currency().equals(found.get(at).currency())
             && said.get(at).count() != found.get(at).count();
     throw mismatch(
-        isOfCount ? "trailer_count_mismatch" : "trailer_amount_mismatch",
+        isOfCount ? ClearingError.TRAILER_COUNT_MISMATCH : ClearingError.TRAILER_AMOUNT_MISMATCH,
         "currency:count:debits:credits",
         at < said.size() ? said.get(at) : "nothing more",
         at < found.size() ? found.get(at) : "nothing more");
   }
 
-  private TallystickException mismatch(String code, String what, Object said, Object found) {
+  private TallystickException mismatch(ErrorCode code, String what, Object said, Object found) {
     // A malformed trailer may contain a card number in place of a total.
     String sent = said.toString();
     byte[] value = sent.getBytes(StandardCharsets.UTF_8);
     CardNumbers.mask(value, 0, value.length);
     String shown =
         CardNumbers.withIssuedMasked(sent, new String(value, StandardCharsets.UTF_8), ranges.get());
-    return refused(code, what + ": the trailer says " + shown + ", the file holds " + found);
-  }
-
-  private static TallystickException refused(String code, String text) {
-    return TallystickException.of(ErrorKind.INVALID, code, text);
+    return code.error(what + ": the trailer says " + shown + ", the file holds " + found);
   }
 }

@@ -1,7 +1,6 @@
 package io.tallystick.cards.file;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.ClearingError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
@@ -40,12 +39,11 @@ final class LineSource implements AutoCloseable {
     number++;
     int bytesMax = buffer[next] == 'T' ? Tcf.TRAILER_BYTES_MAX : Tcf.LINE_BYTES_MAX;
     if (to - next > bytesMax) {
-      throw refused(
-          "file_line_too_long", "line " + number + " has more than " + bytesMax + " bytes");
+      throw ClearingError.FILE_LINE_TOO_LONG.error(
+          "line " + number + " has more than " + bytesMax + " bytes");
     }
     if (to > next && buffer[to - 1] == '\r') {
-      throw refused(
-          "file_line_ends",
+      throw ClearingError.FILE_LINE_ENDS.error(
           "line "
               + number
               + " ends in CR LF, and TCF1 has LF alone: send the file in binary mode, as written");
@@ -83,17 +81,14 @@ final class LineSource implements AutoCloseable {
     int first = limit > 1 ? (buffer[0] & 0xFF) << 8 | (buffer[1] & 0xFF) : 0;
     switch (first) {
       case 0xEFBB ->
-          throw refused(
-              "file_byte_order_mark",
+          throw ClearingError.FILE_BYTE_ORDER_MARK.error(
               "the file starts with a byte order mark: save it as UTF-8 without one");
-      case 0xFEFF, 0xFFFE -> throw refused("file_encoding", "the file is UTF-16: save it as UTF-8");
-      case 0x1F8B, 0x504B -> throw refused("file_compressed", "the file is compressed: unpack it");
+      case 0xFEFF, 0xFFFE ->
+          throw ClearingError.FILE_ENCODING.error("the file is UTF-16: save it as UTF-8");
+      case 0x1F8B, 0x504B ->
+          throw ClearingError.FILE_COMPRESSED.error("the file is compressed: unpack it");
       default -> {}
     }
-  }
-
-  private static TallystickException refused(String code, String text) {
-    return TallystickException.of(ErrorKind.INVALID, code, text);
   }
 
   /** Wipes the buffer, since it contained card numbers. */

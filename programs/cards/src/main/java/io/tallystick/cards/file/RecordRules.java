@@ -1,5 +1,7 @@
 package io.tallystick.cards.file;
 
+import io.tallystick.base.ErrorCode;
+import io.tallystick.cards.error.ClearingError;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -75,7 +77,7 @@ public final class RecordRules {
       check(
           false,
           Field.ARN,
-          "field_count",
+          ClearingError.FIELD_COUNT,
           "a record has P and " + Field.COUNT + " fields after it");
       return checks.rejection().orElseThrow();
     }
@@ -85,24 +87,36 @@ public final class RecordRules {
   private Judged read() {
     String arn = arn();
     Optional<Kind> kind = Kind.NAMES.find(text(Field.KIND));
-    check(kind.isPresent(), Field.KIND, "kind_unknown", Kind.NAMES.choices());
-    check(text(Field.CYCLE).equals("first"), Field.CYCLE, "cycle_unknown", "first");
-    check(isEmptyOr(Field.REVERSAL, "R"), Field.REVERSAL, "reversal_malformed", "empty or R");
-    check(isEmptyOr(Field.MORE, "M"), Field.MORE, "more_malformed", "empty or M");
+    check(kind.isPresent(), Field.KIND, ClearingError.KIND_UNKNOWN, Kind.NAMES.choices());
+    check(text(Field.CYCLE).equals("first"), Field.CYCLE, ClearingError.CYCLE_UNKNOWN, "first");
+    check(
+        isEmptyOr(Field.REVERSAL, "R"),
+        Field.REVERSAL,
+        ClearingError.REVERSAL_MALFORMED,
+        "empty or R");
+    check(isEmptyOr(Field.MORE, "M"), Field.MORE, ClearingError.MORE_MALFORMED, "empty or M");
     Optional<SealedCard> card = card();
     long amount = checks.amount(Field.AMOUNT.place());
     String currency = checks.currency(Field.CURRENCY.place());
     LocalDate date = dates.computeIfAbsent(text(Field.DATE), text -> date(text).orElse(null));
-    check(length(Field.MCC) == 4 && isDigits(Field.MCC), Field.MCC, "mcc_malformed", "four digits");
+    check(
+        length(Field.MCC) == 4 && isDigits(Field.MCC),
+        Field.MCC,
+        ClearingError.MCC_MALFORMED,
+        "four digits");
     String country = text(Field.COUNTRY);
-    check(COUNTRIES.contains(country), Field.COUNTRY, "country_unknown", "two letters of ISO 3166");
+    check(
+        COUNTRIES.contains(country),
+        Field.COUNTRY,
+        ClearingError.COUNTRY_UNKNOWN,
+        "two letters of ISO 3166");
     Optional<Entry> entry = Entry.NAMES.find(text(Field.ENTRY));
-    check(entry.isPresent(), Field.ENTRY, "entry_unknown", Entry.NAMES.choices());
+    check(entry.isPresent(), Field.ENTRY, ClearingError.ENTRY_UNKNOWN, Entry.NAMES.choices());
     int original = Field.ORIGINAL_ARN.place();
     check(
         line.length(original) == 0 || (checks.isArn(original) && checks.passesLuhn(original)),
         Field.ORIGINAL_ARN,
-        "original_arn_malformed",
+        ClearingError.ORIGINAL_ARN_MALFORMED,
         "empty, or 23 digits that pass Luhn");
     for (Field field : TEXTS) {
       checks.checkText(field.place(), field);
@@ -132,7 +146,7 @@ public final class RecordRules {
     check(
         !arn.isEmpty() && Arn.isDayOfYear(Long.parseLong(arn, Arn.DAY_FROM, Arn.DAY_TO, 10)),
         Field.ARN,
-        "arn_day_malformed",
+        ClearingError.ARN_DAY_MALFORMED,
         "digits 8 to 11 are the year's last digit and the day of the year, 001 to 366");
     checks.checkArnDigit();
     return arn;
@@ -155,20 +169,21 @@ public final class RecordRules {
             && end - start <= Tcf.CARD_DIGITS_MAX
             && isDigits(Field.CARD);
     if (token.isPresent()
-        || !check(digits, Field.CARD, "card_malformed", "12 to 19 digits, or a token")) {
+        || !check(
+            digits, Field.CARD, ClearingError.CARD_MALFORMED, "12 to 19 digits, or a token")) {
       return token;
     }
     boolean holds =
         check(
             checks.passesLuhn(Field.CARD.place()),
             Field.CARD,
-            "card_check_digit",
+            ClearingError.CARD_CHECK_DIGIT,
             "the last digit is the Luhn digit");
     for (Field field : NUMBERS_OF_OTHERS) {
       check(
           !CardNumbers.isRepeated(line.bytes(), start, end, start(field), end(field)),
           field,
-          "card_number_repeated",
+          ClearingError.CARD_NUMBER_REPEATED,
           "only the field card may contain the card number");
     }
     return holds ? Optional.of(seal.seal(line.bytes(), start, end)) : Optional.empty();
@@ -176,21 +191,21 @@ public final class RecordRules {
 
   private Optional<LocalDate> date(String text) {
     Optional<LocalDate> parsed = text.length() == DATE_LENGTH ? parse(text) : Optional.empty();
-    check(parsed.isPresent(), Field.DATE, "date_malformed", "a day as YYYY-MM-DD");
+    check(parsed.isPresent(), Field.DATE, ClearingError.DATE_MALFORMED, "a day as YYYY-MM-DD");
     return parsed
         .filter(
             day ->
                 check(
                     !day.isAfter(lastDay),
                     Field.DATE,
-                    "date_in_future",
+                    ClearingError.DATE_IN_FUTURE,
                     "not after the file was taken"))
         .filter(
             day ->
                 check(
                     !day.isBefore(firstDay),
                     Field.DATE,
-                    "date_too_old",
+                    ClearingError.DATE_TOO_OLD,
                     "at most " + Tcf.AGE_DAYS_MAX + " days before the file was taken"));
   }
 
@@ -234,7 +249,7 @@ public final class RecordRules {
     return masked;
   }
 
-  private boolean check(boolean holds, Field field, String code, String rule) {
+  private boolean check(boolean holds, Field field, ErrorCode code, String rule) {
     return checks.check(holds, field.wireName(), code, rule);
   }
 

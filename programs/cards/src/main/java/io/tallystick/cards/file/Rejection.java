@@ -1,5 +1,7 @@
 package io.tallystick.cards.file;
 
+import io.tallystick.base.ErrorCode;
+
 /**
  * A record that is not cleared. It does not quote the rejected value, since a misplaced field may
  * contain a card number.
@@ -13,7 +15,8 @@ package io.tallystick.cards.file;
 public record Rejection(int line, String arn, String field, String code, String text)
     implements Judged {
   /** Rejects a valid record. */
-  public static Rejection of(Presentment presentment, Field field, String code, String text) {
-    return new Rejection(presentment.line(), presentment.arn(), field.wireName(), code, text);
+  public static Rejection of(Presentment presentment, Field field, ErrorCode code, String text) {
+    return new Rejection(
+        presentment.line(), presentment.arn(), field.wireName(), code.code(), text);
   }
 }

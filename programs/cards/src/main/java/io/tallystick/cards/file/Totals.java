@@ -1,7 +1,6 @@
 package io.tallystick.cards.file;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.ClearingError;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,8 +27,7 @@ final class Totals {
    */
   void add(Line line) {
     if (records == RECORDS_MAX) {
-      throw TallystickException.of(
-          ErrorKind.TOO_LARGE, "file_records_too_many", "a file has at most " + RECORDS_MAX);
+      throw ClearingError.FILE_RECORDS_TOO_MANY.error("a file has at most " + RECORDS_MAX);
     }
     records++;
     if (line.fields() > Field.ARN.place()) {

@@ -1,9 +1,10 @@
 package io.tallystick.cards.ledger;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Turnover;
 import io.tallystick.protocol.TransferResult;
@@ -38,8 +39,8 @@ public final class Answers {
       return accountsMissing();
     }
     return cause.is(Ops.NO_POLICY)
-        ? refused("approvers_unknown", Ops.POLICY_MISSING)
-        : refused("transfer_refused", "the ledger refused a transfer: " + text(cause));
+        ? ProgramError.APPROVERS_UNKNOWN.error(Ops.POLICY_MISSING)
+        : ProgramError.TRANSFER_REFUSED.error("the ledger refused a transfer: " + text(cause));
   }
 
   /** A refusal for people. */
@@ -56,13 +57,7 @@ public final class Answers {
   }
 
   public static TallystickException accountsMissing() {
-    return refused(
-        "accounts_missing",
+    return CardError.ACCOUNTS_MISSING.error(
         "a member has no accounts yet: load the tables again, then repeat this");
-  }
-
-  /** A step that the state of the ledger does not allow. */
-  public static TallystickException refused(String code, String text) {
-    return TallystickException.of(ErrorKind.UNPROCESSABLE, code, text);
   }
 }

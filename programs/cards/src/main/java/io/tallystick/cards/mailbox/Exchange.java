@@ -3,10 +3,12 @@ package io.tallystick.cards.mailbox;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.clearing.FileClearing;
+import io.tallystick.cards.error.ClearingError;
 import io.tallystick.cards.file.FileHeader;
 import io.tallystick.cards.file.FileSummary;
 import io.tallystick.cards.mailbox.Inbox.Arrived;
 import io.tallystick.cards.presentment.TakenFile;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.inbox.MemberFile;
 import io.tallystick.program.inbox.MemberFolders;
 import java.io.IOException;
@@ -29,8 +31,6 @@ import java.util.function.Predicate;
 public final class Exchange {
   /** A younger file may still be incomplete, or precede the file before it. */
   static final Duration ARRIVAL_MAX = Duration.ofMinutes(1);
-
-  private static final String SEQUENCE_GAP = "file_sequence_gap";
 
   private final Path in;
   private final Path out;
@@ -175,7 +175,7 @@ public final class Exchange {
     if (!isRefusal(reason)) {
       throw reason;
     }
-    boolean isEarly = reason.code().equals(SEQUENCE_GAP) && isYoung(arrived);
+    boolean isEarly = reason.is(ClearingError.FILE_SEQUENCE_GAP) && isYoung(arrived);
     if (isEarly || !arrived.version().isAt(arrived.file())) {
       return Outcome.WAITING;
     }
@@ -186,9 +186,7 @@ public final class Exchange {
 
   private static void refuseForeign(String sender, String member) {
     if (!sender.equals(member)) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "file_of_another_member",
+      throw ClearingError.FILE_OF_ANOTHER_MEMBER.error(
           "the header names " + sender + ", but the file lay in the folder of " + member);
     }
   }
@@ -232,9 +230,7 @@ public final class Exchange {
   }
 
   private TallystickException notWritten(IOException e) {
-    return TallystickException.of(
-        ErrorKind.UNAVAILABLE,
-        "files_not_written",
+    return ProgramError.FILES_NOT_WRITTEN.error(
         "results cannot be written to "
             + out
             + ", or the file cannot be read ("

@@ -1,7 +1,7 @@
 package io.tallystick.cards.mailbox;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.ClearingError;
 import io.tallystick.cards.file.FileHeader;
 import io.tallystick.cards.file.FirstPass;
 import io.tallystick.cards.file.Tcf;
@@ -204,9 +204,7 @@ final class Inbox {
 
   private TallystickException unusable(String reason) {
     Path folder = in.resolve(member);
-    return TallystickException.of(
-        ErrorKind.UNAVAILABLE,
-        "member_folder_unusable",
+    return ClearingError.MEMBER_FOLDER_UNUSABLE.error(
         reason == null
             ? "this program requires permission to read and delete files in " + folder
             : folder + ": " + reason);

@@ -1,8 +1,7 @@
 package io.tallystick.cards.mailbox;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.cards.card.KeptCards;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.statement.Entry;
 import io.tallystick.cards.statement.StatementHead;
 import io.tallystick.cards.table.Catalogue;
@@ -87,10 +86,7 @@ public final class Statements {
             .mark(window)
             .orElseThrow(
                 () ->
-                    TallystickException.of(
-                        ErrorKind.NOT_FOUND,
-                        "window_not_closed",
-                        "window " + window + " was not closed yet"));
+                    CardError.WINDOW_NOT_CLOSED.error("window " + window + " was not closed yet"));
     long beganNs = reads.beganNs(window);
     Tables tables = catalogue.asOf(mark.timestampNs());
     Map<String, StatementFiles> byAccount = new TreeMap<>();

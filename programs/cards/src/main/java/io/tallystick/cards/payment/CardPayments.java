@@ -1,7 +1,7 @@
 package io.tallystick.cards.payment;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.event.settlement.PayOutDue;
 import io.tallystick.cards.event.settlement.PositionCorrected;
 import io.tallystick.cards.ledger.Accounts;
@@ -19,6 +19,7 @@ import io.tallystick.nostro.desk.Booker;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.cli.Money;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.Evidence;
 import io.tallystick.program.event.PayInEntered;
 import io.tallystick.program.event.PayOutBooked;
@@ -41,8 +42,6 @@ import java.util.function.IntFunction;
 
 /** Payments between members and their banks, and corrections between members. */
 public final class CardPayments {
-  /** Code of a pay-out that would take its member beyond its {@code stop_at}. */
-  public static final String OVER_LIMIT = "member_over_limit";
 
   private final Ledger ledger;
   private final Treasury treasury;
@@ -226,8 +225,7 @@ public final class CardPayments {
               : "; another "
                   + Money.format(funds.debitsPending(), payment.currency())
                   + " is on hold";
-      throw Answers.refused(
-          Treasury.FUNDS_MISSING,
+      throw ProgramError.FUNDS_MISSING.error(
           payment.member() + " has " + payment.text(funds.available()) + " to pay out" + hold);
     }
     standing.requireFunded(payment, booker == Booker.SERVER || isDue(payment));
@@ -239,8 +237,7 @@ public final class CardPayments {
     long unfunded =
         UnfundedDebits.beforePayOut(ledger, catalogue, payment.member(), payment.currency());
     if (unfunded + payment.amount() > stopAt) {
-      throw Answers.refused(
-          OVER_LIMIT,
+      throw CardError.MEMBER_OVER_LIMIT.error(
           "%s would owe %s more than its funds, and its stop_at is %s: pay out at most %s"
               .formatted(
                   payment.member(),
@@ -289,9 +286,7 @@ public final class CardPayments {
   }
 
   public static TallystickException referenceUsed() {
-    return TallystickException.of(
-        ErrorKind.CONFLICT,
-        Treasury.REFERENCE_USED,
+    return ProgramError.REFERENCE_USED.error(
         "another payment was booked under this reference: use a new one");
   }
 }

@@ -3,11 +3,11 @@ package io.tallystick.cards.payment;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.dispute.CaseState;
 import io.tallystick.cards.dispute.DisputeReads;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.event.clearing.DisputeStep;
 import io.tallystick.cards.event.settlement.CollateralReturned;
 import io.tallystick.cards.event.settlement.PayOutDue;
 import io.tallystick.cards.ledger.Accounts;
-import io.tallystick.cards.ledger.Answers;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.payment.CardPayments.Payment;
 import io.tallystick.cards.window.FourEyes;
@@ -92,8 +92,7 @@ public final class CollateralReturns {
   Needs requireFree(Payment payment, Instant now) {
     Needs needs = needs(payment.member(), payment.currency(), now);
     if (needs.free() < payment.amount()) {
-      throw Answers.refused(
-          "collateral_needed",
+      throw CardError.COLLATERAL_NEEDED.error(
           "%s can get back at most %s: %s"
               .formatted(
                   payment.member(),

@@ -1,10 +1,10 @@
 package io.tallystick.cards.payment;
 
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.event.settlement.CollateralDrawn;
 import io.tallystick.cards.event.settlement.DebtWrittenOff;
 import io.tallystick.cards.file.MemberName;
 import io.tallystick.cards.ledger.Accounts;
-import io.tallystick.cards.ledger.Answers;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
 import io.tallystick.cards.payment.CardPayments.Payment;
@@ -58,8 +58,8 @@ public final class MemberDebts {
     Evidence debt = requireOwed(drawn);
     long collateral = ledger.balance(Accounts.collateral(member, currency)).available();
     if (collateral < drawn.amount()) {
-      throw Answers.refused(
-          "nothing_to_draw", member + " has collateral of " + Payment.text(collateral, currency));
+      throw CardError.NOTHING_TO_DRAW.error(
+          member + " has collateral of " + Payment.text(collateral, currency));
     }
     Evidence evidence = debt.and("Its collateral is " + Payment.text(collateral, currency) + '.');
     // Exact, so that the approval fails if the member has repaid the debt meanwhile.
@@ -84,8 +84,7 @@ public final class MemberDebts {
     Evidence evidence = requireOwed(lost).and(kept(member));
     long collateral = ledger.balance(Accounts.collateral(member, currency)).available();
     if (collateral > 0) {
-      throw Answers.refused(
-          "collateral_not_drawn",
+      throw CardError.COLLATERAL_NOT_DRAWN.error(
           "%s has collateral of %s: use it first, with cards member draw"
               .formatted(member, Payment.text(collateral, currency)));
     }
@@ -116,7 +115,7 @@ public final class MemberDebts {
     long debt = -ledger.balance(Accounts.debt(payment.member(), payment.currency())).net();
     String owes = payment.member() + " owes " + payment.text(debt);
     if (debt < payment.amount()) {
-      throw Answers.refused("amount_above_debt", owes);
+      throw CardError.AMOUNT_ABOVE_DEBT.error(owes);
     }
     return Evidence.NONE.and(owes + '.');
   }

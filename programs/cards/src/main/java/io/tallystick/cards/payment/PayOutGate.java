@@ -1,14 +1,16 @@
 package io.tallystick.cards.payment;
 
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.ledger.Accounts;
-import io.tallystick.cards.ledger.Answers;
 import io.tallystick.cards.payment.CardPayments.Payment;
 import io.tallystick.cards.table.Catalogue;
 import io.tallystick.cards.table.Member;
 import io.tallystick.cards.window.OpenWindows;
 import io.tallystick.cards.window.Suspensions;
 import io.tallystick.client.Balances;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ledger;
 import java.util.Collection;
 import java.util.HashMap;
@@ -24,15 +26,14 @@ import java.util.TreeMap;
  * suspended, has a debt, or lacks the funds for an overdue net. It only reads. Not thread-safe.
  */
 public final class PayOutGate {
-  /** Code of a pay-out that would take funds which a closed window needs. */
-  public static final String WINDOW_UNFUNDED = "window_unfunded";
-
-  private static final String SUSPENDED = "member_suspended";
-  private static final String OVERDUE = "member_overdue";
-  private static final String OWES = "member_owes";
 
   /** The codes of its refusals, which last until the member has paid or is reinstated. */
-  public static final Set<String> CODES = Set.of(SUSPENDED, OVERDUE, OWES, WINDOW_UNFUNDED);
+  public static final Set<ErrorCode> CODES =
+      Set.of(
+          CardError.MEMBER_SUSPENDED,
+          CardError.MEMBER_OVERDUE,
+          ProgramError.MEMBER_OWES,
+          CardError.WINDOW_UNFUNDED);
 
   private final Ledger ledger;
   private final Catalogue catalogue;
@@ -97,20 +98,21 @@ public final class PayOutGate {
       for (String currency : byCurrency.keySet()) {
         Dues dues = in(currency);
         if (dues.debt() > 0) {
-          return unpaid(OWES, " owes " + Payment.text(dues.debt(), currency));
+          return unpaid(ProgramError.MEMBER_OWES, " owes " + Payment.text(dues.debt(), currency));
         }
         long missing = dues.windows().overdue() - Math.max(0, dues.funds().available());
         if (missing > 0) {
-          return unpaid(OVERDUE, " is overdue with " + Payment.text(missing, currency));
+          return unpaid(
+              CardError.MEMBER_OVERDUE, " is overdue with " + Payment.text(missing, currency));
         }
       }
       String text = member + " is suspended: nothing is paid out until it is reinstated";
-      return isSuspended ? Optional.of(Answers.refused(SUSPENDED, text)) : Optional.empty();
+      return isSuspended ? Optional.of(CardError.MEMBER_SUSPENDED.error(text)) : Optional.empty();
     }
 
-    private Optional<TallystickException> unpaid(String code, String text) {
+    private Optional<TallystickException> unpaid(ErrorCode code, String text) {
       return Optional.of(
-          Answers.refused(code, member + text + ": nothing is paid out until it has paid that in"));
+          code.error(member + text + ": nothing is paid out until it has paid that in"));
     }
 
     /**
@@ -122,8 +124,7 @@ public final class PayOutGate {
       Dues dues = in(payment.currency());
       long owes = isAutomatic ? dues.windows().debits() : dues.windows().overdue();
       if (owes > 0 && dues.funds().available() - owes < payment.amount()) {
-        throw Answers.refused(
-            WINDOW_UNFUNDED,
+        throw CardError.WINDOW_UNFUNDED.error(
             "%s owes %s in unsettled windows: the pay-out waits until it has paid that in"
                 .formatted(member, payment.text(owes)));
       }

@@ -1,10 +1,12 @@
 package io.tallystick.cards.presentment;
 
 import io.tallystick.base.Checks;
+import io.tallystick.cards.error.ClearingError;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.Rejection;
 import io.tallystick.cards.ledger.Answers;
 import io.tallystick.client.RowResult;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Turnover;
 import io.tallystick.protocol.TransferResult;
 import java.util.List;
@@ -46,7 +48,7 @@ public enum ChainOutcome {
                   line,
                   arn,
                   field.wireName(),
-                  "account_closed",
+                  ProgramError.ACCOUNT_CLOSED.code(),
                   "an account of a member was closed"));
       case ACCOUNT_FULL ->
           Optional.of(
@@ -54,7 +56,7 @@ public enum ChainOutcome {
                   line,
                   arn,
                   field.wireName(),
-                  "account_full",
+                  ClearingError.ACCOUNT_FULL.code(),
                   "an account of a member can take no more"));
       case ACCOUNT_MISSING -> throw Answers.accountsMissing();
       case CLEARED, DUPLICATE, NEXT_ATTEMPT -> Optional.empty();

@@ -1,5 +1,7 @@
 package io.tallystick.cards.presentment;
 
+import io.tallystick.cards.error.CardError;
+import io.tallystick.cards.error.ClearingError;
 import io.tallystick.cards.fee.Interchange;
 import io.tallystick.cards.file.Arn;
 import io.tallystick.cards.file.Field;
@@ -69,32 +71,37 @@ public final class Clearing {
 
     if (card.isEmpty()) {
       return Rejection.of(
-          record, Field.CARD, "card_unknown", "no member issues cards in this BIN range");
+          record, Field.CARD, CardError.CARD_UNKNOWN, "no member issues cards in this BIN range");
     }
     String issuer = card.get().member();
     if (issuer.equals(file.member())) {
-      return Rejection.of(record, Field.CARD, "on_us", "on-us transaction: not cleared");
+      return Rejection.of(
+          record, Field.CARD, ClearingError.ON_US, "on-us transaction: not cleared");
     }
     boolean isRefund = !record.kind().isDebit();
     if (tables.members().get(issuer).left() && (isRefund || file.hasFirstRules())) {
-      return Rejection.of(record, Field.CARD, "issuer_left", "the issuer has left the scheme");
+      return Rejection.of(
+          record, Field.CARD, ClearingError.ISSUER_LEFT, "the issuer has left the scheme");
     }
     if (isRefund && suspended.contains(file.member())) {
       return Rejection.of(
-          record, Field.KIND, "member_suspended", "a suspended member sends no refunds");
+          record, Field.KIND, CardError.MEMBER_SUSPENDED, "a suspended member sends no refunds");
     }
     if (!clears(issuer, record.currency()) || !clears(file.member(), record.currency())) {
       return Rejection.of(
           record,
           Field.CURRENCY,
-          "currency_not_cleared",
+          CardError.CURRENCY_NOT_CLEARED,
           "issuer and acquirer must both clear this currency");
     }
     Transaction transaction = Transaction.of(record, card.get());
     long fee = interchange.fee(transaction, record.amount());
     if (fee == Interchange.NO_RULE) {
       return Rejection.of(
-          record, Field.KIND, "fee_rule_missing", "no row of the interchange table applies");
+          record,
+          Field.KIND,
+          ClearingError.FEE_RULE_MISSING,
+          "no row of the interchange table applies");
     }
     return chain(record, issuer, transaction, fee);
   }
@@ -109,7 +116,8 @@ public final class Clearing {
     }
     String why =
         "the issuer has left the scheme: only a presentment of an open hold clears, within its tolerance";
-    return Optional.of(Rejection.of(sale.presentment(), Field.CARD, "issuer_left", why));
+    return Optional.of(
+        Rejection.of(sale.presentment(), Field.CARD, ClearingError.ISSUER_LEFT, why));
   }
 
   /**
@@ -151,14 +159,17 @@ public final class Clearing {
     }
     if (original.isEmpty()) {
       return Rejection.of(
-          record, Field.ORIGINAL_ARN, "original_not_found", "nothing was cleared under this ARN");
+          record,
+          Field.ORIGINAL_ARN,
+          ClearingError.ORIGINAL_NOT_FOUND,
+          "nothing was cleared under this ARN");
     }
     Original moved = original.get();
     if (!moved.isOf(record)) {
       return Rejection.of(
           record,
           Field.AMOUNT,
-          "original_differs",
+          ClearingError.ORIGINAL_DIFFERS,
           "a reversal has the kind, amount and currency of its original");
     }
     return new RecordTransfers(
@@ -206,7 +217,10 @@ public final class Clearing {
     if (hasSenderLeft) {
       return Optional.of(
           Rejection.of(
-              record, Field.ARN, "member_left", "a member that has left sends only disputes"));
+              record,
+              Field.ARN,
+              ClearingError.MEMBER_LEFT,
+              "a member that has left sends only disputes"));
     }
     if (isOwnArn) {
       return Optional.empty();
@@ -214,7 +228,8 @@ public final class Clearing {
     String rule =
         ownDigits.map(own -> "the sender's arn_digits, " + own).orElse("a BIN of the sender");
     return Optional.of(
-        Rejection.of(record, Field.ARN, "arn_not_yours", "digits 2 to 7 of an ARN are " + rule));
+        Rejection.of(
+            record, Field.ARN, ClearingError.ARN_NOT_YOURS, "digits 2 to 7 of an ARN are " + rule));
   }
 
   private boolean isOwn(String arn) {

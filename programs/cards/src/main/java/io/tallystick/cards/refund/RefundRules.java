@@ -1,7 +1,9 @@
 package io.tallystick.cards.refund;
 
+import io.tallystick.base.ErrorCode;
 import io.tallystick.cards.dispute.CaseState;
 import io.tallystick.cards.dispute.Sale;
+import io.tallystick.cards.error.ClearingError;
 import io.tallystick.cards.file.Arn;
 import io.tallystick.cards.file.Field;
 import io.tallystick.cards.file.Kind;
@@ -64,7 +66,7 @@ public final class RefundRules {
       return rejected(
           refund,
           Field.ORIGINAL_ARN,
-          "original_not_found",
+          ClearingError.ORIGINAL_NOT_FOUND,
           "no sale of the sender has this ARN: correct it, or leave it empty");
     }
     return named.flatMap(sale -> refuseBySale(refund, sale, refunded));
@@ -75,19 +77,22 @@ public final class RefundRules {
       return rejected(
           refund,
           Field.ORIGINAL_ARN,
-          "original_differs",
+          ClearingError.ORIGINAL_DIFFERS,
           "a refund names a sale in its own currency; this is a %s in %s"
               .formatted(WireNames.of(sale.original().kind()), sale.currency()));
     }
     if (sale.isReversed()) {
       return rejected(
-          refund, Field.ORIGINAL_ARN, "reversed_before", "the acquirer has reversed this sale");
+          refund,
+          Field.ORIGINAL_ARN,
+          ClearingError.REVERSED_BEFORE,
+          "the acquirer has reversed this sale");
     }
     if (!sale.original().token().equals(refund.card().token())) {
       return rejected(
           refund,
           Field.CARD,
-          "original_differs",
+          ClearingError.ORIGINAL_DIFFERS,
           "the sale was on another card: correct the card, or leave original arn empty");
     }
     long chargedBack = sale.finallyChargedBack(CaseState.day(file.taken()));
@@ -97,7 +102,7 @@ public final class RefundRules {
         : rejected(
             refund,
             Field.AMOUNT,
-            "amount_exceeds_original",
+            ClearingError.AMOUNT_EXCEEDS_ORIGINAL,
             (chargedBack == 0 ? "refunds" : "refunds and final chargebacks")
                 + " cannot exceed their sale: the remainder is "
                 + remainder
@@ -118,7 +123,7 @@ public final class RefundRules {
         : rejected(
             refund,
             Field.AMOUNT,
-            "acquirer_over_limit",
+            ClearingError.ACQUIRER_OVER_LIMIT,
             "the sender's unfunded net debit would be %d minor units%s, and its stop_at is %d: pay in %d, then send the record again in a new file"
                 .formatted(
                     debit,
@@ -138,7 +143,7 @@ public final class RefundRules {
         : rejected(
             reversal,
             Field.REVERSAL,
-            "refunded_before",
+            ClearingError.REFUNDED_BEFORE,
             "%d minor units of this sale are refunded: refund any remainder, or reverse those refunds first"
                 .formatted(refunded));
   }
@@ -150,13 +155,13 @@ public final class RefundRules {
         ? rejected(
             reversal,
             Field.REVERSAL,
-            "too_late",
+            ClearingError.TOO_LATE,
             "a refund can be reversed for " + REVERSIBLE_DAYS + " days: the last day was " + last)
         : Optional.empty();
   }
 
   private static Optional<Rejection> rejected(
-      Presentment record, Field field, String code, String why) {
+      Presentment record, Field field, ErrorCode code, String why) {
     return Optional.of(Rejection.of(record, field, code, why));
   }
 }

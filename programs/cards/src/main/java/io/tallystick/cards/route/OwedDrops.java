@@ -1,7 +1,6 @@
 package io.tallystick.cards.route;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.ClearingError;
 import io.tallystick.cards.event.route.OwedDropped;
 import io.tallystick.cards.ledger.Answers;
 import io.tallystick.cards.window.FourEyes;
@@ -65,9 +64,7 @@ public final class OwedDrops {
         new Treasury.Booking(
             drop::posting,
             () ->
-                TallystickException.of(
-                    ErrorKind.CONFLICT,
-                    "request_waiting",
+                ClearingError.REQUEST_WAITING.error(
                     "another request for "
                         + drop.issuer()
                         + " waits: approve or decline that one first"),

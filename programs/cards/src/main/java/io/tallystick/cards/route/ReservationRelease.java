@@ -1,6 +1,7 @@
 package io.tallystick.cards.route;
 
 import io.tallystick.cards.card.MessageRows;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.event.route.Change;
 import io.tallystick.cards.file.WireNames;
 import io.tallystick.cards.ledger.Answers;
@@ -45,8 +46,7 @@ public final class ReservationRelease {
     long nowNs = ledger.newestNs();
     found.expireBy(nowNs);
     if (!found.isOpen() || reserved == 0) {
-      throw Answers.refused(
-          "hold_ended",
+      throw CardError.HOLD_ENDED.error(
           "authorisation %d holds nothing: it is %s"
               .formatted(
                   found.key().networkId(),
@@ -68,8 +68,8 @@ public final class ReservationRelease {
       return new Released(reserved, PaymentOutcome.of(decisive).orElseThrow());
     }
     if (decisive.isSettled() || decisive.isTakenOtherwise() || MessageRows.isOvertaken(decisive)) {
-      throw Answers.refused(
-          "hold_changed", "the hold has just changed or ended: run this command again");
+      throw CardError.HOLD_CHANGED.error(
+          "the hold has just changed or ended: run this command again");
     }
     throw Answers.refused(results);
   }

@@ -1,7 +1,6 @@
 package io.tallystick.cards.table;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.CardError;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -49,9 +48,7 @@ public final class ArnDigits {
   private void refuseTaken(Member member, String digits) {
     for (Member other : members.values()) {
       if (usesBins(other) && bins.acquires(other.code(), digits)) {
-        throw TallystickException.of(
-            ErrorKind.INVALID,
-            "arn_digits_taken",
+        throw CardError.ARN_DIGITS_TAKEN.error(
             ("members: the arn_digits %s of %s begin a BIN of %s: choose digits outside the table"
                     + " bins, or give %3$s arn_digits of its own")
                 .formatted(digits, member.code(), other.code()));

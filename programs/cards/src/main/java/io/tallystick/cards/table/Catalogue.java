@@ -1,11 +1,11 @@
 package io.tallystick.cards.table;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.event.route.RouteAccounts;
 import io.tallystick.cards.event.table.TableChanged;
 import io.tallystick.cards.event.table.TablePartStored;
 import io.tallystick.cards.ledger.Code;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.NumberedTransfers;
 import io.tallystick.program.ledger.Query;
@@ -167,8 +167,7 @@ public final class Catalogue {
   }
 
   private static TallystickException unknown(String text) {
-    return TallystickException.of(
-        ErrorKind.NOT_FOUND, "member_unknown", text + ": see members.csv");
+    return ProgramError.MEMBER_UNKNOWN.error(text + ": see members.csv");
   }
 
   /** The rows in force at a time, by table. */
@@ -177,10 +176,7 @@ public final class Catalogue {
   }
 
   private static TallystickException missing() {
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        "tables_missing",
-        "no members are loaded: run cards table import DIR");
+    return ProgramError.TABLES_MISSING.error("no members are loaded: run cards table import DIR");
   }
 
   /** The transfers that put the tables of a time in force; see {@link TableStore#inForce}. */

@@ -1,7 +1,7 @@
 package io.tallystick.cards.table;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.ClearingError;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -90,9 +90,7 @@ public record Member(
 
   /** The refusal of a fee that the network has no position to receive. */
   static TallystickException notOfNetwork(String fee, String currency) {
-    return TallystickException.of(
-        ErrorKind.INVALID,
-        "network_currency_missing",
+    return ClearingError.NETWORK_CURRENCY_MISSING.error(
         "%s %2$s, which NETWORK does not clear: add %2$s to the currencies of NETWORK in the table of members"
             .formatted(fee, currency));
   }

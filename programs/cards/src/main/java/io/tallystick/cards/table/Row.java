@@ -1,7 +1,7 @@
 package io.tallystick.cards.table;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.file.MemberName;
 import io.tallystick.cards.file.WireNames;
 import io.tallystick.nostro.table.BankRow;
@@ -163,20 +163,13 @@ public record Row(String file, int line, Map<String, String> texts) implements B
   /** The refusal of one field. */
   @Override
   public TallystickException malformed(String column, String rule) {
-    return TallystickException.field(
-        ErrorKind.INVALID,
-        "table_value_malformed",
-        column,
-        texts.getOrDefault(column, ""),
-        line,
-        place() + ", " + column + ": " + rule);
+    return CardError.TABLE_VALUE_MALFORMED.field(
+        column, texts.getOrDefault(column, ""), line, place() + ", " + column + ": " + rule);
   }
 
   /** The refusal of a row that contradicts an earlier one. */
   TallystickException overlaps(int otherLine) {
-    return TallystickException.of(
-        ErrorKind.INVALID,
-        "table_rows_overlap",
+    return CardError.TABLE_ROWS_OVERLAP.error(
         place() + " and line " + otherLine + " apply to the same transactions: keep one of them");
   }
 

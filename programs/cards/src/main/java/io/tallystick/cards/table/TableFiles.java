@@ -1,10 +1,10 @@
 package io.tallystick.cards.table;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.table.BankTableRows;
 import io.tallystick.program.calendar.HolidayTable;
 import io.tallystick.program.cli.Money;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.tables.Column;
 import io.tallystick.tables.ReadOptions;
 import io.tallystick.tables.TableReader;
@@ -82,9 +82,7 @@ public final class TableFiles {
       found.accept(reader.summary());
       List<Row> rows = rows(table, file.getFileName().toString(), reader);
       if (rows.isEmpty() && NEEDED.contains(table)) {
-        throw TallystickException.of(
-            ErrorKind.INVALID,
-            "table_empty",
+        throw ProgramError.TABLE_EMPTY.error(
             "it has no rows, and without any nothing can be cleared");
       }
       return rows;

@@ -1,8 +1,7 @@
 package io.tallystick.cards.table;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.event.table.TableChanged;
 import io.tallystick.cards.file.CardTokenForm;
 import io.tallystick.cards.ledger.Answers;
@@ -105,9 +104,7 @@ public final class TableLoading {
                 .ifPresent(card -> kept.add(card.first())));
     kept.removeIf(first -> before.isRouted(first) || !after.isRouted(first));
     if (!kept.isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "range_has_cards",
+      throw CardError.RANGE_HAS_CARDS.error(
           "bins: cards that begin with "
               + kept.first()
               + " are kept on the ledger, so their range cannot be routed: leave them in a range"
@@ -165,9 +162,7 @@ public final class TableLoading {
 
   private static void refuseIfTaken(TableName table, RowResult result) {
     if (result.isTakenOtherwise() || result.isSettled()) {
-      throw TallystickException.of(
-          ErrorKind.CONFLICT,
-          "table_changed_meanwhile",
+      throw CardError.TABLE_CHANGED_MEANWHILE.error(
           "the table "
               + table.wireName()
               + " was changed at the same time: check it with cards table list, then load again");

@@ -1,7 +1,6 @@
 package io.tallystick.cards.table;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.file.MemberName;
 import io.tallystick.iso8583.Dialect;
 import io.tallystick.nostro.table.BankTableRows;
@@ -222,9 +221,7 @@ public final class Tables {
     for (Member member : before.members().values()) {
       Member now = members.get(member.code());
       if (now == null || !now.currencies().containsAll(member.currencies())) {
-        throw TallystickException.of(
-            ErrorKind.INVALID,
-            "member_lost",
+        throw CardError.MEMBER_LOST.error(
             member.code()
                 + " cleared "
                 + String.join(" ", member.currencies())

@@ -1,8 +1,8 @@
 package io.tallystick.cards.token;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.CardError;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -87,7 +87,6 @@ public final class CardCipher {
   }
 
   private static TallystickException unusable(GeneralSecurityException cause) {
-    return TallystickException.of(
-        ErrorKind.INVALID, "card_key_unusable", "a key of tokens cannot be used", cause);
+    return CardError.CARD_KEY_UNUSABLE.error("a key of tokens cannot be used", cause);
   }
 }

@@ -1,8 +1,7 @@
 package io.tallystick.cards.token;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.CardError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -70,16 +69,12 @@ public final class CardKeys {
         }
       }
       if (network == null) {
-        throw TallystickException.of(
-            ErrorKind.INVALID, "card_key_missing", "the key file holds no key named " + NETWORK);
+        throw CardError.CARD_KEY_MISSING.error("the key file holds no key named " + NETWORK);
       }
       return new CardKeys(network, issuers);
     } catch (GeneralSecurityException | IOException e) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "card_key_unreadable",
-          "the key file cannot be read: another password, or no PKCS#12 file",
-          e);
+      throw CardError.CARD_KEY_UNREADABLE.error(
+          "the key file cannot be read: another password, or no PKCS#12 file", e);
     }
   }
 
@@ -94,8 +89,7 @@ public final class CardKeys {
       }
       store.store(out, password);
     } catch (GeneralSecurityException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, "card_key_not_written", "the key file cannot be written", e);
+      throw CardError.CARD_KEY_NOT_WRITTEN.error("the key file cannot be written", e);
     }
   }
 

@@ -1,7 +1,6 @@
 package io.tallystick.cards.token;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.file.CardSeal;
 import io.tallystick.cards.file.CardTokenForm;
 import io.tallystick.cards.file.SealedCard;
@@ -69,8 +68,7 @@ public final class CardTokens implements CardSeal {
       mac.init(key);
       return mac;
     } catch (GeneralSecurityException e) {
-      throw TallystickException.of(
-          ErrorKind.INVALID, "card_key_unusable", "a key of tokens cannot be used", e);
+      throw CardError.CARD_KEY_UNUSABLE.error("a key of tokens cannot be used", e);
     }
   }
 }

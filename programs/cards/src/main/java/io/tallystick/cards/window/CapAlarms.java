@@ -1,5 +1,8 @@
 package io.tallystick.cards.window;
 
+import io.tallystick.base.CommonError;
+import io.tallystick.base.ErrorCode;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.table.Cap;
 import io.tallystick.cards.table.Tables;
@@ -26,6 +29,15 @@ public final class CapAlarms {
    * @param position minor units, negative
    */
   public record Alarm(Cap cap, int percent, long position) {
+    public ErrorCode code() {
+      return switch (percent) {
+        case 50 -> CardError.CAP_50;
+        case 80 -> CardError.CAP_80;
+        case 95 -> CardError.CAP_95;
+        default -> throw CommonError.INVARIANT_BROKEN.error("no threshold of " + percent + " %");
+      };
+    }
+
     @Override
     public String toString() {
       String currency = cap.currency();

@@ -1,7 +1,6 @@
 package io.tallystick.cards.window;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.ClearingError;
 import io.tallystick.cards.event.settlement.SuspensionChanged;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Answers;
@@ -68,9 +67,7 @@ public final class Suspensions {
         new Booking(
             attempt -> change.posting(number, ids, attempt),
             () ->
-                TallystickException.of(
-                    ErrorKind.CONFLICT,
-                    "request_waiting",
+                ClearingError.REQUEST_WAITING.error(
                     "another request for " + member + " waits: approve or decline that one first"),
             Answers::refused);
     return FourEyes.request(ledger, booking, evidence, row -> List.of());

@@ -1,8 +1,8 @@
 package io.tallystick.cards.window;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.CardError;
+import io.tallystick.cards.error.ClearingError;
 import io.tallystick.cards.event.settlement.StateCause;
 import io.tallystick.cards.event.settlement.StateChange;
 import io.tallystick.cards.event.settlement.WindowState;
@@ -155,8 +155,8 @@ public final class WindowDesk {
             .findFirst()
             .orElseThrow(
                 () ->
-                    Answers.refused(
-                        "nothing_to_draw", member + " is not short, or has no collateral"));
+                    CardError.NOTHING_TO_DRAW.error(
+                        member + " is not short, or has no collateral"));
     StateChange drawn =
         latest.next(WindowState.HELD, new StateCause.Draw(shortfall.draw(), member, who));
     return submit(
@@ -181,9 +181,7 @@ public final class WindowDesk {
     Optional<StateChange> waiting = latest.requestedCover(ledger.awaitingApproval());
     if (waiting.isPresent()) {
       if (!waiting.get().covers(missing)) {
-        throw TallystickException.of(
-            ErrorKind.CONFLICT,
-            "request_waiting",
+        throw ClearingError.REQUEST_WAITING.error(
             "a smaller cover of window " + window + " waits: approve or decline that one first");
       }
       return new Step(latest, Progress.WAITING, shortfalls);
@@ -199,7 +197,7 @@ public final class WindowDesk {
   public Step carry(int window, String currency, String who) {
     StateChange latest = latest(window, currency);
     if (latest.state().isLast()) {
-      throw Answers.refused("window_ended", "window " + window + " is " + latest.state());
+      throw CardError.WINDOW_ENDED.error("window " + window + " is " + latest.state());
     }
     StateChange carried = latest.next(WindowState.CARRIED, new StateCause.Carry(who));
     return submit(
@@ -217,8 +215,8 @@ public final class WindowDesk {
       return new Step(latest, Progress.WAITING, shortfalls(latest));
     }
     if (results.get(0).isTakenOtherwise()) {
-      throw Answers.refused(
-          "window_changed_meanwhile", "the window has changed since it was read: run this again");
+      throw CardError.WINDOW_CHANGED_MEANWHILE.error(
+          "the window has changed since it was read: run this again");
     }
     if (!results.get(0).isSettled()) {
       throw Answers.refused(results);
@@ -252,8 +250,8 @@ public final class WindowDesk {
   private StateChange held(int window, String currency) {
     StateChange latest = latest(window, currency);
     if (latest.state() != WindowState.HELD) {
-      throw Answers.refused(
-          "window_not_held", "window " + window + " is " + latest.state() + " in " + currency);
+      throw CardError.WINDOW_NOT_HELD.error(
+          "window " + window + " is " + latest.state() + " in " + currency);
     }
     return latest;
   }
@@ -263,9 +261,7 @@ public final class WindowDesk {
         .state(window, currency)
         .orElseThrow(
             () ->
-                TallystickException.of(
-                    ErrorKind.NOT_FOUND,
-                    "window_not_netted",
+                CardError.WINDOW_NOT_NETTED.error(
                     "window " + window + " has no nets in " + currency));
   }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.tallystick.base.Checks;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cards.card.CardAccounts;
 import io.tallystick.cards.card.PostableHolds;
@@ -199,6 +198,6 @@ class BookingStateTest {
   void anImpossibleTransitionBreaksAnInvariant(ThrowingCallable transition) {
     assertThatThrownBy(transition)
         .isInstanceOfSatisfying(
-            TallystickException.class, e -> assertThat(e.code()).isEqualTo(Checks.BROKEN));
+            TallystickException.class, e -> assertThat(e.code()).isEqualTo("invariant_broken"));
   }
 }

@@ -1,7 +1,7 @@
 package io.tallystick.program.calendar;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.program.error.ProgramError;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.util.List;
@@ -15,8 +15,6 @@ import java.util.regex.Pattern;
  * date a line in ascending order.
  */
 public final class CalendarFile {
-  /** Error code of an invalid calendar file. */
-  public static final String MALFORMED = "calendar_malformed";
 
   private static final Pattern YEARS = Pattern.compile("years ([0-9]{4}) ([0-9]{4})");
 
@@ -78,6 +76,6 @@ public final class CalendarFile {
   }
 
   private static TallystickException malformed(String line, int row, String rule) {
-    return TallystickException.field(ErrorKind.INVALID, MALFORMED, "line", line, row, rule);
+    return ProgramError.CALENDAR_MALFORMED.field("line", line, row, rule);
   }
 }

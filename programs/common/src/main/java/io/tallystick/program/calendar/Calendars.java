@@ -1,7 +1,7 @@
 package io.tallystick.program.calendar;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.program.error.ProgramError;
 import java.time.LocalDate;
 import java.util.Collection;
 import java.util.HashMap;
@@ -11,8 +11,6 @@ import java.util.stream.Collectors;
 
 /** Calendars by currency. Immutable. */
 public final class Calendars {
-  /** Error code if there is no calendar for a currency or year. */
-  public static final String MISSING = "calendar_missing";
 
   private final Map<String, HolidayCalendar> byCurrency;
 
@@ -78,11 +76,7 @@ public final class Calendars {
   }
 
   static TallystickException missing(String currency, String reason) {
-    return TallystickException.field(
-        ErrorKind.UNPROCESSABLE,
-        MISSING,
-        "currency",
-        currency,
-        reason + ": state the value date instead of a tenor");
+    return ProgramError.CALENDAR_MISSING.field(
+        "currency", currency, reason + ": state the value date instead of a tenor");
   }
 }

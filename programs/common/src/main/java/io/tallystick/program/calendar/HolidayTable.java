@@ -1,7 +1,7 @@
 package io.tallystick.program.calendar;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.tables.Column;
 import io.tallystick.tables.ReadOptions;
 import io.tallystick.tables.Row;
@@ -61,12 +61,8 @@ public final class HolidayTable {
     StatedDay day = new StatedDay(currency, date, isOpen(open));
     Boolean before = seen.put(new Key(currency, date), day.open());
     if (before != null && before != day.open()) {
-      throw TallystickException.field(
-          ErrorKind.INVALID,
-          "row_repeated",
-          "date",
-          date.toString(),
-          "it is in the table twice: remove one of the rows");
+      throw ProgramError.ROW_REPEATED.field(
+          "date", date.toString(), "it is in the table twice: remove one of the rows");
     }
     return day;
   }
@@ -76,12 +72,8 @@ public final class HolidayTable {
       case "yes", "y", "true", "1" -> true;
       case "no", "n", "false", "0" -> false;
       default ->
-          throw TallystickException.field(
-              ErrorKind.INVALID,
-              "value_invalid",
-              "open",
-              text,
-              "yes if the currency settles on that day, or no");
+          throw ProgramError.VALUE_INVALID.field(
+              "open", text, "yes if the currency settles on that day, or no");
     };
   }
 }

@@ -1,8 +1,10 @@
 package io.tallystick.program.cli;
 
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.file.OrderNotWritten;
-import io.tallystick.tables.DiskFailure;
+import io.tallystick.tables.TableError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
@@ -17,10 +19,8 @@ final class FailureAfterBooking extends Exception {
   private static final long serialVersionUID = 1L;
 
   /** Codes under which programs report an {@link IOException} of their own files. */
-  private static final Set<String> FILE_CODES =
-      Set.of(DiskFailure.NOT_WRITTEN, "files_not_written");
-
-  private static final String UNFINISHED = "booked_unfinished";
+  private static final Set<ErrorCode> FILE_CODES =
+      Set.of(TableError.FILE_NOT_WRITTEN, ProgramError.FILES_NOT_WRITTEN);
 
   private static final String REPEAT =
       "Correct the cause, then run the same command again: it finishes the work, and nothing"
@@ -54,7 +54,7 @@ final class FailureAfterBooking extends Exception {
     if (failure instanceof OrderNotWritten order) {
       return Optional.of(
           new FailureAfterBooking(
-              UNFINISHED,
+              ProgramError.BOOKED_UNFINISHED.code(),
               "the payment order is booked, but its file was not written (%s)."
                   .formatted(Failures.ofFile(order.getCause())),
               REPEAT + " A new reference would pay twice.",
@@ -67,7 +67,9 @@ final class FailureAfterBooking extends Exception {
         .map(
             cause ->
                 new FailureAfterBooking(
-                    failure instanceof TallystickException ours ? ours.code() : UNFINISHED,
+                    failure instanceof TallystickException ours
+                        ? ours.code()
+                        : ProgramError.BOOKED_UNFINISHED.code(),
                     "transfers are booked, but a file could not be written or read (%s)."
                         .formatted(Failures.ofFile(cause)),
                     REPEAT,
@@ -77,7 +79,7 @@ final class FailureAfterBooking extends Exception {
   /** A repeat is not offered: that of {@code window close} would close the next window. */
   static FailureAfterBooking ofOutput() {
     return new FailureAfterBooking(
-        "booked_output_lost",
+        ProgramError.BOOKED_OUTPUT_LOST.code(),
         "the command ran to its end, but its output could not be written (closed pipe or full"
             + " disk). Its bookings and requests for approval were made.",
         "Do not enter them again under a new reference. The commands that list and show report the result.",
@@ -90,7 +92,7 @@ final class FailureAfterBooking extends Exception {
     }
     boolean wrapsOne =
         failure instanceof UncheckedIOException
-            || (failure instanceof TallystickException ours && FILE_CODES.contains(ours.code()));
+            || (failure instanceof TallystickException ours && ours.isAnyOf(FILE_CODES));
     return wrapsOne ? Optional.ofNullable(failure.getCause()) : Optional.empty();
   }
 }

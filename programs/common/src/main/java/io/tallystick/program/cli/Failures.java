@@ -4,7 +4,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
 import io.tallystick.options.ExitCode;
 import io.tallystick.options.Failure;
-import io.tallystick.tables.DiskFailure;
+import io.tallystick.tables.TableError;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -62,6 +62,6 @@ public final class Failures {
   public static boolean isOutage(Exception failure) {
     return own(failure) instanceof TallystickException ours
         && Failure.of(ours).exitCode() == ExitCode.UNREACHABLE
-        && !ours.code().equals(DiskFailure.NOT_WRITTEN);
+        && !ours.is(TableError.FILE_NOT_WRITTEN);
   }
 }

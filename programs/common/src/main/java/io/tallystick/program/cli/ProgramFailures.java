@@ -1,12 +1,16 @@
 package io.tallystick.program.cli;
 
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
+import io.tallystick.client.error.ClientError;
 import io.tallystick.options.ExitCode;
 import io.tallystick.options.Failure;
 import io.tallystick.options.InternalErrors;
+import io.tallystick.options.error.CommandLineError;
 import io.tallystick.options.grammar.FailureReport;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ops;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -21,8 +25,11 @@ public final class ProgramFailures implements FailureReport {
       "It may have been booked. A repeat with the same reference or file books nothing twice.";
 
   /** Their messages say as much as the code. */
-  private static final Set<String> FILE_CODES =
-      Set.of(Failure.FILE_NOT_FOUND, Failure.FILE_NOT_ACCESSIBLE, Failure.IO_FAILED);
+  private static final Set<ErrorCode> FILE_CODES =
+      Set.of(
+          ProgramError.FILE_NOT_FOUND,
+          CommandLineError.FILE_NOT_ACCESSIBLE,
+          CommandLineError.IO_FAILED);
 
   private final String program;
 
@@ -41,7 +48,7 @@ public final class ProgramFailures implements FailureReport {
     if (thrown instanceof OutOfMemoryError) {
       return new Failure(
           InternalErrors.EXIT_CODE,
-          "out_of_memory",
+          ProgramError.OUT_OF_MEMORY.code(),
           (Runtime.getRuntime().maxMemory() >> MIB_SHIFT) + " MiB are not enough.",
           "Set TALLYSTICK_JAVA_OPTS=-Xmx2g and run the command again: nothing counts twice.");
     }
@@ -63,7 +70,7 @@ public final class ProgramFailures implements FailureReport {
       return failure.withText(message.substring(0, end + 1), message.substring(end + 2));
     }
     boolean mayBeBooked =
-        ours.kind() == ErrorKind.OUTCOME_UNKNOWN || ours.code().equals("connection_broken");
+        ours.kind() == ErrorKind.OUTCOME_UNKNOWN || ours.is(ClientError.CONNECTION_BROKEN);
     return mayBeBooked
         ? failure.withText(message.endsWith(".") ? message : message + ".", REPEAT)
         : failure.withText(message, failure.next());
@@ -71,7 +78,7 @@ public final class ProgramFailures implements FailureReport {
 
   @Override
   public String text(Failure failure) {
-    String code = FILE_CODES.contains(failure.code()) ? "" : failure.code() + ": ";
+    String code = FILE_CODES.stream().anyMatch(failure::is) ? "" : failure.code() + ": ";
     String next = failure.next().isEmpty() ? "" : " " + failure.next();
     return program + ": " + code + TerminalText.ofLines(failure.message()) + next;
   }

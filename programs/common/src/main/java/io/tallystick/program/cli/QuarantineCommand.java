@@ -1,7 +1,6 @@
 package io.tallystick.program.cli;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.AccountKind.Program;
 import io.tallystick.program.ledger.ForeignActivity;
 import io.tallystick.program.ledger.Ledger;
@@ -105,9 +104,7 @@ public final class QuarantineCommand extends LedgerCommand {
   private List<ForeignActivity> chosen(ForeignView view) {
     for (String account : accounts) {
       if (view.found().stream().noneMatch(one -> one.account().equals(account))) {
-        throw TallystickException.of(
-            ErrorKind.NOT_FOUND,
-            "nothing_foreign",
+        throw ProgramError.NOTHING_FOREIGN.error(
             account
                 + " has no unauthorised postings or holds: see "
                 + view.command("posting check"));

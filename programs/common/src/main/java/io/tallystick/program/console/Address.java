@@ -1,7 +1,6 @@
 package io.tallystick.program.console;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.PublicId;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -66,8 +65,7 @@ public record Address(String page, String id, Map<String, String> parameters) {
     try {
       return URLDecoder.decode(text, StandardCharsets.UTF_8);
     } catch (IllegalArgumentException e) {
-      throw TallystickException.of(
-          ErrorKind.INVALID, "address_malformed", "The address has an invalid % escape.", e);
+      throw ProgramError.ADDRESS_MALFORMED.error("The address has an invalid % escape.", e);
     }
   }
 }

@@ -1,8 +1,7 @@
 package io.tallystick.program.console;
 
 import com.sun.net.httpserver.Headers;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.program.error.ProgramError;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -27,9 +26,7 @@ public record ConsoleAddress(InetSocketAddress socket, Optional<Supplier<SSLEngi
   /** Refuses to serve other machines without both TLS and signed requests. */
   void requireSafe(boolean isSigned) {
     if (!socket.getAddress().isLoopbackAddress() && !(isSigned && tls.isPresent())) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "console_exposed",
+      throw ProgramError.CONSOLE_EXPOSED.error(
           "pages are served to other machines only with --console-tls and signed requests (--key)");
     }
   }
@@ -63,7 +60,7 @@ public record ConsoleAddress(InetSocketAddress socket, Optional<Supplier<SSLEngi
         host.equals(authority(port))
             || Set.of("127.0.0.1:" + port, "localhost:" + port, "[::1]:" + port).contains(host);
     if (!isLocal && !(isSigned && tls.isPresent())) {
-      throw TallystickException.of(ErrorKind.FORBIDDEN, "host_refused", "Open " + url(port));
+      throw ProgramError.HOST_REFUSED.error("Open " + url(port));
     }
   }
 
@@ -76,12 +73,10 @@ public record ConsoleAddress(InetSocketAddress socket, Optional<Supplier<SSLEngi
     String site = request.getFirst("Sec-Fetch-Site");
     if ((origin != null && !origin.equals(scheme() + request.getFirst("Host")))
         || (site != null && !site.equals("same-origin"))) {
-      throw TallystickException.of(
-          ErrorKind.FORBIDDEN, "origin_refused", "Only the program's own pages can send this.");
+      throw ProgramError.ORIGIN_REFUSED.error("Only the program's own pages can send this.");
     }
     if (!"application/json".equals(request.getFirst("Content-Type"))) {
-      throw TallystickException.of(
-          ErrorKind.UNSUPPORTED, "content_type_unsupported", "Send application/json.");
+      throw ProgramError.CONTENT_TYPE_UNSUPPORTED.error("Send application/json.");
     }
   }
 }

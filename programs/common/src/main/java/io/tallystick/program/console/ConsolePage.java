@@ -1,7 +1,7 @@
 package io.tallystick.program.console;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.program.error.ProgramError;
 import java.util.function.Function;
 
 /**
@@ -15,6 +15,6 @@ public record ConsolePage(String name, String title, Function<Address, PageConte
 
   /** The error for an address that names nothing. */
   public static TallystickException notFound(String what) {
-    return TallystickException.of(ErrorKind.NOT_FOUND, "path_unknown", "There is no " + what + '.');
+    return ProgramError.PATH_UNKNOWN.error("There is no " + what + '.');
   }
 }

@@ -10,13 +10,13 @@ import com.sun.net.httpserver.HttpExchange;
 import io.tallystick.base.ConsoleFiles;
 import io.tallystick.base.ConsoleFiles.PageFile;
 import io.tallystick.base.DaemonThreads;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.ConnectionChoice;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Reply;
 import io.tallystick.program.console.action.ActionRuns;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.http.BoundedServer;
 import io.tallystick.program.inbox.MemberFile;
 import io.tallystick.protocol.member.KeyIds;
@@ -116,11 +116,8 @@ public final class ConsoleServer implements Closeable {
     try {
       return new BoundedServer(address.socket(), address.tls());
     } catch (IOException e) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "port_in_use",
-          "cannot listen on " + address.url(address.socket().getPort()).getAuthority(),
-          e);
+      throw ProgramError.PORT_IN_USE.error(
+          "cannot listen on " + address.url(address.socket().getPort()).getAuthority(), e);
     }
   }
 
@@ -152,16 +149,22 @@ public final class ConsoleServer implements Closeable {
         switch (exchange.getRequestMethod()) {
           case "GET", "HEAD" -> get(exchange);
           case "POST" -> post(exchange);
-          default -> refuse(exchange, METHOD_NOT_ALLOWED, "method_not_allowed", "Use GET or POST.");
+          default ->
+              refuse(
+                  exchange,
+                  METHOD_NOT_ALLOWED,
+                  ProgramError.METHOD_NOT_ALLOWED.code(),
+                  "Use GET or POST.");
         }
       } catch (TallystickException e) {
         refuse(exchange, e);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       } catch (IOException ledgerAway) {
-        refuse(exchange, 503, "ledger_unreachable", "The ledger does not respond.");
+        refuse(
+            exchange, 503, ProgramError.LEDGER_UNREACHABLE.code(), "The ledger does not respond.");
       } catch (RuntimeException e) {
-        refuse(exchange, 500, "internal_error", e.toString());
+        refuse(exchange, 500, ProgramError.INTERNAL_ERROR.code(), e.toString());
       }
     }
   }
@@ -203,7 +206,11 @@ public final class ConsoleServer implements Closeable {
     if (!path.equals(EventTexts.PATH)
         && !path.startsWith(ACTIONS)
         && !path.startsWith(ApprovalForwarding.PREFIX)) {
-      refuse(exchange, METHOD_NOT_ALLOWED, "method_not_allowed", "This path is read-only.");
+      refuse(
+          exchange,
+          METHOD_NOT_ALLOWED,
+          ProgramError.METHOD_NOT_ALLOWED.code(),
+          "This path is read-only.");
       return;
     }
     address.checkOrigin(exchange.getRequestHeaders());

@@ -1,8 +1,8 @@
 package io.tallystick.program.console;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.program.cli.Failures;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.inbox.MemberFile;
 import io.tallystick.program.inbox.MemberFolders;
 import java.io.IOException;
@@ -115,7 +115,7 @@ public final class Downloads {
     } catch (NoSuchFileException missing) {
       throw ConsolePage.notFound("file " + file + " of " + member);
     } catch (IOException e) {
-      throw TallystickException.of(ErrorKind.NOT_FOUND, "path_unknown", unreadable(e), e);
+      throw ProgramError.PATH_UNKNOWN.error(unreadable(e), e);
     }
   }
 }

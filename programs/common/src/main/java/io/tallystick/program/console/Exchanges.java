@@ -9,6 +9,7 @@ import io.tallystick.base.ConsoleFiles;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.program.cli.ProgramJson;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.tables.TableWriter;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -40,8 +41,7 @@ final class Exchanges {
   private static byte[] body(HttpExchange exchange, int bytesMax) throws IOException {
     byte[] body = exchange.getRequestBody().readNBytes(bytesMax + 1);
     if (body.length > bytesMax) {
-      throw TallystickException.of(
-          ErrorKind.TOO_LARGE, "body_too_large", "A request has at most " + bytesMax + " bytes.");
+      throw ProgramError.BODY_TOO_LARGE.error("A request has at most " + bytesMax + " bytes.");
     }
     return body;
   }
@@ -54,8 +54,7 @@ final class Exchanges {
     try {
       return MAPPER.readTree(body(exchange, bytesMax));
     } catch (JsonProcessingException e) {
-      throw TallystickException.of(
-          ErrorKind.INVALID, "json_malformed", "The request is not JSON.", e);
+      throw ProgramError.JSON_MALFORMED.error("The request is not JSON.", e);
     }
   }
 

@@ -1,9 +1,9 @@
 package io.tallystick.program.console;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.program.console.action.Action;
+import io.tallystick.program.error.ProgramError;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -72,14 +72,10 @@ final class PageReader {
     }
     // The program's client retries for minutes, while the browser would show old figures as new.
     if (!ledgerResponds.getAsBoolean()) {
-      throw unavailable("ledger_unreachable", "The ledger does not respond.");
+      throw ProgramError.LEDGER_UNREACHABLE.error("The ledger does not respond.");
     }
     return await(content, WAIT_MS)
-        .orElseThrow(() -> unavailable("read_timed_out", "The ledger is still being read."));
-  }
-
-  private static TallystickException unavailable(String code, String message) {
-    return TallystickException.of(ErrorKind.UNAVAILABLE, code, message);
+        .orElseThrow(() -> ProgramError.READ_TIMED_OUT.error("The ledger is still being read."));
   }
 
   private static <T> Optional<T> await(CompletableFuture<T> content, long timeoutMs)
@@ -102,7 +98,7 @@ final class PageReader {
     if (!latest.containsKey(address)) {
       if (latest.values().stream().filter(one -> !one.content().isDone()).count()
           >= ADDRESSES_MAX) {
-        throw unavailable("read_timed_out", "Too many pages are waiting for the ledger.");
+        throw ProgramError.READ_TIMED_OUT.error("Too many pages are waiting for the ledger.");
       }
       latest.put(
           address,

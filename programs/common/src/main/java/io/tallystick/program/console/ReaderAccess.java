@@ -9,6 +9,7 @@ import io.tallystick.client.ClientOptions;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Reply;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.protocol.member.Roles;
@@ -56,9 +57,7 @@ final class ReaderAccess {
         }
       }
     }
-    throw TallystickException.of(
-        ErrorKind.FORBIDDEN,
-        "participant_not_found",
+    throw ProgramError.PARTICIPANT_NOT_FOUND.error(
         "The ledger does not show the participant that owns the program's key, which the console"
             + " requires.");
   }
@@ -102,9 +101,7 @@ final class ReaderAccess {
   }
 
   private TallystickException keyMissing() {
-    return TallystickException.of(
-        ErrorKind.UNAUTHENTICATED,
-        "signature_missing",
+    return ProgramError.SIGNATURE_MISSING.error(
         "These pages require a key of participant " + participant.orElseThrow() + ".");
   }
 
@@ -167,8 +164,7 @@ final class ReaderAccess {
     }
     if ((roles & (Roles.READ | Roles.AUDITOR | Roles.OPERATOR)) == 0) {
       admitted.remove(key);
-      throw TallystickException.of(
-          ErrorKind.FORBIDDEN, "role_missing", "These pages require a key with the role read.");
+      throw ProgramError.ROLE_MISSING.error("These pages require a key with the role read.");
     }
     admitted.put(key, roles);
     return key;
@@ -184,9 +180,7 @@ final class ReaderAccess {
   }
 
   private TallystickException notYours() {
-    return TallystickException.of(
-        ErrorKind.UNAUTHENTICATED,
-        "participant_not_yours",
+    return ProgramError.PARTICIPANT_NOT_YOURS.error(
         "This key does not belong to participant " + participant.orElseThrow() + ".");
   }
 

@@ -1,8 +1,7 @@
 package io.tallystick.program.console;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.program.error.ProgramError;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -144,9 +143,7 @@ public final class Table<T> implements Block {
   private List<T> page(List<T> matching, String wanted) {
     if (wanted.equals("all")) {
       if (matching.size() > SAVED_ROWS_MAX) {
-        throw TallystickException.of(
-            ErrorKind.INVALID,
-            "table_too_large",
+        throw ProgramError.TABLE_TOO_LARGE.error(
             "At most " + Cell.counted(SAVED_ROWS_MAX, "row") + " can be saved: filter the table.");
       }
       return matching;

@@ -1,18 +1,12 @@
 package io.tallystick.program.currency;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.tables.TableError;
 import java.math.BigDecimal;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /** Converts decimal amounts to minor units and back. */
 public final class MinorUnits {
-  /** Code of a malformed or ambiguous amount. */
-  public static final String MALFORMED = "amount_malformed";
-
-  /** Code of an amount above 2^63-1 minor units. */
-  public static final String TOO_LARGE = "amount_too_large";
 
   /** Longest accepted amount, in characters. */
   public static final int CHARS_MAX = 40;
@@ -27,14 +21,16 @@ public final class MinorUnits {
    */
   public static long parse(String text, int scale, String field) {
     if (text.length() > CHARS_MAX || !DECIMAL.matcher(text).matches()) {
-      throw refused(MALFORMED, field, text, "digits and a decimal point, such as 1250.00");
+      throw TableError.AMOUNT_MALFORMED.field(
+          field, text, "digits and a decimal point, such as 1250.00");
     }
     BigDecimal amount = new BigDecimal(text).stripTrailingZeros();
     if (amount.scale() > scale) {
-      throw refused(MALFORMED, field, text, "at most " + scale + " decimal places");
+      throw TableError.AMOUNT_MALFORMED.field(field, text, "at most " + scale + " decimal places");
     }
     return exact(amount, scale)
-        .orElseThrow(() -> refused(TOO_LARGE, field, text, "at most 2^63-1 minor units"));
+        .orElseThrow(
+            () -> TableError.AMOUNT_TOO_LARGE.field(field, text, "at most 2^63-1 minor units"));
   }
 
   /** Empty if the amount has a fraction of a minor unit, or does not fit a long. */
@@ -55,12 +51,9 @@ public final class MinorUnits {
   public static long add(long one, long other) {
     long sum = one + other;
     if (((one ^ sum) & (other ^ sum)) < 0) {
-      throw refused(TOO_LARGE, "sum", one + " + " + other, "sums stay within 63 bits");
+      throw TableError.AMOUNT_TOO_LARGE.field(
+          "sum", one + " + " + other, "sums stay within 63 bits");
     }
     return sum;
-  }
-
-  private static TallystickException refused(String code, String field, String text, String rule) {
-    return TallystickException.field(ErrorKind.INVALID, code, field, text, rule);
   }
 }

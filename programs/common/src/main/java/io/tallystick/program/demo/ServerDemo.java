@@ -1,7 +1,5 @@
 package io.tallystick.program.demo;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.CassandraJava;
 import io.tallystick.base.process.Launcher;
 import io.tallystick.base.process.NodeProcess;
@@ -14,6 +12,7 @@ import io.tallystick.program.approval.ImportApprovals;
 import io.tallystick.program.cli.ConnectionOptions;
 import io.tallystick.program.cli.ProgramCommand;
 import io.tallystick.program.console.ConsoleServer;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.remote.FirstAnswer;
 import io.tallystick.program.remote.RemoteLedger;
 import java.io.IOException;
@@ -68,9 +67,7 @@ public abstract class ServerDemo extends ProgramCommand {
   private static void refuseGuardedLedger(ClientOptions options) {
     try (LedgerClient client = LedgerClient.connect(options)) {
       if (new ImportApprovals(new RemoteLedger(client, any -> false)).isRequired()) {
-        throw TallystickException.of(
-            ErrorKind.UNPROCESSABLE,
-            "demo_refused",
+        throw ProgramError.DEMO_REFUSED.error(
             "import approval is on, so this ledger may hold real money: run the demonstration without --url");
       }
     }
@@ -86,9 +83,7 @@ public abstract class ServerDemo extends ProgramCommand {
       // The replay of a long history has no time limit.
       while (!server.awaitListening(NodeProcess.START_MS_MAX)) {
         if (!server.alive()) {
-          throw TallystickException.of(
-              ErrorKind.UNAVAILABLE,
-              "server_not_started",
+          throw ProgramError.SERVER_NOT_STARTED.error(
               "The ledger's server ended: " + server.lastLine());
         }
       }
@@ -132,8 +127,7 @@ public abstract class ServerDemo extends ProgramCommand {
       tell("  " + options.url() + "/console/  Ledger");
       end.await();
     }
-    throw TallystickException.of(
-        ErrorKind.UNAVAILABLE, "server_ended", "The ledger's server has ended.");
+    throw ProgramError.SERVER_ENDED.error("The ledger's server has ended.");
   }
 
   private int measure(Kind kind, ClientOptions options) throws IOException, InterruptedException {

@@ -4,8 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.protocol.Id;
 import java.util.List;
@@ -35,8 +34,7 @@ final class ForgottenNotes {
     try {
       return JSON.readTree(text);
     } catch (JsonProcessingException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, "order_unreadable", "this note is not about a pay-out: " + text, e);
+      throw ProgramError.ORDER_UNREADABLE.error("this note is not about a pay-out: " + text, e);
     }
   }
 }

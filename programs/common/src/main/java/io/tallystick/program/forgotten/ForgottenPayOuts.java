@@ -2,6 +2,7 @@ package io.tallystick.program.forgotten;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.BankTrace;
 import io.tallystick.program.event.PayOutMarked;
 import io.tallystick.program.event.PayOutMarked.Kind;
@@ -12,7 +13,6 @@ import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Restore;
 import io.tallystick.program.ledger.Settled;
-import io.tallystick.program.treasury.Treasury;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
@@ -25,8 +25,6 @@ import java.util.function.Supplier;
  * Thread-safe: its monitor also guards {@link #decisions} and {@link #traces}.
  */
 public final class ForgottenPayOuts {
-  /** Code of a pay-out that waits for a person. */
-  public static final String UNDECIDED = "pay_out_undecided";
 
   /** The numbers of a pay-out's set-offs. */
   private static final int WITHHELD_PART = 0;
@@ -85,8 +83,8 @@ public final class ForgottenPayOuts {
    *
    * @param terms asked for only after a recovery
    * @return whether the bank has paid it, so that nothing is left to do
-   * @throws TallystickException {@value #UNDECIDED}, {@code order_withdrawn}; for one that is asked
-   *     for now also {@code reference_used}, {@code order_returned}
+   * @throws TallystickException {@code pay_out_undecided}, {@code order_withdrawn}; for one that is
+   *     asked for now also {@code reference_used}, {@code order_returned}
    */
   public boolean isPaid(Supplier<PayOutTerms> terms, Supplier<Due> due) {
     return isPaid(terms, due, debit -> false);
@@ -173,9 +171,7 @@ public final class ForgottenPayOuts {
               || !records.restore().orElseThrow().covers(due.dueNs()))) {
         setOff(terms, WITHDRAWN_PART);
       }
-      throw TallystickException.of(
-          ErrorKind.CONFLICT,
-          "order_withdrawn",
+      throw ProgramError.ORDER_WITHDRAWN.error(
           terms.key() + " was withdrawn after a recovery: a new payment needs a new reference");
     }
     if (verdict instanceof Verdict.Paid) {
@@ -197,11 +193,10 @@ public final class ForgottenPayOuts {
 
   private TallystickException hold(PayOutTerms terms, Reason reason, boolean isAskedNow) {
     if (isAskedNow && reason.isDebited()) {
-      return TallystickException.of(
-          ErrorKind.CONFLICT,
-          reason == Reason.DIFFERS ? Treasury.REFERENCE_USED : "order_returned",
-          "%s was ordered before a recovery, and %s: a new payment needs a new reference"
-              .formatted(terms.key(), reason.text()));
+      return (reason == Reason.DIFFERS ? ProgramError.REFERENCE_USED : ProgramError.ORDER_RETURNED)
+          .error(
+              "%s was ordered before a recovery, and %s: a new payment needs a new reference"
+                  .formatted(terms.key(), reason.text()));
     }
     if (records.state().find(terms).flatMap(records.state()::reason).isEmpty()) {
       records.submit(List.of(records.next(Kind.HELD, terms)));
@@ -210,7 +205,6 @@ public final class ForgottenPayOuts {
   }
 
   private TallystickException undecidedError(String why) {
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE, UNDECIDED, why + ": see ./tallystick " + command);
+    return ProgramError.PAY_OUT_UNDECIDED.error(why + ": see ./tallystick " + command);
   }
 }

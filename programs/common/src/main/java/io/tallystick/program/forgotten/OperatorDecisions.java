@@ -1,12 +1,11 @@
 package io.tallystick.program.forgotten;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.BankTrace;
 import io.tallystick.program.event.PayOutMarked.Kind;
 import io.tallystick.program.event.PayOutTerms;
 import io.tallystick.program.ledger.Posting;
-import io.tallystick.program.treasury.Treasury;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,9 +39,7 @@ public final class OperatorDecisions {
         payOuts.undecided().stream().filter(one -> one.terms().isCalled(text)).toList();
     if (found.size() > 1) {
       List<String> keys = found.stream().map(one -> one.terms().key()).toList();
-      throw TallystickException.of(
-          ErrorKind.CONFLICT,
-          "order_ambiguous",
+      throw ProgramError.ORDER_AMBIGUOUS.error(
           "several pay-outs have the reference "
               + text
               + ": name one of "
@@ -100,9 +97,7 @@ public final class OperatorDecisions {
 
   private static void requireNotDebited(Undecided payOut) {
     if (payOut.reason().isDebited()) {
-      throw TallystickException.of(
-          ErrorKind.CONFLICT,
-          Treasury.REFERENCE_USED,
+      throw ProgramError.REFERENCE_USED.error(
           "%s: %s. Withdraw it, and pay what is still due under a new reference"
               .formatted(payOut.terms().key(), payOut.reason().text()));
     }

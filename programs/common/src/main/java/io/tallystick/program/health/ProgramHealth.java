@@ -1,9 +1,11 @@
 package io.tallystick.program.health;
 
 import io.tallystick.base.BuildVersion;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.program.cli.Failures;
 import io.tallystick.program.cli.ServerCounts;
+import io.tallystick.program.error.ProgramError;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -78,8 +80,8 @@ public final class ProgramHealth {
    * @param code the reason that is reported otherwise
    * @param condition is called on any thread, and must not block
    */
-  public void require(String code, BooleanSupplier condition) {
-    conditions.put(code, condition);
+  public void require(ErrorCode code, BooleanSupplier condition) {
+    conditions.put(code.code(), condition);
   }
 
   /**
@@ -108,7 +110,9 @@ public final class ProgramHealth {
     } catch (RuntimeException e) {
       refusal =
           Optional.of(
-              Failures.own(e) instanceof TallystickException ours ? ours.code() : "internal_error");
+              Failures.own(e) instanceof TallystickException ours
+                  ? ours.code()
+                  : ProgramError.INTERNAL_ERROR.code());
     }
     lastProbe = Optional.of(new Probe(clock.instant(), refusal));
   }
@@ -121,7 +125,7 @@ public final class ProgramHealth {
     }
     boolean isSilent = clock.instant().isAfter(probe.get().ended().plus(SILENCE_MAX));
     return isSilent
-        ? Optional.of("ledger_unavailable")
+        ? Optional.of(ProgramError.LEDGER_UNAVAILABLE.code())
         : probe.get().refusal().or(this::unmetCondition);
   }
 

@@ -3,8 +3,8 @@ package io.tallystick.program.inbox;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.tallystick.base.DaemonThreads;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.program.error.ProgramError;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -89,15 +89,11 @@ public final class MemberFile implements Closeable {
   public static MemberFile open(Path file, long bytesMax) throws IOException {
     BasicFileAttributes attributes = attributes(file);
     if (!attributes.isRegularFile()) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "file_not_regular",
+      throw ProgramError.FILE_NOT_REGULAR.error(
           "links, pipes and devices are not read: send the file itself");
     }
     if (attributes.size() > bytesMax) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "file_too_large",
+      throw ProgramError.FILE_TOO_LARGE.error(
           "a file has at most " + (bytesMax >> 20) + " MiB: split it");
     }
     return new MemberFile(file, Version.of(attributes), channel(file, OPEN_MAX));

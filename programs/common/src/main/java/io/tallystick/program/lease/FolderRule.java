@@ -1,9 +1,9 @@
 package io.tallystick.program.lease;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.options.lease.LeaseNote;
 import io.tallystick.options.lease.LeaseNote.Server;
+import io.tallystick.program.error.ProgramError;
 
 /**
  * Keeps a standby with the wrong folder from taking over. A server that has had to wait for another
@@ -41,9 +41,7 @@ final class FolderRule {
   void check(LeaseNote holder, int priority) {
     hasSeenOwnFolder |= holder.server().folder() == self.folder();
     if (isStandby && !hasSeenOwnFolder && priority <= holder.priority()) {
-      throw TallystickException.of(
-          ErrorKind.CONFLICT,
-          "folder_differs",
+      throw ProgramError.FOLDER_DIFFERS.error(
           "this server cannot take over, because "
               + holder.server()
               + " works in another folder: mount the shared one at --folder, and restart");

@@ -1,10 +1,9 @@
 package io.tallystick.program.lease;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
 import io.tallystick.options.lease.LeaseNote;
 import io.tallystick.options.lease.LeasedProgram;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.LeaseRecorded;
 import io.tallystick.program.event.LeaseRecorded.Series;
 import io.tallystick.program.ledger.Ledger;
@@ -119,10 +118,7 @@ final class LeaseLog {
     if (!result.isSettled()
         && !result.isTakenOtherwise()
         && !result.is(TransferResult.ID_ALREADY_FAILED)) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "transfer_refused",
-          "the ledger refused the lease: " + result.result());
+      throw ProgramError.TRANSFER_REFUSED.error("the ledger refused the lease: " + result.result());
     }
     return result;
   }

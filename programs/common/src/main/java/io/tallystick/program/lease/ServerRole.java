@@ -1,7 +1,5 @@
 package io.tallystick.program.lease;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
 import io.tallystick.options.lease.LeaseNote.Kind;
 import io.tallystick.options.lease.LeaseNote.Server;
@@ -11,6 +9,7 @@ import io.tallystick.program.cli.Attempts.Work;
 import io.tallystick.program.cli.Failures;
 import io.tallystick.program.cli.Scheduler;
 import io.tallystick.program.cli.ServerLog;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.health.ProgramHealth;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
@@ -96,7 +95,7 @@ public final class ServerRole {
   public void start(Scheduler tasks, ProgramHealth health, Optional<Runnable> closeSessions) {
     this.closeSessions = closeSessions;
     health.activeWhile(this::isActive);
-    health.require("cannot_take_over", () -> !isRefused || lease.isHeld());
+    health.require(ProgramError.CANNOT_TAKE_OVER, () -> !isRefused || lease.isHeld());
     tasks.onStop(new Attempts(this::stop, log::failure));
     Attempts advance = Attempts.of(this::advance, log);
     advance.run();
@@ -112,9 +111,7 @@ public final class ServerRole {
   /** Fails with {@code lease_lost} unless the ledger confirms that this server is the holder. */
   public void confirm() {
     if (!lease.confirm()) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "lease_lost",
+      throw ProgramError.LEASE_LOST.error(
           "this server is no longer active, and leaves its unfinished work to the active one");
     }
   }

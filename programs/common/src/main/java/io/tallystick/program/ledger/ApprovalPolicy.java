@@ -1,7 +1,7 @@
 package io.tallystick.program.ledger;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.program.error.ProgramError;
 import java.util.Map;
 import java.util.Optional;
 
@@ -21,7 +21,6 @@ public record ApprovalPolicy(
   /** Also stands for a missing policy, under which the ledger refuses every step. */
   public static final ApprovalPolicy NO_APPROVERS = new ApprovalPolicy(false, 0, 0, 0, Map.of());
 
-  private static final String UNSAFE = "control_policy_unsafe";
   private static final String REMEDY =
       ". Correct it with ./tallystick policy set control --approvers NAME=KEY,NAME=KEY";
 
@@ -44,7 +43,7 @@ public record ApprovalPolicy(
                   + ", and a step debits control by 1 whatever its amount";
       return Optional.of(
           new Flaw(
-              UNSAFE,
+              ProgramError.CONTROL_POLICY_UNSAFE.code(),
               "the policy of control has approvers, but would let a step pass without them: "
                   + cause
                   + REMEDY));
@@ -52,7 +51,7 @@ public record ApprovalPolicy(
     if (hasApprovers && changeApprovals == 0) {
       return Optional.of(
           new Flaw(
-              "control_policy_unprotected",
+              ProgramError.CONTROL_POLICY_UNPROTECTED.code(),
               "one person can change the policy of control, and so switch approvals off: change_approvals is 0"
                   + REMEDY));
     }
@@ -65,9 +64,10 @@ public record ApprovalPolicy(
    * @throws TallystickException {@code control_policy_unsafe} (UNPROCESSABLE)
    */
   public void requireEffective() {
-    Optional<Flaw> unsafe = flaw().filter(one -> one.code().equals(UNSAFE));
+    Optional<Flaw> unsafe =
+        flaw().filter(one -> one.code().equals(ProgramError.CONTROL_POLICY_UNSAFE.code()));
     if (unsafe.isPresent()) {
-      throw TallystickException.of(ErrorKind.UNPROCESSABLE, UNSAFE, unsafe.get().text());
+      throw ProgramError.CONTROL_POLICY_UNSAFE.error(unsafe.get().text());
     }
   }
 }

@@ -1,8 +1,7 @@
 package io.tallystick.program.ledger;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferResult;
 import java.nio.ByteBuffer;
@@ -32,7 +31,7 @@ public final class KeyedIds {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw TallystickException.of(ErrorKind.INTERNAL, "digest_missing", "no SHA-256 here", e);
+      throw ProgramError.DIGEST_MISSING.error("no SHA-256 here", e);
     }
   }
 

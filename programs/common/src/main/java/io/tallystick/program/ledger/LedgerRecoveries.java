@@ -1,7 +1,6 @@
 package io.tallystick.program.ledger;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.program.error.ProgramError;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -31,9 +30,7 @@ public interface LedgerRecoveries {
   /** Called before money is paid out or an order is written, also for a repeat. */
   default void requirePayOutsAllowed() {
     if (holdsPayOuts()) {
-      throw TallystickException.of(
-          ErrorKind.CONFLICT,
-          "pay_outs_held",
+      throw ProgramError.PAY_OUTS_HELD.error(
           "the ledger was restored and may have forgotten payments that the bank has made, so"
               + " nothing is paid out until an operator runs ./tallystick pay-out resume: see"
               + " Resume pay-outs in docs/guides/recovery.md");

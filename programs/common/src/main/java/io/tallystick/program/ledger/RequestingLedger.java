@@ -1,8 +1,7 @@
 package io.tallystick.program.ledger;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.protocol.Id;
 import java.util.Collections;
 import java.util.List;
@@ -28,11 +27,6 @@ import java.util.stream.IntStream;
  * </ul>
  */
 public final class RequestingLedger extends ForwardingLedger {
-  /** Code of a step that an approver has declined. */
-  public static final String DECLINED = "request_declined";
-
-  /** Code of a step whose request has expired, and which only a person can repeat. */
-  public static final String EXPIRED = "approval_expired";
 
   private static final int ROUNDS_MAX = 100;
 
@@ -55,7 +49,10 @@ public final class RequestingLedger extends ForwardingLedger {
     this.requester = requester;
   }
 
-  /** Throws {@link #DECLINED} or {@link #EXPIRED} (UNPROCESSABLE) before it submits anything. */
+  /**
+   * Throws {@code request_declined} or {@code approval_expired} (UNPROCESSABLE) before it submits
+   * anything.
+   */
   @Override
   public CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
     if (rows.stream().noneMatch(Ops::isApproval)) {
@@ -63,13 +60,12 @@ public final class RequestingLedger extends ForwardingLedger {
     }
     Round round = current(rows);
     if (isDeclined(round) && requester != Requester.PERSON_AGAIN) {
-      throw refused(
-          DECLINED,
+      throw ProgramError.REQUEST_DECLINED.error(
           "an approver declined this request. To request it again, run its command with --again");
     }
     if (requester == Requester.SERVER && round.state() == RequestState.EXPIRED) {
-      throw refused(
-          EXPIRED, "this request expired without approval. To request it again, run its command");
+      throw ProgramError.APPROVAL_EXPIRED.error(
+          "this request expired without approval. To request it again, run its command");
     }
     if (requester == Requester.SERVER && round.state() == RequestState.WAITING) {
       // If it expired on the way, a repeat would open a new request.
@@ -92,7 +88,8 @@ public final class RequestingLedger extends ForwardingLedger {
         return new Round(number, chain, state);
       }
     }
-    throw refused("refused_too_often", "this request was declined " + ROUNDS_MAX + " times");
+    throw ProgramError.REFUSED_TOO_OFTEN.error(
+        "this request was declined " + ROUNDS_MAX + " times");
   }
 
   private static List<Posting> inRound(List<Posting> rows, int round) {
@@ -116,9 +113,5 @@ public final class RequestingLedger extends ForwardingLedger {
         .stream()
         .flatMap(found -> found.transfer().stream())
         .findFirst();
-  }
-
-  private static TallystickException refused(String code, String message) {
-    return TallystickException.of(ErrorKind.UNPROCESSABLE, code, message);
   }
 }

@@ -11,6 +11,7 @@ import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.SharedAccounts;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.error.ProtocolError;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -158,7 +159,7 @@ public final class SnapshotFile<S> {
     try {
       ledger.open(SharedAccounts.anchors());
     } catch (TallystickException refused) {
-      if (!refused.code().equals("key_limited")) {
+      if (!refused.is(ProtocolError.KEY_LIMITED)) {
         throw refused;
       }
     }

@@ -10,6 +10,7 @@ import io.tallystick.program.ledger.CardholderAccounts;
 import io.tallystick.program.ledger.HistoryRead;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.protocol.error.ProtocolError;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -63,7 +64,7 @@ final class CardholderReads {
     try {
       reader.takeAll(Pages.transfers(client.api(), path, FIRST_PAGE_ROWS).iterator());
     } catch (TallystickException e) {
-      if (!e.code().equals("account_not_found")) {
+      if (!e.is(ProtocolError.ACCOUNT_NOT_FOUND)) {
         throw e;
       }
     }

@@ -2,8 +2,6 @@ package io.tallystick.program.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.AccountFlag;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
@@ -13,6 +11,7 @@ import io.tallystick.client.NewAccount;
 import io.tallystick.client.Pages;
 import io.tallystick.client.RowResult;
 import io.tallystick.client.UserData;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.AccountKind;
 import io.tallystick.program.ledger.CardholderAccounts;
@@ -127,9 +126,7 @@ final class OwnAccounts {
         restricted.isEmpty() || hasOlder ? client.createAccounts(rows) : restricted.get();
     for (int row = 0; row < rows.size(); row++) {
       if (!results.get(row).isSettled()) {
-        throw TallystickException.of(
-            ErrorKind.UNPROCESSABLE,
-            "account_refused",
+        throw ProgramError.ACCOUNT_REFUSED.error(
             "the ledger refused the account %s: %s"
                 .formatted(rows.get(row).id(), results.get(row).result()));
       }
@@ -161,9 +158,7 @@ final class OwnAccounts {
           .account(name)
           .filter(account -> account.opened().flags().contains(AccountFlag.CLOSED))
           .isPresent()) {
-        throw TallystickException.of(
-            ErrorKind.UNPROCESSABLE,
-            "account_closed",
+        throw ProgramError.ACCOUNT_CLOSED.error(
             "an unauthorised hold has closed the account "
                 + name
                 + ": see ./tallystick cards posting check");

@@ -1,7 +1,5 @@
 package io.tallystick.program.remote;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Pages;
@@ -12,6 +10,7 @@ import io.tallystick.client.Submission;
 import io.tallystick.client.Transfer;
 import io.tallystick.client.TransferId;
 import io.tallystick.client.TransferQuery;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.AcceptorCodes;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.ApprovalPolicy;
@@ -180,9 +179,7 @@ public final class RemoteLedger implements Ledger {
     RestoreState state = RestoreState.read(client.api());
     knownRestore.compareAndSet(-1, state.epoch());
     if (knownRestore.get() != state.epoch()) {
-      throw TallystickException.of(
-          ErrorKind.CONFLICT,
-          "ledger_restored",
+      throw ProgramError.LEDGER_RESTORED.error(
           "the ledger was restored while this program was running: restart the program");
     }
     OptionalLong confirmedNs =

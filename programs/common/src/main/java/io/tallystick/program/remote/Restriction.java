@@ -5,6 +5,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.NewAccount;
 import io.tallystick.client.RowResult;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
 import java.util.Collection;
@@ -40,7 +41,7 @@ final class Restriction {
       return Optional.of(
           client.createAccounts(rows.stream().map(NewAccount::asRestricted).toList()));
     } catch (TallystickException e) {
-      if (!e.code().equals(LedgerClient.UPGRADE_UNFINISHED)) {
+      if (!e.is(ProgramError.UPGRADE_UNFINISHED)) {
         throw e;
       }
       postpone(e);
@@ -64,7 +65,7 @@ final class Restriction {
       }
       isOutstanding = false;
     } catch (TallystickException e) {
-      if (!e.code().equals(LedgerClient.UPGRADE_UNFINISHED) && e.kind() != ErrorKind.FORBIDDEN) {
+      if (!e.is(ProgramError.UPGRADE_UNFINISHED) && e.kind() != ErrorKind.FORBIDDEN) {
         throw e;
       }
       postpone(e);

@@ -1,6 +1,7 @@
 package io.tallystick.program.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Account;
@@ -11,6 +12,7 @@ import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Pages;
 import io.tallystick.client.TransferState;
 import io.tallystick.client.UserData;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
@@ -29,8 +31,8 @@ final class WaitingRows {
   private static final String PATH = "/v1/accounts/" + ApiClient.encode(Ops.CONTROL) + "/approvals";
 
   /** An earlier release reads the path of the states as that of a transfer. */
-  private static final Set<String> NOT_UPGRADED =
-      Set.of("method_not_allowed", LedgerClient.UPGRADE_UNFINISHED);
+  private static final Set<ErrorCode> NOT_UPGRADED =
+      Set.of(ProgramError.METHOD_NOT_ALLOWED, ProgramError.UPGRADE_UNFINISHED);
 
   private final LedgerClient client;
   private final Map<String, String> names = new HashMap<>();
@@ -119,12 +121,10 @@ final class WaitingRows {
     try {
       return client.states(chain.stream().map(Translation::transfer).toList());
     } catch (TallystickException e) {
-      if (!NOT_UPGRADED.contains(e.code())) {
+      if (!e.isAnyOf(NOT_UPGRADED)) {
         throw e;
       }
-      throw TallystickException.of(
-          ErrorKind.UNSUPPORTED,
-          "upgrade_unfinished",
+      throw ProgramError.UPGRADE_UNFINISHED.error(
           "this step was not requested, because a node or gateway of an earlier release cannot"
               + " report the state of a request for approval. Upgrade all of them, then repeat the"
               + " step",

@@ -1,11 +1,11 @@
 package io.tallystick.program.treasury;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Attempts;
 import io.tallystick.client.Balances;
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.ForeignMoneySpent;
 import io.tallystick.program.event.MoneyQuarantined;
 import io.tallystick.program.event.QuarantineRequested;
@@ -291,12 +291,9 @@ public final class Quarantine {
 
   private static TallystickException refusal(ChainResult cause) {
     if (cause.is(Ops.NO_POLICY)) {
-      return TallystickException.of(
-          ErrorKind.UNPROCESSABLE, "approvers_unknown", Ops.POLICY_MISSING);
+      return ProgramError.APPROVERS_UNKNOWN.error(Ops.POLICY_MISSING);
     }
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        "transfer_refused",
+    return ProgramError.TRANSFER_REFUSED.error(
         "the ledger refused the quarantine: "
             + cause.code()
             + ". Nothing moved; run the command again");

@@ -28,11 +28,6 @@ import java.util.function.Supplier;
  * therefore succeeds for any operator, and even if the funds have been spent since.
  */
 public final class Treasury {
-  /** Code of a reference that belongs to a different payment. */
-  public static final String REFERENCE_USED = "reference_used";
-
-  /** Code of a pay-out above the member's available balance. */
-  public static final String FUNDS_MISSING = "funds_missing";
 
   private final Ledger ledger;
   private final ChainAttempts attempts;

@@ -9,6 +9,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.ServerLog;
+import io.tallystick.program.error.ProgramError;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -101,10 +102,10 @@ class HealthPortTest {
   @Test
   void aProgramIsReadyOnlyWhileItsConditionsHold() {
     AtomicBoolean isMounted = new AtomicBoolean();
-    health.require("folder_unavailable", isMounted::get);
+    health.require(ProgramError.CANNOT_TAKE_OVER, isMounted::get);
     health.started();
     health.probe(() -> {});
-    assertThat(health.notReadyBecause()).hasValue("folder_unavailable");
+    assertThat(health.notReadyBecause()).hasValue("cannot_take_over");
     isMounted.set(true);
     assertThat(health.notReadyBecause()).isEmpty();
   }

@@ -46,7 +46,7 @@ class TreasuryTest {
   private static Booking booking(IntFunction<Id> id, Movement movement, String who) {
     return new Booking(
         attempt -> Posting.of(id.apply(attempt), Codes.CARD_PAY_IN, movement).with("by " + who),
-        () -> error(Treasury.REFERENCE_USED),
+        () -> error("reference_used"),
         chain -> error(ChainResult.of(chain).code()));
   }
 
@@ -73,7 +73,7 @@ class TreasuryTest {
     assertThat(payIn(100, "anna")).isEqualTo(WAITING);
     ledger.approveAll();
     assertThat(payIn(100, "ben")).isEqualTo(DONE_BEFORE);
-    assertThatThrownBy(() -> payIn(101, "anna")).hasMessage(Treasury.REFERENCE_USED);
+    assertThatThrownBy(() -> payIn(101, "anna")).hasMessage("reference_used");
     assertThat(ledger.net(BALANCE)).isEqualTo(100);
   }
 
@@ -81,9 +81,9 @@ class TreasuryTest {
   void aRefusedPayOutSucceedsLaterAndItsRepeatNeedsNoFunds() {
     Runnable unfunded =
         () -> {
-          throw error(Treasury.FUNDS_MISSING);
+          throw error("funds_missing");
         };
-    assertThatThrownBy(() -> payOut(60, "anna", unfunded)).hasMessage(Treasury.FUNDS_MISSING);
+    assertThatThrownBy(() -> payOut(60, "anna", unfunded)).hasMessage("funds_missing");
     assertThat(ledger.isRefused(ids.of("out/0"))).isFalse();
     assertThatThrownBy(() -> payOut(60, "anna", UNCHECKED)).hasMessage("exceeds_credits");
     assertThat(ledger.isRefused(ids.of("out/0"))).isTrue();
@@ -92,7 +92,7 @@ class TreasuryTest {
     ledger.approveAll();
     assertThat(payOut(60, "anna", UNCHECKED)).isEqualTo(DONE);
     assertThat(payOut(60, "ben", unfunded)).isEqualTo(DONE_BEFORE);
-    assertThatThrownBy(() -> payOut(61, "anna", UNCHECKED)).hasMessage(Treasury.REFERENCE_USED);
+    assertThatThrownBy(() -> payOut(61, "anna", UNCHECKED)).hasMessage("reference_used");
     assertThat(ledger.net(BALANCE)).isEqualTo(140);
   }
 }

@@ -1,8 +1,7 @@
 package io.tallystick.fx.bilateral;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.fx.bilateral.rules.Draft;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.bilateral.Amount;
 import io.tallystick.fx.event.bilateral.TradeAffirmed;
 import io.tallystick.fx.event.trade.TradeMatched;
@@ -48,9 +47,7 @@ public final class Affirmations {
    */
   public PaymentOutcome affirm(TradeView named) {
     if (!desk.timetable().isOurs(named.trade())) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "trade_not_ours",
+      throw DeskError.TRADE_NOT_OURS.error(
           named.trade().label()
               + " is a counterparty's confirmation, which creates no obligation: capture our side, or name it");
     }

@@ -1,7 +1,5 @@
 package io.tallystick.fx.bilateral;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.fx.bilateral.book.BilateralBook;
 import io.tallystick.fx.bilateral.book.Receipt;
 import io.tallystick.fx.bilateral.rules.Draft;
@@ -11,6 +9,7 @@ import io.tallystick.fx.bilateral.rules.ReceiptRules;
 import io.tallystick.fx.bilateral.rules.SettlementRisk;
 import io.tallystick.fx.bilateral.rules.Timetable;
 import io.tallystick.fx.currency.Scales;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.Turn;
 import io.tallystick.fx.event.bilateral.FixingName;
 import io.tallystick.fx.history.History;
@@ -107,9 +106,7 @@ public final class BilateralDesk {
       return Optional.empty();
     }
     if (side.state() == TradeState.MATCHED && !timetable.isOurs(trade)) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "trade_not_ours",
+      throw DeskError.TRADE_NOT_OURS.error(
           "%s is a counterparty's confirmation of %s: cancel our side"
               .formatted(trade.label(), side.match().orElseThrow()));
     }

@@ -1,7 +1,5 @@
 package io.tallystick.fx.bilateral;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
 import io.tallystick.fx.bilateral.book.BilateralBook;
@@ -11,6 +9,7 @@ import io.tallystick.fx.bilateral.book.Receipt;
 import io.tallystick.fx.bilateral.rules.NetDifferences;
 import io.tallystick.fx.bilateral.rules.SettlementRisk;
 import io.tallystick.fx.bilateral.rules.Wait;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.bilateral.Amount;
 import io.tallystick.fx.event.bilateral.FixingEvent;
 import io.tallystick.fx.event.bilateral.FixingName;
@@ -21,6 +20,7 @@ import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.ledger.Ids;
 import io.tallystick.fx.ledger.Refusals;
 import io.tallystick.fx.trade.TradeState;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.program.event.Evidence;
 import io.tallystick.program.ledger.ChainAttempts;
 import io.tallystick.program.ledger.KeyedIds;
@@ -119,8 +119,7 @@ public final class Decisions {
     if (fixing.has(Fixing.Mark.BEGUN)
         || hasSettledTrade
         || fixing.terms().basis() == FixingEvent.Basis.REPAYMENT) {
-      throw refused(
-          "fixing_not_voidable",
+      throw DeskError.FIXING_NOT_VOIDABLE.error(
           fixing.name()
               + " has an order or a write-off, is settled, or repays an entry: amend or cancel its trades, or write off what is open");
     }
@@ -181,8 +180,7 @@ public final class Decisions {
     for (FixingName name : new LinkedHashSet<>(names)) {
       Leg leg = leg(live(name), receipt.amount().currency());
       if (!name.counterparty().equals(receipt.counterparty()) || !receipt.fits(leg)) {
-        throw refused(
-            "receipt_does_not_fit",
+        throw DeskError.RECEIPT_DOES_NOT_FIT.error(
             "the entry %s is %s's, and settles only its %s"
                 .formatted(
                     item,
@@ -269,9 +267,7 @@ public final class Decisions {
     return book.receipt(item.toLowerCase(Locale.ROOT))
         .orElseThrow(
             () ->
-                TallystickException.of(
-                    ErrorKind.NOT_FOUND,
-                    "open_item_not_found",
+                BankError.OPEN_ITEM_NOT_FOUND.error(
                     "no entry of a counterparty is named "
                         + item
                         + ": fx bank item list shows them. Assign an unidentified entry to its counterparty first"));
@@ -281,8 +277,8 @@ public final class Decisions {
   public Fixing live(FixingName name) {
     Fixing fixing = book.get(name);
     if (fixing.has(Fixing.Mark.VOID)) {
-      throw refused(
-          "fixing_void", name + " is void: fx fixing list shows the fixing that replaces it");
+      throw DeskError.FIXING_VOID.error(
+          name + " is void: fx fixing list shows the fixing that replaces it");
     }
     return fixing;
   }
@@ -293,14 +289,13 @@ public final class Decisions {
         .leg(currency)
         .orElseThrow(
             () ->
-                refused(
-                    "nothing_open",
+                DeskError.NOTHING_OPEN.error(
                     "the fixing " + fixing.name() + " has no amount in " + currency));
   }
 
   private static PaymentOutcome repeated(boolean isDone, String otherwise) {
     if (!isDone) {
-      throw refused("nothing_open", otherwise + ": see fx fixing list and fx bank item list");
+      throw DeskError.NOTHING_OPEN.error(otherwise + ": see fx fixing list and fx bank item list");
     }
     return PaymentOutcome.DONE_BEFORE;
   }
@@ -316,8 +311,8 @@ public final class Decisions {
         attempt -> {
           List<Posting> all = new ArrayList<>(rows.apply("decision/" + attempt));
           if (all.size() > ROWS_MAX) {
-            throw refused(
-                "fixings_too_many", "one approval cannot cover this many fixings: name fewer");
+            throw DeskError.FIXINGS_TOO_MANY.error(
+                "one approval cannot cover this many fixings: name fewer");
           }
           String ids =
               all.stream().map(row -> KeyedIds.hex(row.id())).collect(Collectors.joining());
@@ -331,9 +326,5 @@ public final class Decisions {
     RowResult result = ChainResult.of(new ChainAttempts(desk.ledger()).request(chain)).result();
     desk.history().catchUp();
     return PaymentOutcome.of(result).orElseThrow(() -> Refusals.error(what, result));
-  }
-
-  private static TallystickException refused(String code, String message) {
-    return TallystickException.of(ErrorKind.UNPROCESSABLE, code, message);
   }
 }

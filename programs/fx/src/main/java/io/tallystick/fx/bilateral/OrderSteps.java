@@ -1,10 +1,9 @@
 package io.tallystick.fx.bilateral;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.book.Leg;
 import io.tallystick.fx.bilateral.rules.Wait;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.bilateral.OrderReference;
 import io.tallystick.fx.event.bilateral.PaymentEvent;
 import io.tallystick.fx.ledger.Accounts;
@@ -79,9 +78,7 @@ public final class OrderSteps {
             .filter(one -> one.payOut().equals(payOut))
             .orElseThrow(
                 () ->
-                    TallystickException.of(
-                        ErrorKind.UNPROCESSABLE,
-                        "payable_changed",
+                    DeskError.PAYABLE_CHANGED.error(
                         "no open payable has the reference and the amount of "
                             + payOut.key()
                             + ": see fx fixing list"));

@@ -1,7 +1,6 @@
 package io.tallystick.fx.calendar;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.TradeError;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,8 +11,6 @@ import java.util.regex.Pattern;
  * @param count weeks or months; 0 for other units
  */
 public record Tenor(Unit unit, int count) {
-  /** Code of a malformed tenor. */
-  public static final String UNKNOWN = "tenor_unknown";
 
   /** Units of tenors. */
   public enum Unit {
@@ -49,12 +46,8 @@ public record Tenor(Unit unit, int count) {
   private static Tenor period(String name, String text) {
     Matcher period = PERIOD.matcher(name);
     if (!period.matches()) {
-      throw TallystickException.field(
-          ErrorKind.INVALID,
-          UNKNOWN,
-          "tenor",
-          text,
-          "one of TOD, TOM, SP, SN, or weeks, months or years such as 2W, 3M, 1Y");
+      throw TradeError.TENOR_UNKNOWN.field(
+          "tenor", text, "one of TOD, TOM, SP, SN, or weeks, months or years such as 2W, 3M, 1Y");
     }
     int count = Integer.parseInt(period.group(1));
     return switch (period.group(2)) {

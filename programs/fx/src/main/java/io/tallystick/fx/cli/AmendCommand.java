@@ -1,9 +1,8 @@
 package io.tallystick.fx.cli;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.file.ShownTrades;
 import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeState;
@@ -43,9 +42,7 @@ final class AmendCommand extends TradeCommands.Change {
     TradeView wrong = find(desk, ours);
     TradeView agreed = find(desk, theirs);
     if (!agreed.trade().counterparty().equals(wrong.trade().party())) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "trade_not_alleged",
+      throw DeskError.TRADE_NOT_ALLEGED.error(
           "%s is a trade with %s: name one that is alleged to %s"
               .formatted(theirs, agreed.trade().counterparty(), wrong.trade().party()));
     }
@@ -74,9 +71,7 @@ final class AmendCommand extends TradeCommands.Change {
 
   private static void requireUnmatched(TradeView view) {
     if (view.state() != TradeState.ALLEGED) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "trade_not_alleged",
+      throw DeskError.TRADE_NOT_ALLEGED.error(
           view.trade().label()
               + " is "
               + ProgramJson.code(view.state())

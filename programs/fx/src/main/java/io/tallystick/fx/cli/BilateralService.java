@@ -8,6 +8,7 @@ import io.tallystick.fx.bilateral.rules.Wait;
 import io.tallystick.fx.bilateral.tasks.BilateralTask;
 import io.tallystick.fx.bilateral.tasks.BilateralTasks;
 import io.tallystick.fx.bilateral.tasks.PayableWaits;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.bilateral.BilateralEvent;
 import io.tallystick.fx.event.bilateral.FixingEvent;
 import io.tallystick.fx.event.bilateral.FixingName;
@@ -89,7 +90,9 @@ final class BilateralService implements Runnable, BilateralRound.Log {
               alarmed.add(one.getKey());
               BilateralTask task = one.getValue();
               orders.alarm(
-                  task.code().equals(BilateralTask.OVERDUE) ? task.code() : "cut_off_near",
+                  task.code().equals(DeskError.RECEIPT_OVERDUE.code())
+                      ? task.code()
+                      : DeskError.CUT_OFF_NEAR.code(),
                   task.text() + " (cut-off " + task.deadline().orElseThrow() + ')');
             });
   }

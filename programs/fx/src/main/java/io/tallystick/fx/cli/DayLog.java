@@ -8,6 +8,7 @@ import io.tallystick.fx.defaults.Payable;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.report.DefaultsView;
 import io.tallystick.nostro.cli.BankLog;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.program.cli.Failures;
 import io.tallystick.program.cli.MemberAmount;
@@ -69,13 +70,15 @@ final class DayLog implements DayEvents {
 
   @Override
   public void refused(PayOut payOut, TallystickException reason) {
-    alarm("pay_out_refused", text(payOut) + " is not made: " + Failures.line(reason));
+    alarm(
+        BankError.PAY_OUT_REFUSED.code(), text(payOut) + " is not made: " + Failures.line(reason));
   }
 
   @Override
   public void notWritten(PayOut payOut, String cause) {
     alarm(
-        "pay_out_refused", text(payOut) + " waits for its file, which cannot be written: " + cause);
+        BankError.PAY_OUT_REFUSED.code(),
+        text(payOut) + " waits for its file, which cannot be written: " + cause);
   }
 
   @Override

@@ -1,7 +1,5 @@
 package io.tallystick.fx.cli;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.baseline.Kind;
 import io.tallystick.baseline.Metric;
 import io.tallystick.client.ClientOptions;
@@ -27,6 +25,7 @@ import io.tallystick.program.console.ProgramConsole;
 import io.tallystick.program.demo.LivingDemo;
 import io.tallystick.program.demo.Screen;
 import io.tallystick.program.demo.ServerDemo;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.remote.ControlPolicy;
 import io.tallystick.program.remote.RemoteLedger;
@@ -156,9 +155,7 @@ final class DemoCommand extends ServerDemo {
     }
     DeskTables tables = place.rules(ledger).tables();
     if (isBilateral ? !BilateralMarket.isItsDesk(tables) : !tables.isClub()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "demo_refused",
+      throw ProgramError.DEMO_REFUSED.error(
           "this ledger has another desk: give the demonstration a new folder with --data, and no --url");
     }
   }

@@ -5,6 +5,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.fx.currency.Scales;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.tables.DeskKind;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeView;
@@ -62,17 +63,13 @@ abstract class DeskCommand extends LedgerCommand {
     Optional<TradeView> named =
         desk.book().amendments().reference(id).flatMap(one -> desk.find(one.trade()));
     if (named.isPresent()) {
-      throw TallystickException.of(
-          ErrorKind.NOT_FOUND,
-          "trade_not_found",
+      throw DeskError.TRADE_NOT_FOUND.error(
           label
               + " is a further reference of "
               + named.get().trade().label()
               + ": name that trade");
     }
-    throw TallystickException.of(
-        ErrorKind.NOT_FOUND,
-        "trade_not_found",
+    throw DeskError.TRADE_NOT_FOUND.error(
         "there is no trade " + label + ": fx trade list shows them");
   }
 

@@ -18,6 +18,7 @@ import io.tallystick.fx.tables.SharedTables;
 import io.tallystick.program.approval.ImportApprovals;
 import io.tallystick.program.calendar.ShippedCalendars;
 import io.tallystick.program.calendar.StatedDay;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.protocol.Id;
 import io.tallystick.tables.ReadOptions;
@@ -93,17 +94,13 @@ final class DeskFolder {
     }
     TableFiles files = copies(versions);
     if (files.names().isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "tables_missing",
+      throw ProgramError.TABLES_MISSING.error(
           "no tables are loaded, neither on the ledger nor in "
               + tables()
               + ": load them with ./tallystick fx table import DIR");
     }
     if (versions.isEmpty() && new ImportApprovals(ledger).isRequired()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "tables_missing",
+      throw ProgramError.TABLES_MISSING.error(
           "the ledger has no approved tables: load them with ./tallystick fx table import DIR");
     }
     return rules(ledger, files, versions);

@@ -1,12 +1,11 @@
 package io.tallystick.fx.cli;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.load.TableFiles;
 import io.tallystick.fx.tables.SharedTables;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Listing;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ledger;
 import java.io.IOException;
 import java.time.Instant;
@@ -71,9 +70,7 @@ final class TableCommands {
       DeskRules rules = place.rules(ledger);
       TableFiles files = place.copies(rules.versions());
       if (!files.names().contains(name)) {
-        throw TallystickException.of(
-            ErrorKind.NOT_FOUND,
-            "table_not_loaded",
+        throw ProgramError.TABLE_NOT_LOADED.error(
             "no table " + name + " is loaded: see fx table import");
       }
       printCsv(name, files.text(name, rules.scales()));

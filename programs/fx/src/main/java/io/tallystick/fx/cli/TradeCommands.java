@@ -1,10 +1,9 @@
 package io.tallystick.fx.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.file.ShownTrades;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.report.ChangeText;
@@ -65,9 +64,7 @@ final class TradeCommands {
               .limit(LISTED_MAX + 1)
               .toList();
       if (views.size() > LISTED_MAX) {
-        throw TallystickException.of(
-            ErrorKind.UNPROCESSABLE,
-            "trades_too_many",
+        throw DeskError.TRADES_TOO_MANY.error(
             "more than %,d trades: narrow them down with --value-date, --bank or --state"
                 .formatted(LISTED_MAX));
       }

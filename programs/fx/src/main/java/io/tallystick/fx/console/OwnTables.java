@@ -7,6 +7,7 @@ import io.tallystick.fx.bilateral.rules.Timetable;
 import io.tallystick.fx.bilateral.tasks.BilateralTask;
 import io.tallystick.fx.bilateral.tasks.CashNeed;
 import io.tallystick.fx.bilateral.tasks.NetPosition;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.bilateral.Amount;
 import io.tallystick.fx.load.Member;
 import io.tallystick.fx.report.BilateralView;
@@ -30,11 +31,11 @@ final class OwnTables {
 
   private static final Set<String> OF_CONFIRMATIONS =
       Set.of(
-          BilateralTask.UNCONFIRMED,
-          BilateralTask.DIFFERS,
-          BilateralTask.UNKNOWN_TRADE,
-          BilateralTask.OUR_CHANGE,
-          BilateralTask.THEIR_CHANGE);
+          DeskError.TRADE_UNCONFIRMED.code(),
+          DeskError.CONFIRMATION_DIFFERS.code(),
+          DeskError.CONFIRMATION_UNMATCHED.code(),
+          DeskError.CHANGE_UNCONFIRMED.code(),
+          DeskError.CHANGE_REQUESTED.code());
 
   /** One currency of a net. */
   private record Payment(NetPosition net, Amount amount, Instant cutOff, String state) {}

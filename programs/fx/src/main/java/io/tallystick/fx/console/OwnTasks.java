@@ -2,6 +2,7 @@ package io.tallystick.fx.console;
 
 import io.tallystick.fx.bilateral.rules.Wait;
 import io.tallystick.fx.bilateral.tasks.BilateralTask;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.nostro.console.BankTasks;
 import io.tallystick.program.console.Cell;
@@ -96,7 +97,7 @@ final class OwnTasks {
   }
 
   private Task task(BilateralTask one) {
-    boolean isItem = one.code().equals(BilateralTask.OPEN_ITEM);
+    boolean isItem = one.code().equals(DeskError.RECEIPT_UNAPPLIED.code());
     String when = one.deadline().map(at -> " Cut-off " + own.clock().due(at) + '.').orElse("");
     Task task =
         new Task(

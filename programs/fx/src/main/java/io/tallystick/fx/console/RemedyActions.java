@@ -1,6 +1,7 @@
 package io.tallystick.fx.console;
 
 import io.tallystick.fx.bilateral.tasks.BilateralTask;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.program.console.action.Action;
 import java.util.List;
 
@@ -84,7 +85,7 @@ final class RemedyActions {
       case "fixing write-off" ->
           new Action(
               "Write off %s of %s".formatted(words.get(4), subject),
-              (task.code().equals(BilateralTask.OVERDUE)
+              (task.code().equals(DeskError.RECEIPT_OVERDUE.code())
                           ? "Gives up the open %s that %s owes us, and books it as a loss."
                           : "Ends the open %s that we owe %s without paying it.")
                       .formatted(words.get(4), bank)

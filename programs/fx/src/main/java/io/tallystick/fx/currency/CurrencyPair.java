@@ -1,12 +1,10 @@
 package io.tallystick.fx.currency;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.TradeError;
 
 /** A currency pair. The rate is the price of one unit of {@code base} in {@code quote}. */
 public record CurrencyPair(String base, String quote) {
-  /** Code of a malformed pair. */
-  public static final String MALFORMED = "currency_pair_malformed";
 
   private static final int CODE_CHARS_MAX = 16;
   private static final int ISO_LETTERS = 3;
@@ -64,7 +62,7 @@ public record CurrencyPair(String base, String quote) {
   }
 
   private static TallystickException malformed(String text) {
-    return TallystickException.field(
-        ErrorKind.INVALID, MALFORMED, "pair", text, "two different currencies, such as EUR/USD");
+    return TradeError.CURRENCY_PAIR_MALFORMED.field(
+        "pair", text, "two different currencies, such as EUR/USD");
   }
 }

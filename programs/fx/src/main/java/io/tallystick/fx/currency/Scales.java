@@ -1,15 +1,12 @@
 package io.tallystick.fx.currency;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.TradeError;
 import java.util.Map;
 
 /**
  * Decimal places of each currency, as declared by its ledger. ISO 4217 may differ and is not used.
  */
 public final class Scales {
-  /** Code of a currency without a ledger. */
-  public static final String UNKNOWN = "ledger_unknown";
 
   private final Map<String, Integer> places;
 
@@ -24,12 +21,8 @@ public final class Scales {
   public int of(String currency) {
     Integer scale = places.get(currency);
     if (scale == null) {
-      throw TallystickException.field(
-          ErrorKind.UNPROCESSABLE,
-          UNKNOWN,
-          "currency",
-          currency,
-          "currencies.csv does not list this currency");
+      throw TradeError.LEDGER_UNKNOWN.field(
+          "currency", currency, "currencies.csv does not list this currency");
     }
     return scale;
   }

@@ -1,7 +1,8 @@
 package io.tallystick.fx.day;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.Turn;
 import io.tallystick.fx.history.Steps;
 import io.tallystick.fx.history.Steps.Step;
@@ -24,7 +25,8 @@ public final class ValueDays {
   /** Opens a value date for settlement; does nothing if it is open. */
   public void open(LocalDate valueDate, LocalDate today) {
     if (valueDate.isAfter(today)) {
-      throw refused("value_date_in_future", valueDate, "it is " + today + ": wait for that day");
+      throw refused(
+          DeskError.VALUE_DATE_IN_FUTURE, valueDate, "it is " + today + ": wait for that day");
     }
     steps.take(
         "opening of a value date",
@@ -45,7 +47,8 @@ public final class ValueDays {
   /** Fails with {@code value_date_not_open} unless the value date is open. */
   void requireOpen(LocalDate valueDate) {
     if (!turns.open().contains(valueDate)) {
-      throw refused("value_date_not_open", valueDate, "only an open value date can be closed");
+      throw refused(
+          DeskError.VALUE_DATE_NOT_OPEN, valueDate, "only an open value date can be closed");
     }
   }
 
@@ -59,8 +62,7 @@ public final class ValueDays {
     return Optional.of(new Step(kind, valueDate.toString(), List.of()));
   }
 
-  private static TallystickException refused(String code, LocalDate valueDate, String rule) {
-    return TallystickException.field(
-        ErrorKind.UNPROCESSABLE, code, "value_date", valueDate.toString(), rule);
+  private static TallystickException refused(ErrorCode code, LocalDate valueDate, String rule) {
+    return code.field("value_date", valueDate.toString(), rule);
   }
 }

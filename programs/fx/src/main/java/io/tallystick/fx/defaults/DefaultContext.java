@@ -4,6 +4,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
 import io.tallystick.fx.defaults.book.DefaultBook;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.Turn;
 import io.tallystick.fx.history.History;
 import io.tallystick.fx.history.Steps;
@@ -12,7 +13,6 @@ import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.position.PositionReader;
 import io.tallystick.fx.position.Positions;
 import io.tallystick.fx.risk.Rates.Rate;
-import io.tallystick.fx.risk.RiskReport;
 import io.tallystick.program.calendar.Calendars;
 import io.tallystick.program.calendar.HolidayCalendar;
 import io.tallystick.program.ledger.Ledger;
@@ -139,7 +139,8 @@ public record DefaultContext(
         .orElseThrow(
             () ->
                 refused(
-                    RiskReport.RATE_MISSING, currency + " has no rate: load one with rates.csv"));
+                    DeskError.RATE_MISSING.code(),
+                    currency + " has no rate: load one with rates.csv"));
   }
 
   BigDecimal units(long minor, String currency) {

@@ -7,6 +7,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
 import io.tallystick.fx.defaults.book.DefaultBook;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.defaults.CoverOrdered;
 import io.tallystick.fx.event.defaults.DefaultEvents;
 import io.tallystick.fx.event.defaults.DefaultRows;
@@ -18,6 +19,7 @@ import io.tallystick.fx.history.PastTrades;
 import io.tallystick.fx.ledger.Refusals;
 import io.tallystick.fx.position.Positions;
 import io.tallystick.fx.trade.booking.Admission;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.Event;
 import io.tallystick.program.event.Evidence;
 import io.tallystick.program.event.standing.DefaultOrder;
@@ -29,7 +31,6 @@ import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
-import io.tallystick.program.treasury.Treasury;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -239,7 +240,8 @@ public final class DefaultProcedure {
     Event end = endOf(order).orElseThrow();
     if (!end.equals(OrderEnded.done(order))) {
       throw refused(
-          "order_lapsed", "balances changed during the command (" + end.note() + "): try again");
+          DeskError.ORDER_LAPSED.code(),
+          "balances changed during the command (" + end.note() + "): try again");
     }
     return PaymentOutcome.DONE;
   }
@@ -249,9 +251,7 @@ public final class DefaultProcedure {
   }
 
   private static TallystickException referenceUsed(String use) {
-    return TallystickException.of(
-        ErrorKind.CONFLICT,
-        Treasury.REFERENCE_USED,
+    return ProgramError.REFERENCE_USED.error(
         "this reference is taken (" + use + "): use a new one");
   }
 
@@ -314,7 +314,7 @@ public final class DefaultProcedure {
       }
     } catch (TallystickException e) {
       // A full account must not stop the settlement or close that follows.
-      if (!e.code().equals(Refusals.TRANSFER_REFUSED)) {
+      if (!e.is(ProgramError.TRANSFER_REFUSED)) {
         throw e;
       }
       desk.ledger().warn(e.getMessage());

@@ -3,6 +3,7 @@ package io.tallystick.fx.defaults;
 import static io.tallystick.fx.defaults.DefaultContext.refused;
 
 import io.tallystick.fx.defaults.book.ProRata;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.defaults.LossSharingOrdered;
 import io.tallystick.fx.event.defaults.SharesShown;
 import io.tallystick.fx.history.PastTrades;
@@ -38,7 +39,8 @@ final class LossShares {
     List<String> members =
         desk.members().stream().filter(one -> !desk.book().isSuspended(one)).toList();
     if (members.isEmpty()) {
-      throw refused("members_missing", "all members are suspended: reinstate one first");
+      throw refused(
+          DeskError.MEMBERS_MISSING.code(), "all members are suspended: reinstate one first");
     }
     Set<LocalDate> days = new TreeSet<>(desk.book().shortDays(bank));
     days.addAll(new UnfundedDates(desk, bank).shortDays());
@@ -87,7 +89,8 @@ final class LossShares {
         .forEach(row -> weights.putAll(SharesShown.of(row.orElseThrow()).shares()));
     for (String member : weights.keySet()) {
       if (desk.book().isSuspended(member) || !desk.members().contains(member)) {
-        throw refused("loss_changed", member + " can no longer take a share: ask again");
+        throw refused(
+            DeskError.LOSS_CHANGED.code(), member + " can no longer take a share: ask again");
       }
     }
     return weights.isEmpty() ? of(loss.bank(), amount) : ProRata.split(amount, weights);

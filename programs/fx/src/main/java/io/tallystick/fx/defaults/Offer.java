@@ -3,6 +3,7 @@ package io.tallystick.fx.defaults;
 import static io.tallystick.fx.defaults.DefaultContext.refused;
 
 import io.tallystick.fx.currency.CurrencyPair;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.defaults.CoverOrdered;
 import io.tallystick.fx.event.defaults.Quote;
 import io.tallystick.fx.position.AmountBound;
@@ -33,7 +34,7 @@ public record Offer(
     Admission.checkCurrency(desk.tables(), pair.quote());
     if (!pair.has(currency)) {
       throw refused(
-          "currency_not_in_pair",
+          DeskError.CURRENCY_NOT_IN_PAIR.code(),
           "%s is not in %s: name the pair of the missing currency and the one that is sold"
               .formatted(currency, pair));
     }
@@ -42,7 +43,7 @@ public record Offer(
     BigDecimal bought = quote.worth(currency, units, desk.scale(pair.other(currency)));
     if (bought.signum() == 0) {
       throw refused(
-          "cover_too_small",
+          DeskError.COVER_TOO_SMALL.code(),
           "%s buys no %s at this rate: cover more"
               .formatted(desk.text(currency, amount), pair.other(currency)));
     }
@@ -61,7 +62,7 @@ public record Offer(
     }
     if (!isRateChecked) {
       throw refused(
-          "rate_unusual",
+          DeskError.RATE_UNUSUAL.code(),
           "%s %s differs from the table's %s by more than the haircuts: load current rates, or confirm it with --rates-checked"
               .formatted(quote.pair(), typed, usual));
     }

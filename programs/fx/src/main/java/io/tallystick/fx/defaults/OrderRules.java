@@ -6,6 +6,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
 import io.tallystick.fx.defaults.book.ProRata;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.defaults.Claim;
 import io.tallystick.fx.event.defaults.ClaimChanged;
 import io.tallystick.fx.event.defaults.CoverOrdered;
@@ -21,13 +22,14 @@ import io.tallystick.fx.net.Net.Position;
 import io.tallystick.fx.position.Positions;
 import io.tallystick.fx.risk.Exposure;
 import io.tallystick.fx.risk.Room;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.standing.DefaultOrder;
 import io.tallystick.program.event.standing.FoundShort;
 import io.tallystick.program.event.standing.StandingChanged;
 import io.tallystick.program.event.standing.SuspensionOrdered;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.Movement;
-import io.tallystick.program.treasury.Treasury;
+import io.tallystick.queue.error.QueueError;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
@@ -63,7 +65,7 @@ final class OrderRules {
   private void requireSuspended(String bank) {
     if (!desk.book().isSuspended(bank)) {
       throw refused(
-          "bank_not_suspended",
+          DeskError.BANK_NOT_SUSPENDED.code(),
           bank + " is not suspended: ./tallystick fx default list shows who is");
     }
   }
@@ -71,7 +73,7 @@ final class OrderRules {
   /** The used part of each short limit becomes a debt, so that the limit can be withdrawn. */
   private Entries suspension(String bank) {
     if (desk.book().isSuspended(bank)) {
-      throw refused("bank_suspended", bank + " is already suspended");
+      throw refused(QueueError.BANK_SUSPENDED.code(), bank + " is already suspended");
     }
     Positions positions = desk.balances().posted();
     Entries entries = new Entries().record(StandingChanged.suspended(bank));
@@ -101,7 +103,7 @@ final class OrderRules {
             .toList();
     if (!owed.isEmpty()) {
       throw refused(
-          "debt_unpaid",
+          DeskError.DEBT_UNPAID.code(),
           "%s still owes %s: it has to pay that in first, unless the loss is shared and written off"
               .formatted(bank, String.join(" and ", owed)));
     }
@@ -117,13 +119,13 @@ final class OrderRules {
     long owed = desk.owed(desk.balances().posted(), bank, missing);
     if (amount > owed) {
       throw refused(
-          "cover_exceeds_debt",
+          DeskError.COVER_EXCEEDS_DEBT.code(),
           "%s owes %s: cover no more than that".formatted(bank, desk.text(missing, owed)));
     }
     BigDecimal has = desk.units(Math.max(0, positions.of(bank).balance(sold)), sold);
     if (cover.bought().compareTo(has) > 0) {
       throw refused(
-          "cover_exceeds_balance",
+          DeskError.COVER_EXCEEDS_BALANCE.code(),
           "%s has only %s %s, which is worth %s %s at this rate: cover no more than that"
               .formatted(
                   bank,
@@ -144,12 +146,14 @@ final class OrderRules {
     Exposure exposure = positions.of(provider);
     if (desk.book().defaulters().contains(provider)
         || !new Arrears(desk).among(List.of(provider), positions).isEmpty()) {
-      throw refused("provider_in_default", provider + " is in default itself: name another bank");
+      throw refused(
+          DeskError.PROVIDER_IN_DEFAULT.code(),
+          provider + " is in default itself: name another bank");
     }
     long has = exposure.balance(cover.currency());
     if (has < amount) {
       throw refused(
-          Treasury.FUNDS_MISSING,
+          ProgramError.FUNDS_MISSING.code(),
           "%s has %s: it has to pay in the rest first"
               .formatted(provider, desk.text(cover.currency(), has)));
     }
@@ -174,7 +178,9 @@ final class OrderRules {
     String currency = loss.currency();
     long debt = -desk.balances().posted().of(bank).balance(currency);
     if (debt <= 0) {
-      throw refused("nothing_owed", bank + " is not short of " + currency + ": there is no loss");
+      throw refused(
+          DeskError.NOTHING_OWED.code(),
+          bank + " is not short of " + currency + ": there is no loss");
     }
     long amount = Math.min(debt, desk.minor(loss.amount(), currency));
     LocalDate dueOn = desk.nextSettlementDay(currency, desk.latestDay());
@@ -202,13 +208,13 @@ final class OrderRules {
     long open = desk.book().unrecovered(bank, currency);
     if (open == 0) {
       throw refused(
-          "nothing_owed",
+          DeskError.NOTHING_OWED.code(),
           "%s owes no shared loss in %s: only what fx default share-loss has shared can be written off"
               .formatted(bank, currency));
     }
     if (open > desk.minor(order.amount(), currency)) {
       throw refused(
-          "loss_changed",
+          DeskError.LOSS_CHANGED.code(),
           "the shared loss has grown to %s: ask again".formatted(desk.text(currency, open)));
     }
     Unsold.of(desk, bank).requireLeftBy(order);

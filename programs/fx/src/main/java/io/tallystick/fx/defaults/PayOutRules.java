@@ -5,13 +5,16 @@ import static io.tallystick.fx.defaults.DefaultContext.refused;
 import io.tallystick.fx.defaults.book.DefaultBook;
 import io.tallystick.fx.defaults.book.ProRata;
 import io.tallystick.fx.defaults.book.ProRata.Stake;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.defaults.StakeChanged;
 import io.tallystick.fx.net.Net;
 import io.tallystick.fx.position.Positions;
 import io.tallystick.fx.risk.Exposure;
+import io.tallystick.nostro.error.BankError;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.standing.SuspensionOrdered;
 import io.tallystick.program.ledger.Posting;
-import io.tallystick.program.treasury.Treasury;
+import io.tallystick.queue.error.QueueError;
 import io.tallystick.queue.settle.QueueGate;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -27,8 +30,6 @@ import java.util.function.Supplier;
 
 /** Who is paid how much. The same rules bind automatic and manual pay-outs. */
 public final class PayOutRules {
-  /** Code of a pay-out above the funds received, or above the bank's share of them. */
-  public static final String NOSTRO_SHORT = "nostro_short";
 
   private final DefaultContext desk;
   private final DefaultBook book;
@@ -204,24 +205,26 @@ public final class PayOutRules {
   /** The same with positions that the caller has just read. */
   public void requirePayable(String bank, Positions positions) {
     if (isSuspended(bank)) {
-      throw refused("bank_suspended", bank + " is suspended: it is paid nothing until reinstated");
+      throw refused(
+          QueueError.BANK_SUSPENDED.code(),
+          bank + " is suspended: it is paid nothing until reinstated");
     }
     if (!book.shortDays(bank).isEmpty() && desk.isShort(positions, bank)) {
       throw refused(
-          "bank_short",
+          QueueError.BANK_SHORT.code(),
           "%s has been short since the close of %s: it is paid nothing until it has paid in"
               .formatted(bank, book.shortDays(bank).first()));
     }
     if (!new Arrears(desk).among(List.of(bank), positions).isEmpty()) {
       throw refused(
-          "bank_short",
+          QueueError.BANK_SHORT.code(),
           bank
               + " is short, and its pay-in is overdue: it is paid nothing until it has paid in;"
               + " see ./tallystick fx default list");
     }
     if (QueueGate.debtorsOfQueue(desk.ledger()).contains(bank)) {
       throw refused(
-          "member_owes",
+          ProgramError.MEMBER_OWES.code(),
           bank + " has a debt in the payment queue: it is paid nothing until it has paid that in");
     }
   }
@@ -234,7 +237,7 @@ public final class PayOutRules {
     long free = Math.max(0, balance - needs.get().of(bank, currency, through));
     if (free < amount) {
       throw refused(
-          "funds_needed",
+          DeskError.FUNDS_NEEDED.code(),
           "%s needs its balance for trades up to %s, and only %s is free"
               .formatted(bank, through, desk.text(currency, free)));
     }
@@ -254,7 +257,7 @@ public final class PayOutRules {
     long lossShare = book.shareDue(bank, currency);
     if (amount > funds.positions.of(bank).balance(currency) - lossShare) {
       throw refused(
-          Treasury.FUNDS_MISSING,
+          ProgramError.FUNDS_MISSING.code(),
           "%s of the balance of %s is kept back for its loss share: pay out less"
               .formatted(desk.text(currency, lossShare), bank));
     }
@@ -262,7 +265,7 @@ public final class PayOutRules {
     long share = division.shares.get(bank);
     if (amount > share && !division.isCovered) {
       throw refused(
-          NOSTRO_SHORT,
+          BankError.NOSTRO_SHORT.code(),
           "the nostro account does not cover all long balances, and the share of %s is %s: pay out no more than that"
               .formatted(bank, desk.text(currency, share)));
     }

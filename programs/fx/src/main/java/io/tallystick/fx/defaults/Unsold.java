@@ -3,6 +3,7 @@ package io.tallystick.fx.defaults;
 import static io.tallystick.fx.defaults.DefaultContext.refused;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.defaults.WriteOffOrdered;
 import io.tallystick.fx.position.Positions;
 import io.tallystick.program.event.Evidence;
@@ -72,12 +73,12 @@ public record Unsold(SortedMap<String, BigDecimal> atDesk, SortedMap<String, Big
   private TallystickException refusal(String bank, String currency) {
     if (atDesk.containsKey(currency)) {
       return refused(
-          "balances_unsold",
+          DeskError.BALANCES_UNSOLD.code(),
           "%s still has %s, which it could take home: sell that with fx default cover, or confirm with --leave-balances that it keeps it"
               .formatted(bank, text(currency, atDesk)));
     }
     return refused(
-        "balances_unsold",
+        DeskError.BALANCES_UNSOLD.code(),
         "%s still has %s in the payment queue, which it could take home and no cover can sell: confirm with --leave-balances that it keeps it, or wait until it has paid its debt"
             .formatted(bank, text(currency, inQueue)));
   }

@@ -8,8 +8,6 @@ import static io.tallystick.fx.demo.BilateralMarket.GROSS;
 import static io.tallystick.fx.demo.BilateralMarket.OWN;
 import static io.tallystick.fx.demo.BilateralMarket.SHORT;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.fx.bilateral.BilateralDesk;
 import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.tasks.BilateralTask;
@@ -21,6 +19,7 @@ import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.reconcile.Reconciliation;
 import io.tallystick.nostro.simulator.BankBooking;
 import io.tallystick.program.demo.Screen;
+import io.tallystick.program.error.ProgramError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -126,9 +125,7 @@ public final class BilateralDemo {
 
   private void confirm(int trades, RandomGenerator random) throws IOException {
     if (!steps.tasks().isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "demo_refused",
+      throw ProgramError.DEMO_REFUSED.error(
           "an earlier run has left tasks on this ledger: give the demonstration a new folder with --data");
     }
     for (String bank : COUNTERPARTIES) {

@@ -1,6 +1,5 @@
 package io.tallystick.fx.demo;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.bilateral.pay.PayableOrders;
 import io.tallystick.fx.bilateral.round.BilateralRound;
@@ -18,6 +17,7 @@ import io.tallystick.fx.trade.Trade;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.simulator.BankDay;
 import io.tallystick.program.cli.Attempts;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.tables.ReadOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,8 +103,7 @@ final class BilateralSteps implements BilateralRound.Log {
   }
 
   static TallystickException failed(String why) {
-    return TallystickException.of(
-        ErrorKind.INTERNAL, "internal_error", "the demonstration has failed: " + why);
+    return ProgramError.INTERNAL_ERROR.error("the demonstration has failed: " + why);
   }
 
   @Override

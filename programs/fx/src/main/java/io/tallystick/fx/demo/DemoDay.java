@@ -6,6 +6,7 @@ import io.tallystick.fx.calendar.ValueDates;
 import io.tallystick.fx.currency.CurrencyPair;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.error.TradeError;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
@@ -66,7 +67,7 @@ record DemoDay(LocalDate tradeDate, LocalDate valueDate) {
       desk.openDay(day);
       return true;
     } catch (TallystickException closed) {
-      if (!closed.code().equals("value_date_closed")) {
+      if (!closed.is(TradeError.VALUE_DATE_CLOSED)) {
         throw closed;
       }
       return false;

@@ -17,8 +17,6 @@ import java.util.Optional;
 
 /** Captures files of trades. A repeated file returns the same result. */
 public final class FileCapture {
-  /** Code of a trade whose party is not the bank of the folder. */
-  public static final String PARTY_DIFFERS = "party_differs";
 
   private final Desk desk;
   private final DeskRules rules;

@@ -4,6 +4,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
 import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.error.TradeError;
 import io.tallystick.fx.event.bilateral.AdviceEvent;
 import io.tallystick.fx.file.CapturedFile.Row;
 import io.tallystick.fx.file.WaitingChanges.Submitted;
@@ -133,12 +134,8 @@ final class RunningCapture implements Closeable {
 
   private void requireParty(String party) {
     if (bank.isPresent() && !bank.get().equals(party)) {
-      throw TallystickException.field(
-          ErrorKind.INVALID,
-          FileCapture.PARTY_DIFFERS,
-          "party",
-          party,
-          "this folder takes trades of " + bank.get() + " only");
+      throw TradeError.PARTY_DIFFERS.field(
+          "party", party, "this folder takes trades of " + bank.get() + " only");
     }
   }
 

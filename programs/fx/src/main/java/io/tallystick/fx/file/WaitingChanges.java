@@ -1,7 +1,9 @@
 package io.tallystick.fx.file;
 
+import io.tallystick.base.ErrorCode;
 import io.tallystick.fx.desk.Desk;
-import io.tallystick.fx.trade.TradeBook;
+import io.tallystick.fx.error.DeskError;
+import io.tallystick.fx.error.TradeError;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.booking.Capture;
@@ -67,7 +69,7 @@ final class WaitingChanges {
 
     /** A cancellation that has overtaken its trade may have overtaken an amendment, too. */
     private boolean mayFitAmendment() {
-      return hasWaited && isRefusedWith("cancellation_differs", result);
+      return hasWaited && isRefusedWith(TradeError.CANCELLATION_DIFFERS, result);
     }
 
     private TradeId named() {
@@ -135,7 +137,7 @@ final class WaitingChanges {
     one.result = result;
     if (!isFirstAttempt) {
       forget(List.of(one));
-    } else if (isRefusedWith(TradeBook.TRADE_NOT_FOUND, result) && size < CHANGES_MAX) {
+    } else if (isRefusedWith(DeskError.TRADE_NOT_FOUND, result) && size < CHANGES_MAX) {
       waiting.computeIfAbsent(one.named(), id -> new LinkedHashSet<>()).add(one);
       one.isWaiting = true;
       one.hasWaited = true;
@@ -143,8 +145,8 @@ final class WaitingChanges {
     }
   }
 
-  private static boolean isRefusedWith(String code, Capture result) {
-    return result.refusal().filter(reason -> reason.code().equals(code)).isPresent();
+  private static boolean isRefusedWith(ErrorCode code, Capture result) {
+    return result.refusal().filter(reason -> reason.code().equals(code.code())).isPresent();
   }
 
   /** Applies the changes whose trade has arrived another way, such as over FIX. */

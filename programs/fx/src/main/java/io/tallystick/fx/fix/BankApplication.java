@@ -1,17 +1,16 @@
 package io.tallystick.fx.fix;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.ledger.TableVersions;
 import io.tallystick.fx.load.FixSession;
 import io.tallystick.fx.trade.RefusedReport;
 import io.tallystick.fx.trade.TradeMessage;
-import io.tallystick.fx.trade.TradeRow;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.fx.trade.booking.Capture;
 import io.tallystick.fx.trade.booking.RefusedReports;
 import io.tallystick.program.cli.Failures;
+import io.tallystick.program.error.ProgramError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.InstantSource;
@@ -142,10 +141,7 @@ final class BankApplication extends ApplicationAdapter {
     Received report;
     try {
       if (!fault.isEmpty()) {
-        throw TallystickException.of(
-            ErrorKind.INVALID,
-            TradeRow.VALUE_INVALID,
-            "the session cannot take the message: " + fault);
+        throw ProgramError.VALUE_INVALID.error("the session cannot take the message: " + fault);
       }
       report = new Received(session, fields, Optional.of(reader().read(fields)), Optional.empty());
     } catch (TallystickException refusal) {

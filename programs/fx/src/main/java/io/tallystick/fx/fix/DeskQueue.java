@@ -1,9 +1,8 @@
 package io.tallystick.fx.fix;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.error.TradeError;
 import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.fx.trade.booking.Capture;
@@ -189,7 +188,7 @@ final class DeskQueue implements AutoCloseable {
   public void close() {
     isClosed = true;
     for (Job job = jobs.poll(); job != null; job = jobs.poll()) {
-      job.fail(TallystickException.of(ErrorKind.UNAVAILABLE, "stopping", "the desk is stopping"));
+      job.fail(TradeError.STOPPING.error("the desk is stopping"));
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.tallystick.fx.fix;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.TradeError;
 import io.tallystick.fx.load.FixSession;
 import io.tallystick.fx.trade.Action;
 import io.tallystick.fx.trade.PlainDates;
@@ -118,7 +119,7 @@ final class DropCopies {
         };
     if (!isKnown) {
       throw FixFields.refused(
-          "status_unsupported",
+          TradeError.STATUS_UNSUPPORTED.code(),
           ExecType.FIELD,
           type,
           "F for a fill, G for its correction or H for its bust");
@@ -126,7 +127,7 @@ final class DropCopies {
     String state = report.text(OrdStatus.FIELD);
     if (action != Action.CANCEL && !state.isEmpty() && !FILLED_STATES.contains(state)) {
       throw FixFields.refused(
-          "status_unsupported",
+          TradeError.STATUS_UNSUPPORTED.code(),
           OrdStatus.FIELD,
           state,
           "the order of a final fill has one of the states " + String.join(", ", FILLED_STATES));

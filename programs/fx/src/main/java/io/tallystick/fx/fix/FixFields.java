@@ -4,7 +4,8 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.trade.FieldTable;
 import io.tallystick.fx.trade.PlainDates;
-import io.tallystick.fx.trade.TradeRow;
+import io.tallystick.program.error.ProgramError;
+import io.tallystick.queue.error.QueueError;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -132,7 +133,7 @@ final class FixFields {
   String required(int tag) {
     String text = text(tag);
     if (text.isEmpty()) {
-      throw refused(TradeRow.FIELD_MISSING, tag, "", "this field is required");
+      throw refused(QueueError.FIELD_MISSING.code(), tag, "", "this field is required");
     }
     return text;
   }
@@ -226,7 +227,7 @@ final class FixFields {
   }
 
   static TallystickException invalid(int tag, String value, String rule) {
-    return refused(TradeRow.VALUE_INVALID, tag, value, rule);
+    return refused(ProgramError.VALUE_INVALID.code(), tag, value, rule);
   }
 
   static TallystickException refused(String code, int tag, String value, String rule) {

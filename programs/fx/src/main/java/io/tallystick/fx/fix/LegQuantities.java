@@ -1,6 +1,7 @@
 package io.tallystick.fx.fix;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.TradeError;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -43,7 +44,7 @@ record LegQuantities(FixFields report) {
       for (FixFields entry : entries) {
         if (!entry.isNothing(LEG_QTY) && entry.decimal(tag).compareTo(entry.decimal(LEG_QTY)) > 0) {
           throw FixFields.refused(
-              "quantity_unsupported",
+              TradeError.QUANTITY_UNSUPPORTED.code(),
               tag,
               entry.text(tag),
               "state the filled part of 687, in the same unit");
@@ -82,7 +83,7 @@ record LegQuantities(FixFields report) {
 
   private static TallystickException orderTotal(FixFields fields, int tag) {
     return FixFields.refused(
-        "quantity_unsupported",
+        TradeError.QUANTITY_UNSUPPORTED.code(),
         tag,
         fields.first(tag),
         "it may be the total of the order: state each leg's filled amount in 1418");

@@ -1,19 +1,16 @@
 package io.tallystick.fx.fix;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.fx.currency.CurrencyPair;
-import io.tallystick.fx.file.FileCapture;
-import io.tallystick.fx.load.DeskTables;
+import io.tallystick.fx.error.TradeError;
 import io.tallystick.fx.report.ChangeText;
 import io.tallystick.fx.trade.Action;
 import io.tallystick.fx.trade.ChangeState;
-import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeRefusals;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
-import io.tallystick.fx.trade.booking.Admission;
 import io.tallystick.fx.trade.booking.Capture;
 import io.tallystick.program.cli.Failures;
+import io.tallystick.program.error.ProgramError;
 import java.util.Set;
 import quickfix.Message;
 import quickfix.field.ExecType;
@@ -87,20 +84,27 @@ final class ReportAcks {
 
   static Message refused(FixFields report, TallystickException refusal) {
     Message ack = ack(report, ExecType.REJECTED, TrdRptStatus.REJECTED);
-    ack.setInt(TradeReportRejectReason.FIELD, reason(refusal.code()));
+    ack.setInt(TradeReportRejectReason.FIELD, reason(refusal));
     ack.setString(Text.FIELD, text(refusal.code() + ": " + Failures.text(refusal)));
     return ack;
   }
 
-  private static int reason(String code) {
-    return switch (code) {
-      case DeskTables.MEMBER_UNKNOWN, Trade.COUNTERPARTY_IS_PARTY -> INVALID_PARTY;
-      case Admission.CURRENCY_UNKNOWN, CurrencyPair.MALFORMED, ReportReader.PRODUCT_UNSUPPORTED ->
-          TradeReportRejectReason.UNKNOWN_INSTRUMENT;
-      case FileCapture.PARTY_DIFFERS -> TradeReportRejectReason.UNAUTHORIZED_TO_REPORT_TRADES;
-      case ReportReader.LEGS_UNSUPPORTED -> TradeReportRejectReason.INVALID_TRADE_TYPE;
-      default -> TradeReportRejectReason.OTHER;
-    };
+  private static int reason(TallystickException refusal) {
+    if (refusal.is(ProgramError.MEMBER_UNKNOWN) || refusal.is(TradeError.COUNTERPARTY_IS_PARTY)) {
+      return INVALID_PARTY;
+    }
+    if (refusal.is(ProgramError.CURRENCY_UNKNOWN)
+        || refusal.is(TradeError.CURRENCY_PAIR_MALFORMED)
+        || refusal.is(TradeError.PRODUCT_UNSUPPORTED)) {
+      return TradeReportRejectReason.UNKNOWN_INSTRUMENT;
+    }
+    if (refusal.is(TradeError.PARTY_DIFFERS)) {
+      return TradeReportRejectReason.UNAUTHORIZED_TO_REPORT_TRADES;
+    }
+    if (refusal.is(TradeError.LEGS_UNSUPPORTED)) {
+      return TradeReportRejectReason.INVALID_TRADE_TYPE;
+    }
+    return TradeReportRejectReason.OTHER;
   }
 
   /**

@@ -6,6 +6,7 @@ import static io.tallystick.fx.fix.FixFields.refused;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.currency.CurrencyPair;
 import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.error.TradeError;
 import io.tallystick.fx.load.FixSession;
 import io.tallystick.fx.trade.CaptureChecks;
 import io.tallystick.fx.trade.Legs;
@@ -81,7 +82,7 @@ final class ReportAmounts {
     for (String settled : fields.all(tag)) {
       if (!settled.isEmpty() && !pair.has(settled)) {
         throw refused(
-            ReportReader.PRODUCT_UNSUPPORTED,
+            TradeError.PRODUCT_UNSUPPORTED.code(),
             tag,
             settled,
             "the desk delivers the two currencies of " + pair + " and no other");
@@ -188,7 +189,7 @@ final class ReportAmounts {
     if (!isAbsent(side, SIDE_QUANTITY)
         && side.decimal(SIDE_QUANTITY).compareTo(report.decimal(LastQty.FIELD)) != 0) {
       throw refused(
-          "quantity_unsupported",
+          TradeError.QUANTITY_UNSUPPORTED.code(),
           SIDE_QUANTITY,
           side.text(SIDE_QUANTITY),
           "the side's amount has to be that in 32, which is the amount that settles");
@@ -203,7 +204,7 @@ final class ReportAmounts {
     BigDecimal settling = rounded(otherAmount(), pair.other(dealt));
     if (!stated.equals(settling) && !(fitsExactly(stated) && fitsExactly(settling))) {
       throw refused(
-          CaptureChecks.RATE_AMOUNT_MISMATCH,
+          TradeError.RATE_AMOUNT_MISMATCH.code(),
           CALCULATED,
           report.text(CALCULATED),
           "32 and 31 give %s %s: state the full amount in 32, and the rate of %s in 31"
@@ -224,7 +225,7 @@ final class ReportAmounts {
     }
     if (allocated.signum() > 0 && allocated.compareTo(report.decimal(LastQty.FIELD)) != 0) {
       throw refused(
-          "quantity_unsupported",
+          TradeError.QUANTITY_UNSUPPORTED.code(),
           AllocQty.FIELD,
           allocated.toPlainString(),
           "the allocations have to add up to 32, which is the amount that settles");
@@ -236,7 +237,7 @@ final class ReportAmounts {
         && !isAbsent(report, LastSpotRate.FIELD)
         && report.decimal(LastSpotRate.FIELD).compareTo(rate) == 0) {
       throw refused(
-          "price_unsupported",
+          TradeError.PRICE_UNSUPPORTED.code(),
           LastForwardPoints.FIELD,
           report.text(LastForwardPoints.FIELD),
           "31 equals the spot rate in 194: state the rate with its forward points in 31");

@@ -4,11 +4,11 @@ import static io.tallystick.fx.fix.FixFields.invalid;
 import static io.tallystick.fx.fix.FixFields.refused;
 
 import io.tallystick.fx.desk.DeskRules;
-import io.tallystick.fx.file.FileCapture;
+import io.tallystick.fx.error.TradeError;
 import io.tallystick.fx.load.Bics;
-import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.load.FixSession;
-import io.tallystick.fx.trade.TradeRow;
+import io.tallystick.program.error.ProgramError;
+import io.tallystick.queue.error.QueueError;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -97,7 +97,7 @@ final class ReportParties {
     }
     if (found.size() != 1) {
       throw refused(
-          FileCapture.PARTY_DIFFERS,
+          TradeError.PARTY_DIFFERS.code(),
           NoSides.FIELD,
           "",
           "this session takes trades of "
@@ -150,7 +150,7 @@ final class ReportParties {
   private String onlyMember(List<String> names) {
     if (names.isEmpty()) {
       throw refused(
-          TradeRow.FIELD_MISSING,
+          QueueError.FIELD_MISSING.code(),
           PartyID.FIELD,
           "",
           "name the counterparty, with 452=" + contraRole);
@@ -158,7 +158,7 @@ final class ReportParties {
     Set<String> named = members(names);
     if (named.isEmpty()) {
       throw refused(
-          DeskTables.MEMBER_UNKNOWN,
+          ProgramError.MEMBER_UNKNOWN.code(),
           PartyID.FIELD,
           names.get(0),
           "no member has this name, BIC, LEI or CompID");
@@ -182,7 +182,7 @@ final class ReportParties {
     for (String firm : names(roots, ROOT_PARTY, ROOT_ROLE, ownRole)) {
       if (!member(firm).orElse(own).equals(own)) {
         throw refused(
-            FileCapture.PARTY_DIFFERS,
+            TradeError.PARTY_DIFFERS.code(),
             ROOT_PARTY,
             firm,
             "this session takes trades of " + own + " only");

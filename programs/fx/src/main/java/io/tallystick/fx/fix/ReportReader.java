@@ -6,6 +6,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.fx.calendar.ValueDates;
 import io.tallystick.fx.currency.CurrencyPair;
 import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.error.TradeError;
 import io.tallystick.fx.load.FixSession;
 import io.tallystick.fx.trade.Action;
 import io.tallystick.fx.trade.BustedTerms;
@@ -58,11 +59,6 @@ import quickfix.field.TradeReportType;
  * every tag.
  */
 final class ReportReader {
-  /** Code of a report with more than one leg. */
-  static final String LEGS_UNSUPPORTED = "legs_unsupported";
-
-  /** Code of anything but a deliverable spot or forward. */
-  static final String PRODUCT_UNSUPPORTED = "product_unsupported";
 
   static final FieldTable FIELDS = new FieldTable(ReportReader.class);
 
@@ -173,7 +169,7 @@ final class ReportReader {
                 .allMatch(stated -> stated.matches(multiplier + "(\\.0*)?"));
     if (!multiplier.equals("1") && !countsUnits) {
       throw FixFields.refused(
-          "quantity_unsupported",
+          TradeError.QUANTITY_UNSUPPORTED.code(),
           ContractMultiplier.FIELD,
           report.first(ContractMultiplier.FIELD),
           "the session's multiplier is " + multiplier);
@@ -198,8 +194,8 @@ final class ReportReader {
         objection
             .filter(
                 one ->
-                    one.code().equals(PRODUCT_UNSUPPORTED)
-                        || (one.code().equals(LEGS_UNSUPPORTED) && !isDropCopy))
+                    one.code().equals(TradeError.PRODUCT_UNSUPPORTED.code())
+                        || (one.code().equals(TradeError.LEGS_UNSUPPORTED.code()) && !isDropCopy))
             .isPresent();
     String reference = isDropCopy ? LegReferences.fitting(names.reference) : names.reference;
     TradeMessage cancellation =

@@ -1,5 +1,6 @@
 package io.tallystick.fx.fix;
 
+import io.tallystick.fx.error.TradeError;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -27,10 +28,11 @@ final class SessionWatch {
       fault =
           Optional.of(
               new Alarm(
-                  "fix_session_stuck",
+                  TradeError.FIX_SESSION_STUCK.code(),
                   "message " + awaited + " is missing or cannot be processed: later reports wait"));
     } else if (isDown) {
-      fault = Optional.of(new Alarm("fix_session_down", "the venue is not logged on"));
+      fault =
+          Optional.of(new Alarm(TradeError.FIX_SESSION_DOWN.code(), "the venue is not logged on"));
     }
     if (!fault.equals(last)) {
       last = fault;

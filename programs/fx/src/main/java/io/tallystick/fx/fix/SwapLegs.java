@@ -2,8 +2,9 @@ package io.tallystick.fx.fix;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.currency.CurrencyPair;
+import io.tallystick.fx.error.TradeError;
 import io.tallystick.fx.load.FixSession;
-import io.tallystick.fx.trade.TradeRow;
+import io.tallystick.queue.error.QueueError;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -246,7 +247,7 @@ final class SwapLegs {
     String points = report.text(FAR_POINTS);
     if (!SIGNED.matcher(points).matches()) {
       throw FixFields.refused(
-          TradeRow.FIELD_MISSING,
+          QueueError.FIELD_MISSING.code(),
           FAR_RATE,
           "",
           "state the rate of the far leg, or its forward points in 641 and the spot rate in 194");
@@ -284,7 +285,7 @@ final class SwapLegs {
       }
       if (!entry.text(LEG_SETTLED_IN).isEmpty() && !pair.has(entry.text(LEG_SETTLED_IN))) {
         throw FixFields.refused(
-            ReportReader.PRODUCT_UNSUPPORTED,
+            TradeError.PRODUCT_UNSUPPORTED.code(),
             LEG_SETTLED_IN,
             entry.text(LEG_SETTLED_IN),
             "the desk delivers the two currencies of " + pair + " and no other");
@@ -375,6 +376,6 @@ final class SwapLegs {
   }
 
   private static TallystickException unsupported(FixFields fields, int tag, String remedy) {
-    return FixFields.refused(ReportReader.LEGS_UNSUPPORTED, tag, fields.first(tag), remedy);
+    return FixFields.refused(TradeError.LEGS_UNSUPPORTED.code(), tag, fields.first(tag), remedy);
   }
 }

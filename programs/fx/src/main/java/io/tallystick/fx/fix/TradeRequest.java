@@ -1,9 +1,9 @@
 package io.tallystick.fx.fix;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.currency.CurrencyPair;
 import io.tallystick.fx.currency.Scales;
+import io.tallystick.fx.error.TradeError;
 import io.tallystick.fx.load.FixSession;
 import io.tallystick.fx.trade.Side;
 import io.tallystick.fx.trade.Terms;
@@ -222,6 +222,6 @@ final class TradeRequest {
   }
 
   private static TallystickException unsupported(String rule) {
-    return TallystickException.of(ErrorKind.INVALID, "request_unsupported", rule);
+    return TradeError.REQUEST_UNSUPPORTED.error(rule);
   }
 }

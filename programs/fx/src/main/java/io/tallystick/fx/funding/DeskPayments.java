@@ -6,6 +6,7 @@ import io.tallystick.client.Balances;
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
 import io.tallystick.fx.defaults.PayOutRules;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.Turn;
 import io.tallystick.fx.history.History;
 import io.tallystick.fx.history.Steps;
@@ -20,6 +21,7 @@ import io.tallystick.fx.risk.Room;
 import io.tallystick.fx.trade.booking.Admission;
 import io.tallystick.nostro.desk.Booker;
 import io.tallystick.program.currency.MinorUnits;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
@@ -161,7 +163,7 @@ public final class DeskPayments {
     if (exposure.balance(currency) < payment.amount()) {
       throw missing(
           payment,
-          Treasury.FUNDS_MISSING,
+          ProgramError.FUNDS_MISSING.code(),
           payment.bank()
               + " has "
               + balances.text(currency, exposure.balance(currency))
@@ -203,7 +205,7 @@ public final class DeskPayments {
   public static void checkReference(String reference) {
     if (!REFERENCE.matcher(reference).matches()) {
       throw refused(
-          "reference_malformed",
+          DeskError.REFERENCE_MALFORMED.code(),
           "reference",
           reference,
           "up to 64 letters, digits, blanks and . _ : / + -");
@@ -219,11 +221,7 @@ public final class DeskPayments {
   }
 
   private static TallystickException referenceUsed(Payment payment) {
-    return TallystickException.field(
-        ErrorKind.CONFLICT,
-        Treasury.REFERENCE_USED,
-        "reference",
-        payment.reference(),
-        "another payment has this reference: use a new one");
+    return ProgramError.REFERENCE_USED.field(
+        "reference", payment.reference(), "another payment has this reference: use a new one");
   }
 }

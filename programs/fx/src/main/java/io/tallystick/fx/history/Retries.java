@@ -1,8 +1,7 @@
 package io.tallystick.fx.history;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.ledger.Refusals;
 import io.tallystick.program.ledger.KeyedIds;
 
@@ -11,8 +10,6 @@ import io.tallystick.program.ledger.KeyedIds;
  * command.
  */
 public final class Retries {
-  /** Code of a command that lost the race for the next step too often. */
-  public static final String DESK_BUSY = "desk_busy";
 
   private static final int TRIES_MAX = 100;
 
@@ -44,9 +41,7 @@ public final class Retries {
       }
       attempt = KeyedIds.nextAttempt(refusal, attempt);
     } else if (tries == TRIES_MAX) {
-      throw TallystickException.of(
-          ErrorKind.CONFLICT,
-          DESK_BUSY,
+      throw DeskError.DESK_BUSY.error(
           "other desks were first in the last " + TRIES_MAX + " attempts: run the command again");
     }
   }

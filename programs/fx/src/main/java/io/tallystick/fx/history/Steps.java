@@ -3,11 +3,11 @@ package io.tallystick.fx.history;
 import static io.tallystick.fx.history.StepResult.NO_ROW;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Attempts;
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.Turn;
 import io.tallystick.fx.history.StepResult.Kind;
 import io.tallystick.fx.ledger.Refusals;
@@ -26,8 +26,6 @@ import java.util.function.IntFunction;
  * same number, the first moves money and the other learns that its view is stale.
  */
 public final class Steps {
-  /** Code of a step under tables that are no longer in force. */
-  public static final String TABLES_CHANGED = "tables_changed";
 
   /** Most rows of a step, without its own. */
   public static final int ROWS_MAX = Ledger.ROWS_MAX - 1;
@@ -47,9 +45,7 @@ public final class Steps {
 
   /** The refusal of a desk whose tables have been replaced. */
   public static TallystickException tablesChanged() {
-    return TallystickException.of(
-        ErrorKind.CONFLICT,
-        TABLES_CHANGED,
+    return DeskError.TABLES_CHANGED.error(
         "new tables came into force during this command: run it again");
   }
 

@@ -1,14 +1,12 @@
 package io.tallystick.fx.ledger;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ops;
 
 /** Refusals by the ledger that the desk does not handle itself. */
 public final class Refusals {
-  /** Code of a refusal that the desk cannot resolve. */
-  public static final String TRANSFER_REFUSED = "transfer_refused";
 
   private Refusals() {}
 
@@ -19,9 +17,7 @@ public final class Refusals {
    */
   public static TallystickException error(String what, RowResult result) {
     String cure = result.is(Ops.NO_POLICY) ? ": " + Ops.POLICY_MISSING : "";
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        TRANSFER_REFUSED,
+    return ProgramError.TRANSFER_REFUSED.error(
         "the ledger refused the %s: %s%s".formatted(what, result.result(), cure));
   }
 }

@@ -1,6 +1,7 @@
 package io.tallystick.fx.load;
 
 import io.tallystick.fx.calendar.DayHours;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.program.calendar.TimeText;
 import io.tallystick.tables.Row;
 import java.io.IOException;
@@ -20,7 +21,7 @@ public final class DayTable {
     List<DayHours> rows = files.readIfThere(TableFiles.DAY, TableColumns.DAY, DayTable::hours);
     if (rows.size() > 1) {
       throw TableFiles.refused(
-          "table_malformed",
+          DeskError.TABLE_MALFORMED,
           files.fileName(TableFiles.DAY),
           "it has at most one row below the header");
     }

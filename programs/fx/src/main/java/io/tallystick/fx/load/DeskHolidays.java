@@ -1,10 +1,10 @@
 package io.tallystick.fx.load;
 
 import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.program.calendar.HolidayTable;
 import io.tallystick.program.calendar.ShippedCalendars;
 import io.tallystick.program.calendar.StatedDay;
+import io.tallystick.program.error.ProgramError;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -31,12 +31,12 @@ public final class DeskHolidays {
         row -> {
           String currency = row.required("currency");
           if (!currencies.contains(currency) && !ShippedCalendars.CURRENCIES.contains(currency)) {
-            throw TallystickException.field(
-                ErrorKind.INVALID,
-                "currency_unknown",
-                "currency",
-                currency,
-                files.fileName("currencies") + " does not list this currency");
+            throw ProgramError.CURRENCY_UNKNOWN
+                .as(ErrorKind.INVALID)
+                .field(
+                    "currency",
+                    currency,
+                    files.fileName("currencies") + " does not list this currency");
           }
           return currency;
         });

@@ -1,9 +1,9 @@
 package io.tallystick.fx.load;
 
 import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.fx.calendar.CutOff;
 import io.tallystick.fx.currency.Scales;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.net.Instalments;
 import io.tallystick.fx.risk.Limits;
 import io.tallystick.fx.risk.Rates;
@@ -11,6 +11,7 @@ import io.tallystick.fx.risk.Valuation;
 import io.tallystick.fx.trade.Tolerance;
 import io.tallystick.program.calendar.TimeText;
 import io.tallystick.program.currency.MinorUnits;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.tables.Column;
 import io.tallystick.tables.Row;
 import java.io.IOException;
@@ -48,11 +49,6 @@ public record DeskTables(
     Rates rates,
     Tolerance tolerance,
     Optional<OwnBank> ownBank) {
-  /** Code of a limit for a bank that {@code members.csv} does not list. */
-  public static final String MEMBER_UNKNOWN = "member_unknown";
-
-  /** Code of a repeated member, currency or limit. */
-  public static final String ROW_REPEATED = "row_repeated";
 
   private static final Pattern RATE = Pattern.compile("[0-9]{1,12}(\\.[0-9]{1,12})?");
   private static final Pattern LEI = Pattern.compile("[A-Z0-9]{18}[0-9]{2}");
@@ -104,7 +100,7 @@ public record DeskTables(
     List<CutOff> rows = files.read(TableFiles.MATCHING, TableColumns.MATCHING, DeskTables::cutOff);
     if (rows.size() != 1) {
       throw TableFiles.refused(
-          "table_malformed",
+          DeskError.TABLE_MALFORMED,
           files.fileName(TableFiles.MATCHING),
           "it needs exactly one row below the header");
     }
@@ -240,12 +236,9 @@ public record DeskTables(
           String member = row.required("member");
           String currency = row.required("currency");
           if (!members.contains(member)) {
-            throw TallystickException.field(
-                ErrorKind.INVALID,
-                MEMBER_UNKNOWN,
-                "member",
-                member,
-                files.fileName("members") + " does not list this member");
+            throw ProgramError.MEMBER_UNKNOWN
+                .as(ErrorKind.INVALID)
+                .field("member", member, files.fileName("members") + " does not list this member");
           }
           Long before =
               limits

@@ -1,8 +1,7 @@
 package io.tallystick.fx.load;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.base.tls.PemFiles;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.program.calendar.TimeText;
 import io.tallystick.protocol.hash.Sha256;
 import io.tallystick.tables.Row;
@@ -265,8 +264,7 @@ public final class FixSessionTable {
       byte[] bytes = certificate.getEncoded();
       return PREFIX + HexFormat.of().formatHex(Sha256.of(bytes, 0, bytes.length).toBytes());
     } catch (CertificateEncodingException e) {
-      throw TallystickException.of(
-          ErrorKind.INVALID, "tls_file_malformed", "the certificate cannot be encoded", e);
+      throw DeskError.TLS_FILE_MALFORMED.error("the certificate cannot be encoded", e);
     }
   }
 }

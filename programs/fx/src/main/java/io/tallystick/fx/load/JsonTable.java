@@ -6,8 +6,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.tables.TableLimits;
 import io.tallystick.tables.TableWriter;
 import java.io.CharConversionException;
@@ -28,8 +28,6 @@ import java.util.regex.Pattern;
  * files. The objects are in an array, in the member {@code trades} of an object, or concatenated.
  */
 final class JsonTable {
-  /** Code of a file that starts like JSON but is malformed. */
-  static final String MALFORMED = "json_malformed";
 
   private static final String WRAPPER = "trades";
   private static final int HEAD_BYTES = 256;
@@ -180,6 +178,6 @@ final class JsonTable {
   }
 
   private static TallystickException malformed(String rule, Exception cause) {
-    return TallystickException.of(ErrorKind.INVALID, MALFORMED, rule, cause);
+    return ProgramError.JSON_MALFORMED.error(rule, cause);
   }
 }

@@ -1,7 +1,7 @@
 package io.tallystick.fx.load;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.tables.Column;
 import io.tallystick.tables.ReadOptions;
 import io.tallystick.tables.Row;
@@ -15,8 +15,6 @@ import java.util.regex.Pattern;
 
 /** Converts rows of a table to values. Every refusal names the line. */
 final class Lines {
-  /** Code of a malformed cell. */
-  static final String VALUE_INVALID = "value_invalid";
 
   private static final Pattern ZEROS = Pattern.compile("\\.0+$");
 
@@ -56,15 +54,11 @@ final class Lines {
 
   /** The refusal of a row with a repeated key. */
   static TallystickException repeated(String column, String value) {
-    return TallystickException.field(
-        ErrorKind.INVALID,
-        DeskTables.ROW_REPEATED,
-        column,
-        value,
-        "it is in the table twice: remove one of the rows");
+    return ProgramError.ROW_REPEATED.field(
+        column, value, "it is in the table twice: remove one of the rows");
   }
 
   static TallystickException invalid(String column, String value, String rule) {
-    return TallystickException.field(ErrorKind.INVALID, VALUE_INVALID, column, value, rule);
+    return ProgramError.VALUE_INVALID.field(column, value, rule);
   }
 }

@@ -1,6 +1,7 @@
 package io.tallystick.fx.load;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.trade.Tolerance;
 import io.tallystick.tables.Row;
 import java.io.IOException;
@@ -27,7 +28,7 @@ final class OwnBankTables {
             TableFiles.OWN_BANK, TableColumns.OWN_BANK, row -> row.required("member"));
     if (rows.size() > 1) {
       throw TableFiles.refused(
-          "table_malformed",
+          DeskError.TABLE_MALFORMED,
           files.fileName(TableFiles.OWN_BANK),
           "it has at most one row below the header");
     }
@@ -116,6 +117,6 @@ final class OwnBankTables {
 
   private static TallystickException refused(TableFiles files, String table, String rule) {
     String file = files.fileName(table);
-    return TableFiles.refused("table_malformed", file, rule);
+    return TableFiles.refused(DeskError.TABLE_MALFORMED, file, rule);
   }
 }

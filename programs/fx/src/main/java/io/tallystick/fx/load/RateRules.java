@@ -1,10 +1,13 @@
 package io.tallystick.fx.load;
 
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.risk.CustomaryRates;
 import io.tallystick.fx.risk.Rates;
 import io.tallystick.fx.risk.RiskReport;
+import io.tallystick.program.error.ProgramError;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
@@ -46,7 +49,7 @@ final class RateRules {
       Line before = seen.putIfAbsent(new Key(rate.currency(), rate.validFrom()), line);
       if (before != null && !before.rate.equals(rate)) {
         throw refused(
-            DeskTables.ROW_REPEATED,
+            ProgramError.ROW_REPEATED.as(ErrorKind.UNPROCESSABLE),
             line,
             "line %d has a different rate for %s from the same time: remove one of them"
                 .formatted(before.number, rate.currency()));
@@ -83,7 +86,7 @@ final class RateRules {
     for (Rates.Change change : changes) {
       if (change.isLarge()) {
         throw refused(
-            "rate_jumps",
+            DeskError.RATE_JUMPS,
             line(change.rate()),
             "the previous rate is %s; if the new one is correct, add --rates-checked"
                 .formatted(change.before().orElseThrow().usdRate().toPlainString()));
@@ -92,7 +95,7 @@ final class RateRules {
       Optional<CustomaryRates.Range> range = CustomaryRates.exceeded(change.rate());
       if (isFirst && range.isPresent()) {
         throw refused(
-            "rate_unusual",
+            DeskError.RATE_UNUSUAL,
             line(change.rate()),
             "one %s is usually worth %s dollars; if the rate is correct, add --rates-checked"
                 .formatted(change.rate().currency(), range.get()));
@@ -107,11 +110,9 @@ final class RateRules {
         .orElse(new Line(0, rate));
   }
 
-  private TallystickException refused(String code, Line line, String rule) {
+  private TallystickException refused(ErrorCode code, Line line, String rule) {
     String value = line.rate.currency() + " " + line.rate.usdRate().toPlainString();
-    return TallystickException.field(
-        ErrorKind.UNPROCESSABLE,
-        code,
+    return code.field(
         "usd_rate",
         value,
         "%s: line %d, usd_rate \"%s\": %s".formatted(file, line.number, value, rule));

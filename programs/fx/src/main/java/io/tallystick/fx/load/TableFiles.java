@@ -1,9 +1,11 @@
 package io.tallystick.fx.load;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.currency.Scales;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.ledger.TableVersions;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.tables.Column;
 import io.tallystick.tables.DecimalSign;
 import io.tallystick.tables.ReadOptions;
@@ -92,7 +94,8 @@ public final class TableFiles {
       for (Path file : files) {
         if (ENDINGS.stream().anyMatch(ending -> isNamed(file, name + ending))
             && tables.put(name, new Table(file, form)) != null) {
-          throw refused("table_twice", name, "two files have this name: remove one of them");
+          throw refused(
+              DeskError.TABLE_TWICE, name, "two files have this name: remove one of them");
         }
       }
     }
@@ -148,7 +151,7 @@ public final class TableFiles {
     Table table = tables.get(name);
     if (table == null) {
       throw refused(
-          "table_missing", name, "there is neither " + name + ".csv nor " + name + ".xlsx");
+          DeskError.TABLE_MISSING, name, "there is neither " + name + ".csv nor " + name + ".xlsx");
     }
     try {
       return Lines.read(table.file, columns, table.form, read);
@@ -174,7 +177,7 @@ public final class TableFiles {
       throws IOException {
     List<T> values = read(name, columns, read);
     if (values.isEmpty()) {
-      throw refused("table_empty", fileName(name), "it has no rows");
+      throw refused(ProgramError.TABLE_EMPTY, fileName(name), "it has no rows");
     }
     return values;
   }
@@ -214,7 +217,7 @@ public final class TableFiles {
     return tables.get(table).file;
   }
 
-  static TallystickException refused(String code, String table, String rule) {
-    return TallystickException.field(ErrorKind.INVALID, code, "table", table, rule);
+  static TallystickException refused(ErrorCode code, String table, String rule) {
+    return code.field("table", table, rule);
   }
 }

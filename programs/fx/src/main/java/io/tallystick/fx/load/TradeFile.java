@@ -7,6 +7,7 @@ import io.tallystick.fx.trade.TradeRow;
 import io.tallystick.tables.Column;
 import io.tallystick.tables.ReadOptions;
 import io.tallystick.tables.Row;
+import io.tallystick.tables.TableError;
 import io.tallystick.tables.TableReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -80,7 +81,7 @@ public final class TradeFile implements MessageFile {
     try {
       return new TradeFile(file, table(file, columns, options), rows, Optional.empty());
     } catch (TallystickException incomplete) {
-      if (!incomplete.code().equals("columns_invalid") || !Files.isRegularFile(file)) {
+      if (!incomplete.is(TableError.COLUMNS_INVALID) || !Files.isRegularFile(file)) {
         throw incomplete;
       }
       try {

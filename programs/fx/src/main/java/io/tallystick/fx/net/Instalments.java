@@ -1,10 +1,9 @@
 package io.tallystick.fx.net;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.LargestRemainder;
-import io.tallystick.base.TallystickException;
 import io.tallystick.fx.calendar.CutOff;
+import io.tallystick.fx.error.DeskError;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.List;
@@ -18,8 +17,6 @@ import java.util.stream.IntStream;
  * @param times when each is due on the value date; empty if they have no times
  */
 public record Instalments(List<Integer> weights, List<CutOff> times) {
-  /** Code of malformed instalments. */
-  public static final String MALFORMED = "instalments_malformed";
 
   private static final Pattern FORM = Pattern.compile("[1-9][0-9]{0,3}(/[1-9][0-9]{0,3}){0,23}");
 
@@ -31,12 +28,8 @@ public record Instalments(List<Integer> weights, List<CutOff> times) {
   /** Parses weights separated by slashes. They need not add up to 100. */
   public static Instalments parse(String text) {
     if (!FORM.matcher(text).matches()) {
-      throw TallystickException.field(
-          ErrorKind.INVALID,
-          MALFORMED,
-          "instalments",
-          text,
-          "up to 24 whole numbers with slashes, such as 34/33/33");
+      throw DeskError.INSTALMENTS_MALFORMED.field(
+          "instalments", text, "up to 24 whole numbers with slashes, such as 34/33/33");
     }
     return new Instalments(
         Arrays.stream(text.split("/")).map(Integer::valueOf).toList(), List.of());
@@ -48,9 +41,7 @@ public record Instalments(List<Integer> weights, List<CutOff> times) {
         IntStream.range(1, due.size())
             .allMatch(at -> due.get(at - 1).time().isBefore(due.get(at).time()));
     if (!due.isEmpty() && (due.size() != weights.size() || !isAscending)) {
-      throw TallystickException.field(
-          ErrorKind.INVALID,
-          MALFORMED,
+      throw DeskError.INSTALMENTS_MALFORMED.field(
           "due_at",
           due.stream().map(one -> one.time().toString()).collect(Collectors.joining("/")),
           "one time for each of the " + weights.size() + " instalments, in ascending order");

@@ -1,8 +1,9 @@
 package io.tallystick.fx.position;
 
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.program.currency.MinorUnits;
+import io.tallystick.tables.TableError;
 
 /**
  * The largest amount of a trade or payment. It keeps all sums and valuations within 63 bits, so
@@ -19,16 +20,20 @@ public final class AmountBound {
    */
   public static void check(long amount, String field) {
     if (amount <= 0) {
-      throw refused(MinorUnits.MALFORMED, field, amount, "above 0");
+      throw refused(
+          TableError.AMOUNT_MALFORMED.as(ErrorKind.UNPROCESSABLE), field, amount, "above 0");
     }
     if (amount > AMOUNT_MAX) {
       throw refused(
-          MinorUnits.TOO_LARGE, field, amount, "at most " + AMOUNT_MAX + " minor units: split it");
+          TableError.AMOUNT_TOO_LARGE.as(ErrorKind.UNPROCESSABLE),
+          field,
+          amount,
+          "at most " + AMOUNT_MAX + " minor units: split it");
     }
   }
 
-  private static TallystickException refused(String code, String field, long amount, String rule) {
-    return TallystickException.field(
-        ErrorKind.UNPROCESSABLE, code, field, Long.toString(amount), rule);
+  private static TallystickException refused(
+      ErrorCode code, String field, long amount, String rule) {
+    return code.field(field, Long.toString(amount), rule);
   }
 }

@@ -11,6 +11,7 @@ import io.tallystick.fx.risk.Limits;
 import io.tallystick.fx.risk.Valuation;
 import io.tallystick.fx.trade.MatchedTrade;
 import io.tallystick.fx.trade.Trade;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ledger;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -161,11 +162,11 @@ public final class Positions {
 
   /** The refusal of a bank that {@code members.csv} does not list. */
   public static TallystickException unknown(String member) {
-    return TallystickException.field(
-        ErrorKind.UNPROCESSABLE,
-        DeskTables.MEMBER_UNKNOWN,
-        "member",
-        member,
-        "members.csv does not list this bank: add it and load the tables again");
+    return ProgramError.MEMBER_UNKNOWN
+        .as(ErrorKind.UNPROCESSABLE)
+        .field(
+            "member",
+            member,
+            "members.csv does not list this bank: add it and load the tables again");
   }
 }

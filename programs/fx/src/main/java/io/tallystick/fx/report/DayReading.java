@@ -1,9 +1,8 @@
 package io.tallystick.fx.report;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.trade.TradeEnded;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
@@ -87,9 +86,7 @@ public final class DayReading {
               trade.sides().forEach(nets::add);
             });
     if (trades.isEmpty()) {
-      throw TallystickException.field(
-          ErrorKind.UNPROCESSABLE,
-          "value_date_empty",
+      throw DeskError.VALUE_DATE_EMPTY.field(
           "value_date",
           valueDate.toString(),
           "no trade with this value date was matched: ./tallystick fx trade list lists all trades");

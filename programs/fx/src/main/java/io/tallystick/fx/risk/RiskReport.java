@@ -1,7 +1,7 @@
 package io.tallystick.fx.risk;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.program.currency.MinorUnits;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +15,6 @@ import java.util.TreeMap;
  * @param rooms the account value, each currency limit, then the aggregate limit
  */
 public record RiskReport(List<Room> rooms) {
-  /** Code of a currency without a rate. */
-  public static final String RATE_MISSING = "rate_missing";
 
   static final String USD = "USD";
 
@@ -69,7 +67,6 @@ public record RiskReport(List<Room> rooms) {
   }
 
   public static TallystickException rateMissing(String currency, String remedy) {
-    return TallystickException.field(
-        ErrorKind.UNPROCESSABLE, RATE_MISSING, "currency", currency, remedy);
+    return DeskError.RATE_MISSING.field("currency", currency, remedy);
   }
 }

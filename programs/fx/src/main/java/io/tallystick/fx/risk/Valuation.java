@@ -1,7 +1,6 @@
 package io.tallystick.fx.risk;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.DeskError;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 
@@ -12,8 +11,6 @@ import java.math.BigInteger;
  * 10^6)).
  */
 public final class Valuation {
-  /** Code of a value above 2^63-1 cents. */
-  public static final String OUT_OF_RANGE = "value_out_of_range";
 
   /** The denominator of haircuts. */
   public static final int PPM = 1_000_000;
@@ -84,8 +81,7 @@ public final class Valuation {
           BigInteger.valueOf(balance).multiply(numerator).divideAndRemainder(denominator);
       BigInteger floor = parts[1].signum() < 0 ? parts[0].subtract(BigInteger.ONE) : parts[0];
       if (floor.bitLength() >= Long.SIZE) {
-        throw TallystickException.of(
-            ErrorKind.UNPROCESSABLE, OUT_OF_RANGE, "a balance is worth more than 2^63-1 cents");
+        throw DeskError.VALUE_OUT_OF_RANGE.error("a balance is worth more than 2^63-1 cents");
       }
       return floor.longValueExact();
     }

@@ -1,11 +1,11 @@
 package io.tallystick.fx.settle;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.position.Positions;
-import io.tallystick.fx.risk.Valuation;
 import io.tallystick.fx.trade.MatchedTrade;
 import io.tallystick.fx.trade.TradeId;
-import io.tallystick.program.currency.MinorUnits;
+import io.tallystick.tables.TableError;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -68,7 +68,7 @@ final class Selection {
         selection.takeByPlan(plan.get(), effort);
       }
     } catch (TallystickException e) {
-      if (!e.code().equals(MinorUnits.TOO_LARGE) && !e.code().equals(Valuation.OUT_OF_RANGE)) {
+      if (!e.is(TableError.AMOUNT_TOO_LARGE) && !e.is(DeskError.VALUE_OUT_OF_RANGE)) {
         throw e;
       }
       // The sums of a set exceed 63 bits, which must not hold up trades that can settle alone.

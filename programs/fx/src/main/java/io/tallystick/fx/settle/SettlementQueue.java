@@ -1,6 +1,7 @@
 package io.tallystick.fx.settle;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.position.Positions;
 import io.tallystick.fx.risk.Exposure;
 import io.tallystick.fx.risk.Room;
@@ -143,7 +144,9 @@ final class SettlementQueue {
       obstacle =
           headroom
               .obstacle(trade)
-              .map(side -> waiting(trade, side, Waiting.HEADROOM_KEPT, side.paidCurrency(), 0));
+              .map(
+                  side ->
+                      waiting(trade, side, DeskError.HEADROOM_KEPT.code(), side.paidCurrency(), 0));
     }
     if (obstacle.isEmpty()) {
       return true;

@@ -13,7 +13,4 @@ import io.tallystick.fx.trade.TradeId;
  * @param missing shortfall in minor units, in US cents for the two aggregate tests; 0 if none
  */
 public record Waiting(
-    TradeId trade, TradeId match, String bank, String reason, String currency, long missing) {
-  /** Reason of a trade that passes the risk tests, but would raise the bank's dues. */
-  public static final String HEADROOM_KEPT = "headroom_kept";
-}
+    TradeId trade, TradeId match, String bank, String reason, String currency, long missing) {}

@@ -1,7 +1,6 @@
 package io.tallystick.fx.swift;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.TradeError;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -16,7 +15,6 @@ import java.util.regex.Pattern;
  * @param text empty for a message without an envelope
  */
 record Envelope(String text) {
-  private static final String NOT_LIVE = "message_not_live";
   private static final Pattern ACKNOWLEDGEMENT = Pattern.compile("\\{1:[FAL]21");
   private static final Pattern TYPE = Pattern.compile("\\{2:[IO]([0-9]{3})");
   private static final Pattern STATUS = Pattern.compile("\\{451:([^{}]{0,8})");
@@ -58,7 +56,7 @@ record Envelope(String text) {
   void requireAccepted() {
     if (isRejection()) {
       throw Mt300.refused(
-          "message_rejected",
+          TradeError.MESSAGE_REJECTED.code(),
           "451",
           find(STATUS).orElseThrow(),
           "SWIFT rejected the message"
@@ -73,16 +71,12 @@ record Envelope(String text) {
    */
   void requireLive(Predicate<String> isParty) {
     if (TRAINING.matcher(text).find()) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          NOT_LIVE,
+      throw TradeError.MESSAGE_NOT_LIVE.error(
           "the trailer TNG marks a test and training message: send only live confirmations");
     }
     for (Matcher address = TEST_ADDRESS.matcher(text); address.find(); ) {
       if (!isParty.test(address.group(1))) {
-        throw TallystickException.of(
-            ErrorKind.INVALID,
-            NOT_LIVE,
+        throw TradeError.MESSAGE_NOT_LIVE.error(
             "the header has the test and training address "
                 + address.group(1)
                 + ": send only live confirmations");

@@ -1,7 +1,7 @@
 package io.tallystick.fx.swift;
 
 import io.tallystick.base.Checks;
-import io.tallystick.fx.trade.TradeRow;
+import io.tallystick.program.error.ProgramError;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
@@ -84,7 +84,10 @@ final class FinText {
     }
     if (digits.length() > AMOUNT_CHARS_MAX) {
       throw Mt300.refused(
-          TradeRow.VALUE_INVALID, tag, currency + digits, "SWIFT allows an amount 14 digits");
+          ProgramError.VALUE_INVALID.code(),
+          tag,
+          currency + digits,
+          "SWIFT allows an amount 14 digits");
     }
     return currency + digits;
   }

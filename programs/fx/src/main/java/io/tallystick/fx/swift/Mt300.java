@@ -6,13 +6,15 @@ import com.prowidesoftware.swift.model.field.Field82A;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.load.Bics;
-import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.trade.Action;
 import io.tallystick.fx.trade.CaptureChecks;
 import io.tallystick.fx.trade.FieldTable;
 import io.tallystick.fx.trade.PlainDates;
 import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeRow;
+import io.tallystick.nostro.error.BankError;
+import io.tallystick.program.error.ProgramError;
+import io.tallystick.queue.error.QueueError;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -27,8 +29,6 @@ import java.util.stream.Stream;
 
 /** The fields of one MT300, and the message that they mean. */
 final class Mt300 {
-  /** Code of a message that cannot be read. */
-  static final String MALFORMED = "message_malformed";
 
   /** SWIFT requires the comma. Without it, some systems would mean minor units. */
   private static final Pattern NUMBER = Pattern.compile("[0-9]{1,15},[0-9]{0,14}");
@@ -199,7 +199,7 @@ final class Mt300 {
         .orElseThrow(
             () ->
                 refused(
-                    DeskTables.MEMBER_UNKNOWN,
+                    ProgramError.MEMBER_UNKNOWN.code(),
                     name,
                     bic,
                     "no member has this BIC: check it, or add it to the column bic of members"));
@@ -211,7 +211,7 @@ final class Mt300 {
     String identifier = first("22N");
     if (namespace.isEmpty() != identifier.isEmpty()) {
       throw refused(
-          TradeRow.FIELD_MISSING,
+          QueueError.FIELD_MISSING.code(),
           namespace.isEmpty() ? "22M" : "22N",
           "",
           "a UTI has both 22M and 22N");
@@ -227,7 +227,7 @@ final class Mt300 {
     List<String> values = values(main, name).toList();
     if (values.size() > 1) {
       throw refused(
-          MALFORMED,
+          BankError.MESSAGE_MALFORMED.code(),
           name,
           values.get(1),
           "the field occurs twice: send each trade as a message of its own");
@@ -238,7 +238,7 @@ final class Mt300 {
   private String required(String name) {
     String value = optional(name);
     if (value.isEmpty()) {
-      throw refused(TradeRow.FIELD_MISSING, name, "", "this field is required");
+      throw refused(QueueError.FIELD_MISSING.code(), name, "", "this field is required");
     }
     return value;
   }
@@ -252,7 +252,7 @@ final class Mt300 {
   }
 
   private static TallystickException invalid(String name, String value, String rule) {
-    return refused(TradeRow.VALUE_INVALID, name, value, rule);
+    return refused(ProgramError.VALUE_INVALID.code(), name, value, rule);
   }
 
   static TallystickException refused(String code, String name, String value, String rule) {

@@ -1,6 +1,5 @@
 package io.tallystick.fx.swift;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.load.Bics;
 import io.tallystick.fx.load.MessageFile;
@@ -8,6 +7,7 @@ import io.tallystick.fx.load.MessageSource;
 import io.tallystick.fx.trade.Action;
 import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeRow;
+import io.tallystick.nostro.error.BankError;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -65,9 +65,7 @@ public final class Mt300File implements MessageFile {
       next.requireDelivered();
       String type = block.type();
       if (!type.isEmpty() && !type.equals("300")) {
-        throw TallystickException.of(
-            ErrorKind.INVALID,
-            "message_unsupported",
+        throw BankError.MESSAGE_UNSUPPORTED.error(
             "this is an MT" + type + ": the desk takes only MT300");
       }
       block.requireComplete();

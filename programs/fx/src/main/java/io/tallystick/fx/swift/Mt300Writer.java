@@ -4,7 +4,7 @@ import io.tallystick.fx.trade.CaptureChecks;
 import io.tallystick.fx.trade.References;
 import io.tallystick.fx.trade.Side;
 import io.tallystick.fx.trade.Trade;
-import io.tallystick.fx.trade.TradeRow;
+import io.tallystick.program.error.ProgramError;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -100,7 +100,7 @@ public final class Mt300Writer {
         .orElseThrow(
             () ->
                 Mt300.refused(
-                    TradeRow.VALUE_INVALID,
+                    ProgramError.VALUE_INVALID.code(),
                     "36",
                     stated.toPlainString(),
                     "SWIFT allows a rate 11 digits"));

@@ -5,7 +5,9 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.fx.swift.NetAdvice.Function;
 import io.tallystick.fx.swift.NetAdvice.Position;
 import io.tallystick.fx.trade.PlainDates;
-import io.tallystick.fx.trade.TradeRow;
+import io.tallystick.nostro.error.BankError;
+import io.tallystick.program.error.ProgramError;
+import io.tallystick.queue.error.QueueError;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
@@ -60,7 +62,10 @@ final class Mt370 {
             List.of(position()));
     if (!fields.get(fields.size() - 1).equals("16S:NETPOS")) {
       throw Mt300.refused(
-          Mt300.MALFORMED, "16S", "", "the message does not end with :16S:NETPOS: send it again");
+          BankError.MESSAGE_MALFORMED.code(),
+          "16S",
+          "",
+          "the message does not end with :16S:NETPOS: send it again");
     }
     return advice;
   }
@@ -134,7 +139,7 @@ final class Mt370 {
   private String required(String name) {
     String value = optional(name);
     if (value.isEmpty()) {
-      throw Mt300.refused(TradeRow.FIELD_MISSING, name, "", "this field is required");
+      throw Mt300.refused(QueueError.FIELD_MISSING.code(), name, "", "this field is required");
     }
     return value;
   }
@@ -143,7 +148,7 @@ final class Mt370 {
     List<String> values = values(name).toList();
     if (values.size() > 1) {
       throw Mt300.refused(
-          Mt300.MALFORMED,
+          BankError.MESSAGE_MALFORMED.code(),
           name,
           values.get(1),
           "the field occurs twice: send each position as a message of its own");
@@ -159,6 +164,6 @@ final class Mt370 {
   }
 
   private static TallystickException invalid(String name, String value, String rule) {
-    return Mt300.refused(TradeRow.VALUE_INVALID, name, value, rule);
+    return Mt300.refused(ProgramError.VALUE_INVALID.code(), name, value, rule);
   }
 }

@@ -1,7 +1,7 @@
 package io.tallystick.fx.swift;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.program.error.ProgramError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,9 +41,7 @@ public final class Mt370File {
           continue;
         }
         if (reads.size() == MESSAGES_MAX) {
-          throw TallystickException.of(
-              ErrorKind.INVALID,
-              "file_too_large",
+          throw ProgramError.FILE_TOO_LARGE.error(
               "the file has more than " + MESSAGES_MAX + " MT370: split it");
         }
         reads.add(read(next));

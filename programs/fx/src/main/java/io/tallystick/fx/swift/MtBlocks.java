@@ -2,8 +2,8 @@ package io.tallystick.fx.swift;
 
 import com.prowidesoftware.swift.io.parser.SwiftParser;
 import com.prowidesoftware.swift.model.Tag;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.error.BankError;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -81,7 +81,7 @@ final class MtBlocks implements Closeable {
 
     void requireComplete() {
       if (!defect.isEmpty()) {
-        throw TallystickException.of(ErrorKind.INVALID, Mt300.MALFORMED, defect);
+        throw BankError.MESSAGE_MALFORMED.error(defect);
       }
     }
 

@@ -1,7 +1,6 @@
 package io.tallystick.fx.swift;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.TradeError;
 import io.tallystick.fx.swift.MtBlocks.Block;
 import java.io.Closeable;
 import java.io.IOException;
@@ -34,9 +33,7 @@ final class MtMessages implements Closeable {
       acknowledgement.ifPresent(Envelope::requireAccepted);
       block.envelope().requireAccepted();
       if (isInDoubt) {
-        throw TallystickException.of(
-            ErrorKind.INVALID,
-            "message_rejected",
+        throw TradeError.MESSAGE_REJECTED.error(
             "the negative acknowledgement after this message may apply to it or to the next one:"
                 + " if SWIFT accepted it, send it again in a file of its own");
       }

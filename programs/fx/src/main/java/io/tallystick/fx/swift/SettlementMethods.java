@@ -1,5 +1,6 @@
 package io.tallystick.fx.swift;
 
+import io.tallystick.fx.error.TradeError;
 import io.tallystick.fx.swift.Mt300File.Settlement;
 import io.tallystick.fx.trade.FieldTable.Field;
 import io.tallystick.fx.trade.FieldTable.Finding;
@@ -12,7 +13,6 @@ import java.util.regex.Pattern;
  * parties net, and a bank's own desk does not settle payment versus payment.
  */
 final class SettlementMethods {
-  private static final String SETTLED_ELSEWHERE = "settled_elsewhere";
   private static final Pattern AGENT = Pattern.compile("5[3678][A-Z]");
   private static final List<String> NARRATIVES = List.of("72", "77D");
 
@@ -28,7 +28,7 @@ final class SettlementMethods {
                   field ->
                       new Finding(
                           field,
-                          SETTLED_ELSEWHERE,
+                          TradeError.SETTLED_ELSEWHERE.code(),
                           "the trade would settle twice: confirm to the desk only trades that it is"
                               + " to settle"));
       case BILATERAL ->
@@ -39,7 +39,7 @@ final class SettlementMethods {
                   field ->
                       new Finding(
                           field,
-                          SETTLED_ELSEWHERE,
+                          TradeError.SETTLED_ELSEWHERE.code(),
                           "this desk does not settle payment versus payment: settle the trade in"
                               + " the agreed system, or have it confirmed without 17I"));
     };

@@ -1,7 +1,7 @@
 package io.tallystick.fx.tables;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.history.History;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.load.DeskTables;
@@ -19,9 +19,7 @@ public final class DeskKind {
   /** Fails with {@code desk_is_bilateral}. */
   public static void requireClub(DeskTables tables) {
     if (!tables.isClub()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "desk_is_bilateral",
+      throw DeskError.DESK_IS_BILATERAL.error(
           "this is the own desk of %s, whose counterparties prefund nothing: see ./tallystick fx fixing --help"
               .formatted(tables.ownBank().orElseThrow().member()));
     }
@@ -29,9 +27,7 @@ public final class DeskKind {
 
   /** The refusal of a command that only a bank's own desk has. */
   public static TallystickException isClub() {
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        "desk_is_club",
+    return DeskError.DESK_IS_CLUB.error(
         "this desk is a club, since the table own-bank names no bank: see docs/guides/bilateral-settlement.md");
   }
 
@@ -60,9 +56,7 @@ public final class DeskKind {
         || !history.past().all().isEmpty()
         || ledger.balances(accounts, Ledger.NOW).values().stream()
             .anyMatch(balance -> balance.net() != 0)) {
-      throw TallystickException.field(
-          ErrorKind.UNPROCESSABLE,
-          "desk_kind_fixed",
+      throw DeskError.DESK_KIND_FIXED.field(
           "table",
           TableFiles.OWN_BANK,
           "the table own-bank cannot change once the desk has a trade, a balance or a short limit: run the other desk on a ledger of its own");

@@ -1,9 +1,9 @@
 package io.tallystick.fx.tables;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.bilateral.book.CounterpartyBook;
 import io.tallystick.fx.bilateral.book.Receipt;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.defaults.Claim;
 import io.tallystick.fx.history.History;
 import io.tallystick.fx.ledger.Accounts;
@@ -19,8 +19,6 @@ import java.util.stream.Stream;
  * Prevents the removal of members and currencies that have balances, debts, limits or open trades.
  */
 final class RowsInUse {
-  /** Code of a member or currency that is in use but missing from the new tables. */
-  static final String ROW_NEEDED = "row_needed";
 
   private RowsInUse() {}
 
@@ -86,11 +84,7 @@ final class RowsInUse {
   }
 
   private static TallystickException needed(String what, String rule) {
-    return TallystickException.field(
-        ErrorKind.UNPROCESSABLE,
-        ROW_NEEDED,
-        "table",
-        what,
-        rule + ": keep its member and currency in the tables");
+    return DeskError.ROW_NEEDED.field(
+        "table", what, rule + ": keep its member and currency in the tables");
   }
 }

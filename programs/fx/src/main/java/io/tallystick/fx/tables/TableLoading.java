@@ -1,9 +1,8 @@
 package io.tallystick.fx.tables;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.LimitsRequested;
 import io.tallystick.fx.event.TablesChanged;
 import io.tallystick.fx.event.Turn;
@@ -31,8 +30,6 @@ import java.util.Optional;
  * both are subject to approval. With import approval on, one request covers the whole change.
  */
 public final class TableLoading {
-  /** Code of a limit below the bank's current short position. */
-  public static final String LIMIT_IN_USE = "limit_in_use";
 
   private static final String WHAT = "new limits";
 
@@ -116,9 +113,7 @@ public final class TableLoading {
       all.addAll(LimitChange.ofAggregates(Map.of(), tables.members()));
     }
     if (all.size() > LimitRows.CHANGES_MAX) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "limits_too_many",
+      throw DeskError.LIMITS_TOO_MANY.error(
           all.size()
               + " aggregate limits change at once: load members.csv in parts of up to "
               + LimitRows.CHANGES_MAX);
@@ -180,9 +175,7 @@ public final class TableLoading {
     String debt = Accounts.debt(change.member(), change.currency());
     if (balance + change.to() < 0
         && balance + change.to() < balances.ledger().balance(debt).net()) {
-      throw TallystickException.field(
-          ErrorKind.UNPROCESSABLE,
-          LIMIT_IN_USE,
+      throw DeskError.LIMIT_IN_USE.field(
           "short_limit",
           change.member() + " " + change.currency(),
           "the bank is short by %s and has to pay in first, or be suspended"

@@ -7,6 +7,7 @@ import io.tallystick.fx.calendar.CutOff;
 import io.tallystick.fx.calendar.ValueDates;
 import io.tallystick.fx.currency.CurrencyPair;
 import io.tallystick.fx.currency.Scales;
+import io.tallystick.fx.error.TradeError;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -17,8 +18,6 @@ import java.util.Optional;
 
 /** Validates trades on capture. Pure. */
 public final class CaptureChecks {
-  /** Code of amounts that disagree with the rate. */
-  public static final String RATE_AMOUNT_MISMATCH = "rate_amount_mismatch";
 
   private static final int YEARS_MAX = 20;
   private static final BigDecimal HALF = new BigDecimal("0.5");
@@ -54,12 +53,13 @@ public final class CaptureChecks {
       String stated = quote.toPlainString();
       BigDecimal derived =
           base.multiply(terms.rate()).setScale(quote.scale(), RoundingMode.HALF_EVEN);
-      throw refused(
-          RATE_AMOUNT_MISMATCH,
-          "quote_amount",
-          stated,
-          "the trade has %s %s, its rate gives %s"
-              .formatted(stated, terms.pair().quote(), derived.toPlainString()));
+      throw TradeError.RATE_AMOUNT_MISMATCH
+          .as(ErrorKind.UNPROCESSABLE)
+          .field(
+              "quote_amount",
+              stated,
+              "the trade has %s %s, its rate gives %s"
+                  .formatted(stated, terms.pair().quote(), derived.toPlainString()));
     }
   }
 
@@ -114,22 +114,17 @@ public final class CaptureChecks {
   private void checkValueDate(Terms terms) {
     LocalDate date = terms.valueDate();
     if (date.isBefore(terms.tradeDate())) {
-      throw refused(
-          "value_date_too_early",
-          "value_date",
-          date.toString(),
-          "not before the trade date " + terms.tradeDate());
+      throw TradeError.VALUE_DATE_TOO_EARLY.field(
+          "value_date", date.toString(), "not before the trade date " + terms.tradeDate());
     }
     if (date.isAfter(terms.tradeDate().plusYears(YEARS_MAX))) {
-      throw refused(
-          "value_date_too_late",
+      throw TradeError.VALUE_DATE_TOO_LATE.field(
           "value_date",
           date.toString(),
           "at most " + YEARS_MAX + " years after the trade date " + terms.tradeDate());
     }
     if (!valueDates.isGood(terms.pair(), date)) {
-      throw refused(
-          "value_date_not_good",
+      throw TradeError.VALUE_DATE_NOT_GOOD.field(
           "value_date",
           date.toString(),
           "%s does not settle on %s; the next good date is %s"
@@ -153,10 +148,6 @@ public final class CaptureChecks {
   }
 
   private static TallystickException late(Terms terms, String rule) {
-    return refused("after_cut_off", "value_date", terms.valueDate().toString(), rule);
-  }
-
-  private static TallystickException refused(String code, String field, String value, String rule) {
-    return TallystickException.field(ErrorKind.UNPROCESSABLE, code, field, value, rule);
+    return TradeError.AFTER_CUT_OFF.field("value_date", terms.valueDate().toString(), rule);
   }
 }

@@ -1,7 +1,7 @@
 package io.tallystick.fx.trade;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.DeskError;
+import io.tallystick.fx.error.TradeError;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -118,9 +118,7 @@ public final class ChangeRules {
 
   private void requireLegs(TradeMessage message, TradeReference named) {
     if (message.cancelled().filter(legs -> !names.hasLegs(named, legs)).isPresent()) {
-      throw TallystickException.field(
-          ErrorKind.CONFLICT,
-          "cancellation_differs",
+      throw TradeError.CANCELLATION_DIFFERS.field(
           "replaces",
           message.replaces(),
           "its currencies and amounts are not those of "
@@ -235,9 +233,7 @@ public final class ChangeRules {
             .findFirst()
             .orElseThrow(
                 () ->
-                    TallystickException.field(
-                        ErrorKind.CONFLICT,
-                        "duplicate_differs",
+                    TradeError.DUPLICATE_DIFFERS.field(
                         "trade_id",
                         message.reference(),
                         "its terms are not those of "
@@ -266,9 +262,7 @@ public final class ChangeRules {
     Trade old = standing.trade();
     if (message.route() == TradeMessage.Local.FOR_UNMATCHED
         && standing.state() != TradeState.ALLEGED) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "trade_not_alleged",
+      throw DeskError.TRADE_NOT_ALLEGED.error(
           old.label() + " is no longer unmatched: nothing was amended");
     }
     References inherited = inherited(stated.references(), old.references());
@@ -299,9 +293,7 @@ public final class ChangeRules {
 
   private static References inherited(References stated, References old) {
     if (!stated.uti().isEmpty() && !old.uti().isEmpty() && !stated.hasUtiOf(old)) {
-      throw TallystickException.field(
-          ErrorKind.CONFLICT,
-          "uti_differs",
+      throw TradeError.UTI_DIFFERS.field(
           "uti",
           stated.uti(),
           "an amendment keeps the UTI "

@@ -1,7 +1,7 @@
 package io.tallystick.fx.trade;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.TradeError;
 import java.util.List;
 
 /**
@@ -51,7 +51,6 @@ public final class ChangedLegs {
   }
 
   private static TallystickException ambiguous(TradeMessage change, String remedy) {
-    return TallystickException.field(
-        ErrorKind.CONFLICT, "reference_ambiguous", "replaces", change.replaces(), remedy);
+    return TradeError.REFERENCE_AMBIGUOUS.field("replaces", change.replaces(), remedy);
   }
 }

@@ -1,7 +1,7 @@
 package io.tallystick.fx.trade;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.TradeError;
 import io.tallystick.fx.trade.VenueReport.Form;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -100,9 +100,7 @@ final class NamedFills {
                         .anyMatch(agrees))
             .toList();
     if (agreeing.isEmpty()) {
-      throw TallystickException.field(
-          ErrorKind.CONFLICT,
-          "cancellation_differs",
+      throw TradeError.CANCELLATION_DIFFERS.field(
           "replaces",
           change.replaces(),
           "its terms are not those of " + labels(fills) + ": ask the venue what stands");
@@ -277,11 +275,7 @@ final class NamedFills {
   }
 
   private TallystickException ambiguous(List<Trade> fills, String why) {
-    return TallystickException.field(
-        ErrorKind.CONFLICT,
-        "reference_ambiguous",
-        "replaces",
-        change.replaces(),
-        why + ": amend or cancel " + labels(fills) + " from a file");
+    return TradeError.REFERENCE_AMBIGUOUS.field(
+        "replaces", change.replaces(), why + ": amend or cancel " + labels(fills) + " from a file");
   }
 }

@@ -1,7 +1,6 @@
 package io.tallystick.fx.trade;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.TradeError;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,9 +64,7 @@ final class NamedTrades {
     // A trade without a venue may be the sender's own, captured by an earlier release.
     left = narrowed(left, use -> use.report().isEmpty());
     if (left.size() > 1) {
-      throw TallystickException.field(
-          ErrorKind.CONFLICT,
-          "reference_ambiguous",
+      throw TradeError.REFERENCE_AMBIGUOUS.field(
           "replaces",
           message.replaces(),
           "several venues have reported a trade with this reference: name "
@@ -99,9 +96,7 @@ final class NamedTrades {
     Optional<String> differing =
         byNumber(message).isPresent() ? Optional.empty() : contradiction(message, named);
     if (differing.isPresent()) {
-      throw TallystickException.field(
-          ErrorKind.CONFLICT,
-          "reference_ambiguous",
+      throw TradeError.REFERENCE_AMBIGUOUS.field(
           "replaces",
           message.replaces(),
           "only the venue %s has a trade with this reference, with another %s: if it is meant, name %s%c%d"

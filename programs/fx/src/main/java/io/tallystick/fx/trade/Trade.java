@@ -1,27 +1,20 @@
 package io.tallystick.fx.trade;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.TradeError;
 import java.time.LocalDate;
 import java.util.Optional;
 
 /** One side of a trade, as captured by its party. */
 public record Trade(
     TradeId id, String counterparty, Side side, Terms terms, References references, Origin origin) {
-  /** Code of a trade between a bank and itself. */
-  public static final String COUNTERPARTY_IS_PARTY = "counterparty_is_party";
 
   private static final int LIKE_DIGITS = 16;
 
   public Trade {
     TradeId.requireBank(counterparty, "counterparty");
     if (counterparty.equals(id.bank())) {
-      throw TallystickException.field(
-          ErrorKind.UNPROCESSABLE,
-          COUNTERPARTY_IS_PARTY,
-          "counterparty",
-          counterparty,
-          "the other bank of the trade");
+      throw TradeError.COUNTERPARTY_IS_PARTY.field(
+          "counterparty", counterparty, "the other bank of the trade");
     }
   }
 

@@ -1,8 +1,7 @@
 package io.tallystick.fx.trade;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.TradeError;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -26,11 +25,6 @@ import java.util.stream.Stream;
  * from the ledger. Not thread-safe.
  */
 public final class TradeBook {
-  /** Code of an id that belongs to another trade. */
-  public static final String TRADE_ID_CONFLICT = "trade_id_conflict";
-
-  /** Code of an unknown trade id. */
-  public static final String TRADE_NOT_FOUND = "trade_not_found";
 
   private final Map<TradeId, CapturedTrade> entries = new LinkedHashMap<>();
 
@@ -223,9 +217,7 @@ public final class TradeBook {
     List<Difference> differences = tolerance.exceededBy(one.trade, other.trade);
     boolean open = isWaiting(one) && isWaiting(other);
     if (!open || !differences.isEmpty()) {
-      throw TallystickException.field(
-          ErrorKind.UNPROCESSABLE,
-          "trades_differ",
+      throw TradeError.TRADES_DIFFER.field(
           "trade_id",
           theirs.toString(),
           open

@@ -1,7 +1,7 @@
 package io.tallystick.fx.trade;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.TradeError;
 import io.tallystick.protocol.hash.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -11,8 +11,6 @@ import java.util.HexFormat;
  * ledger, which have at most 64 characters.
  */
 public record TradeId(String bank, String id) {
-  /** Code of a malformed trade id or bank. */
-  public static final String MALFORMED = "trade_id_malformed";
 
   private static final int BANK_CHARS_MAX = 11;
   private static final int ID_CHARS_MAX = 32;
@@ -66,12 +64,8 @@ public record TradeId(String bank, String id) {
   public static TradeId parse(String text) {
     int slash = text.indexOf('/');
     if (slash < 0) {
-      throw TallystickException.field(
-          ErrorKind.INVALID,
-          MALFORMED,
-          "trade_id",
-          text,
-          "a bank, a slash and the bank's own id: BANK/ID");
+      throw TradeError.TRADE_ID_MALFORMED.field(
+          "trade_id", text, "a bank, a slash and the bank's own id: BANK/ID");
     }
     return new TradeId(text.substring(0, slash), text.substring(slash + 1));
   }
@@ -91,7 +85,7 @@ public record TradeId(String bank, String id) {
   }
 
   private static TallystickException malformed(String value, String field, String rule) {
-    return TallystickException.field(ErrorKind.INVALID, MALFORMED, field, value, rule);
+    return TradeError.TRADE_ID_MALFORMED.field(field, value, rule);
   }
 
   @Override

@@ -1,7 +1,8 @@
 package io.tallystick.fx.trade;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.DeskError;
+import io.tallystick.fx.error.TradeError;
 
 /** Refusals that follow from the trades that the desk already has. */
 public final class TradeRefusals {
@@ -9,19 +10,13 @@ public final class TradeRefusals {
 
   /** An id that belongs to another trade or message. */
   public static TallystickException idConflict(TradeId id) {
-    return TallystickException.field(
-        ErrorKind.CONFLICT,
-        TradeBook.TRADE_ID_CONFLICT,
-        "trade_id",
-        id.toString(),
-        "another trade has this id: use a new one");
+    return TradeError.TRADE_ID_CONFLICT.field(
+        "trade_id", id.toString(), "another trade has this id: use a new one");
   }
 
   /** A UTI that belongs to another trade. */
   public static TallystickException utiUsed(Trade trade, TradeId holder) {
-    return TallystickException.field(
-        ErrorKind.CONFLICT,
-        "uti_used",
+    return TradeError.UTI_USED.field(
         "uti",
         trade.references().uti(),
         "it belongs to " + holder + ": to replace a trade that has not settled, cancel it first");
@@ -29,9 +24,7 @@ public final class TradeRefusals {
 
   /** A change that comes after the end of its trade. */
   public static TallystickException ended(TradeView view) {
-    return TallystickException.field(
-        ErrorKind.CONFLICT,
-        "trade_ended",
+    return TradeError.TRADE_ENDED.field(
         "replaces",
         view.trade().label(),
         "%s is %s, which is final: %s"
@@ -45,9 +38,7 @@ public final class TradeRefusals {
 
   /** A trade that another desk changed at the same time. */
   public static TallystickException changed(TradeId id) {
-    return TallystickException.field(
-        ErrorKind.CONFLICT,
-        "trade_changed",
+    return TradeError.TRADE_CHANGED.field(
         "trade_id",
         id.toString(),
         "another desk changed it at the same time: check it, then retry");
@@ -55,11 +46,10 @@ public final class TradeRefusals {
 
   /** A message that may be a copy or may be meant as new. */
   static TallystickException repeatAmbiguous(String field, String value, String rule) {
-    return TallystickException.field(ErrorKind.CONFLICT, "repeat_ambiguous", field, value, rule);
+    return TradeError.REPEAT_AMBIGUOUS.field(field, value, rule);
   }
 
   public static TallystickException notFound(String field, String value, String rule) {
-    return TallystickException.field(
-        ErrorKind.NOT_FOUND, TradeBook.TRADE_NOT_FOUND, field, value, rule);
+    return DeskError.TRADE_NOT_FOUND.field(field, value, rule);
   }
 }

@@ -1,7 +1,7 @@
 package io.tallystick.fx.trade;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.TradeError;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -70,9 +70,7 @@ public final class TradeRoom {
 
   /** Of a trade for which {@link #tryTake} has failed. It tells nothing of other banks' trades. */
   public TallystickException refusal(Trade trade) {
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        "open_trades_limit",
+    return TradeError.OPEN_TRADES_LIMIT.error(
         "%s has used its share of the desk's limit of %d places for open trades: send this trade again after a value date of its trades has closed, or ask the operator to raise the desk's heap"
             .formatted(trade.party(), placesMax));
   }

@@ -1,13 +1,14 @@
 package io.tallystick.fx.trade;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.fx.calendar.FormerDates;
 import io.tallystick.fx.calendar.Tenor;
 import io.tallystick.fx.calendar.ValueDates;
 import io.tallystick.fx.currency.CurrencyPair;
 import io.tallystick.fx.currency.Scales;
+import io.tallystick.fx.error.TradeError;
 import io.tallystick.program.currency.MinorUnits;
+import io.tallystick.program.error.ProgramError;
+import io.tallystick.queue.error.QueueError;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -41,12 +42,6 @@ public final class TradeRow {
           "tenor",
           "uti",
           "broker_ref");
-
-  /** Code of an empty required cell. */
-  public static final String FIELD_MISSING = "field_missing";
-
-  /** Code of a malformed cell. */
-  public static final String VALUE_INVALID = "value_invalid";
 
   /** Longest reference, in characters: a UTI has 52. */
   public static final int REFERENCE_CHARS_MAX = 64;
@@ -98,11 +93,8 @@ public final class TradeRow {
     String replaces = reference(cells.apply("replaces"), "replaces");
     if (action == Action.NEW) {
       if (!replaces.isEmpty()) {
-        throw invalid(
-            VALUE_INVALID,
-            "replaces",
-            replaces,
-            "a new trade replaces none: set action to amend or cancel");
+        throw ProgramError.VALUE_INVALID.field(
+            "replaces", replaces, "a new trade replaces none: set action to amend or cancel");
       }
       return TradeMessage.of(read(cells));
     }
@@ -157,7 +149,7 @@ public final class TradeRow {
       case "", "new", "newt" -> Action.NEW;
       case "amend", "amnd", "replace" -> Action.AMEND;
       case "cancel", "canc" -> Action.CANCEL;
-      default -> throw invalid(VALUE_INVALID, "action", text, "new, amend or cancel");
+      default -> throw ProgramError.VALUE_INVALID.field("action", text, "new, amend or cancel");
     };
   }
 
@@ -188,7 +180,7 @@ public final class TradeRow {
     String stated = cells.apply("value_date");
     String tenor = cells.apply("tenor");
     if (stated.isEmpty() && tenor.isEmpty()) {
-      throw invalid(FIELD_MISSING, "value_date", "", "a value date or a tenor");
+      throw QueueError.FIELD_MISSING.field("value_date", "", "a value date or a tenor");
     }
     if (stated.isEmpty()) {
       return derived(cells, pair, tradeDate, Tenor.parse(tenor));
@@ -197,11 +189,8 @@ public final class TradeRow {
     if (!tenor.isEmpty() && valueDates.isDerivable(pair, date)) {
       LocalDate derived = derived(cells, pair, tradeDate, Tenor.parse(tenor));
       if (!derived.equals(date)) {
-        throw invalid(
-            "tenor_differs",
-            "value_date",
-            stated,
-            tenor + " means " + derived + ": omit one of them");
+        throw TradeError.TENOR_DIFFERS.field(
+            "value_date", stated, tenor + " means " + derived + ": omit one of them");
       }
     }
     return date;
@@ -223,14 +212,15 @@ public final class TradeRow {
     String text = required(cells, field);
     long minor = MinorUnits.parse(text, scales.of(currency), field);
     if (minor == 0) {
-      throw invalid(VALUE_INVALID, field, text, "an amount above zero");
+      throw ProgramError.VALUE_INVALID.field(field, text, "an amount above zero");
     }
     return minor;
   }
 
   private static BigDecimal rate(String text) {
     if (!RATE.matcher(text).matches() || new BigDecimal(text).signum() == 0) {
-      throw invalid(VALUE_INVALID, "rate", text, "a number above zero with a decimal point");
+      throw ProgramError.VALUE_INVALID.field(
+          "rate", text, "a number above zero with a decimal point");
     }
     return new BigDecimal(text);
   }
@@ -239,7 +229,8 @@ public final class TradeRow {
     return switch (text.toLowerCase(Locale.ROOT)) {
       case "buy" -> Side.BUY;
       case "sell" -> Side.SELL;
-      default -> throw invalid(VALUE_INVALID, "side", text, "buy or sell, of the base currency");
+      default ->
+          throw ProgramError.VALUE_INVALID.field("side", text, "buy or sell, of the base currency");
     };
   }
 
@@ -247,17 +238,18 @@ public final class TradeRow {
     try {
       return PlainDates.iso(text);
     } catch (DateTimeException e) {
-      throw invalid(VALUE_INVALID, field, text, "a date such as 2026-11-12");
+      throw ProgramError.VALUE_INVALID.field(field, text, "a date such as 2026-11-12");
     }
   }
 
   private static String reference(String text, String field) {
     if (text.length() > REFERENCE_CHARS_MAX) {
-      throw invalid(VALUE_INVALID, field, text, "at most " + REFERENCE_CHARS_MAX + " characters");
+      throw ProgramError.VALUE_INVALID.field(
+          field, text, "at most " + REFERENCE_CHARS_MAX + " characters");
     }
     if (text.chars().anyMatch(Character::isISOControl)) {
       String shown = text.replaceAll("\\p{Cntrl}", "?");
-      throw invalid(VALUE_INVALID, field, shown, "text without control characters");
+      throw ProgramError.VALUE_INVALID.field(field, shown, "text without control characters");
     }
     return text;
   }
@@ -265,12 +257,8 @@ public final class TradeRow {
   private static String required(UnaryOperator<String> cells, String field) {
     String text = cells.apply(field);
     if (text.isEmpty()) {
-      throw invalid(FIELD_MISSING, field, text, "this column is required");
+      throw QueueError.FIELD_MISSING.field(field, text, "this column is required");
     }
     return text;
-  }
-
-  private static TallystickException invalid(String code, String field, String text, String rule) {
-    return TallystickException.field(ErrorKind.INVALID, code, field, text, rule);
   }
 }

@@ -1,7 +1,6 @@
 package io.tallystick.fx.trade;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.TradeError;
 import io.tallystick.fx.trade.Execution.Kind;
 import java.util.List;
 import java.util.Optional;
@@ -10,8 +9,6 @@ import java.util.stream.Stream;
 
 /** Finds the current version of a trade from any of its references. */
 public final class TradeVersions {
-  /** Code of a reference that lies too many versions back. */
-  public static final String OUTDATED = "reference_outdated";
 
   /**
    * Most versions between a reference and the current one. Old versions are read from the ledger.
@@ -95,9 +92,7 @@ public final class TradeVersions {
     TradeView view = named.trade().replaces().map(this::get).orElse(named);
     for (int step = 0; view.change().successor().isPresent(); step++) {
       if (step > STEPS_MAX) {
-        throw TallystickException.field(
-            ErrorKind.UNPROCESSABLE,
-            OUTDATED,
+        throw TradeError.REFERENCE_OUTDATED.field(
             "replaces",
             named.trade().label(),
             "the trade was replaced more than "

@@ -20,8 +20,6 @@ public record TradeView(
     ChangeState change,
     long receives,
     boolean awaitsAdmission) {
-  /** Code of a trade that several trades of the other side match equally. */
-  public static final String AMBIGUOUS_MATCH = "ambiguous_match";
 
   /** Whether the party receives another amount than it stated, within the tolerance. */
   public boolean isAdjusted() {

@@ -79,7 +79,7 @@ class PastDaysTest extends DeskCase {
     Capture other = desk.capture(List.of(Samples.withQuote(trades.get(0), 1_101))).get(0);
     assertThat(other.refusal().orElseThrow())
         .extracting(TallystickException::code)
-        .isEqualTo(TradeBook.TRADE_ID_CONFLICT);
+        .isEqualTo("trade_id_conflict");
     assertThat(desk.cancel(id("A/7")).state()).isEqualTo(TradeState.SETTLED);
     assertThat(desk.closeDay(Samples.VALUE_DATE).failed())
         .extracting(one -> one.first().id())

@@ -114,7 +114,7 @@ class JsonTradesTest {
         .isInstanceOfSatisfying(
             TallystickException.class,
             refusal -> {
-              assertThat(refusal.code()).isEqualTo(JsonTable.MALFORMED);
+              assertThat(refusal.code()).isEqualTo("json_malformed");
               assertThat(refusal.kind()).isEqualTo(ErrorKind.INVALID);
             });
   }

@@ -45,7 +45,7 @@ class MatchingTest {
       assertThat(view.ambiguous()).isEmpty();
       assertThat(book.nearMisses("A").get(0).differences())
           .containsExactly(new Difference("uti", "U", "V"));
-    } else if (expected.equals(TradeView.AMBIGUOUS_MATCH)) {
+    } else if (expected.equals("ambiguous_match")) {
       assertThat(view.match()).isEmpty();
       assertThat(view.ambiguous()).containsExactly(theirs("1"), theirs("2"));
       assertThat(book.match(OURS, theirs("2"), Tolerance.NONE).match()).contains(theirs("2"));

@@ -1,6 +1,7 @@
 package io.tallystick.nostro.booking;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.event.entry.EntryNote.Purpose;
 import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.Place;
@@ -161,7 +162,7 @@ public final class EntryClassifier {
         OrderBook.Placed order = orders.find(to.subject()).orElseThrow();
         return order(orders.match(order, credit.amount(), credit.key()), credit.first());
       } catch (TallystickException e) {
-        if (!e.code().equals("order_does_not_fit")) {
+        if (!e.is(BankError.ORDER_DOES_NOT_FIT)) {
           throw e;
         }
         return Decision.alarm("", "second credit for the order: " + to.subject());

@@ -1,8 +1,8 @@
 package io.tallystick.nostro.booking;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.Lazy;
 import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.event.entry.FormerStatementBooked;
 import io.tallystick.nostro.match.StatementHead;
 import io.tallystick.nostro.message.StatementBalances;
@@ -57,9 +57,7 @@ public final class FormerNames {
           && !day.isBefore(nostro.from())
           && repeats(balances, amounts, former.head())
           && !isLoaded.test(day)) {
-        throw TallystickException.of(
-            ErrorKind.CONFLICT,
-            "nostro_renamed",
+        throw BankError.NOSTRO_RENAMED.error(
             ("the statement of %1$s is booked under the name %2$s, which nostros no longer has."
                     + " Rename %3$s to %2$s, or add the row of %2$s if it is another account. If"
                     + " %3$s has entries by now, leave this file out, and assign the gap and the"

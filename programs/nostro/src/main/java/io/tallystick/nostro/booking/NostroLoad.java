@@ -1,10 +1,9 @@
 package io.tallystick.nostro.booking;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.Lazy;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.event.entry.EntryNote.Purpose;
 import io.tallystick.nostro.event.entry.PageStored;
 import io.tallystick.nostro.match.BankPayment;
@@ -256,9 +255,7 @@ public final class NostroLoad {
   private void suspend(EntryBatch.Refused refused) {
     suspended.put(refused.entry, refused.result);
     if (refusals.get(refused.entry) >= 2 * REFUSALS_MAX) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "entry_refused",
+      throw BankError.ENTRY_REFUSED.error(
           "the ledger refuses an entry of %s even for suspense (%s): check the program's accounts, then load the file again"
               .formatted(account.nostro().name(), refused.result));
     }
@@ -290,9 +287,7 @@ public final class NostroLoad {
         readAgain();
       }
     }
-    throw TallystickException.of(
-        ErrorKind.UNAVAILABLE,
-        "entry_not_booked",
+    throw BankError.ENTRY_NOT_BOOKED.error(
         "the books of %s kept changing while the file was booked: load it again"
             .formatted(account.nostro().name()));
   }

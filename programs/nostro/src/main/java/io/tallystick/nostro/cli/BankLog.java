@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.booking.ForwardCredits;
 import io.tallystick.nostro.desk.BankDesk;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.load.LoadedFile;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.program.cli.ServerLog;
@@ -23,7 +24,7 @@ public final class BankLog implements BankDesk.Results {
   public void loaded(String file, LoadedFile result) {
     ObjectNode event = log.event(EVENT, BankLoadCommand.Summary.of(file, result));
     if (!result.alarms().isEmpty() || !result.debts().isEmpty()) {
-      event.put("alarm", "bank_entry");
+      event.put("alarm", BankError.BANK_ENTRY.code());
     }
     log.log("bank file " + file + ": " + BankLoadCommand.text(result), event);
   }
@@ -34,7 +35,7 @@ public final class BankLog implements BankDesk.Results {
         log.event(EVENT)
             .put("file", file)
             .put("refused", reason.code())
-            .put("alarm", "bank_file_refused")
+            .put("alarm", BankError.BANK_FILE_REFUSED.code())
             .put("reason", reason.getMessage());
     log.log("bank file " + file + " is refused: " + reason.getMessage(), event);
   }
@@ -52,7 +53,7 @@ public final class BankLog implements BankDesk.Results {
         log.event(EVENT)
             .put("pay_out", name(order))
             .put("refused", reason.code())
-            .put("alarm", "pay_out_refused"));
+            .put("alarm", BankError.PAY_OUT_REFUSED.code()));
   }
 
   @Override

@@ -1,7 +1,5 @@
 package io.tallystick.nostro.cli;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.orderbook.ForgottenDecisions;
 import io.tallystick.nostro.orderbook.OrderBook;
@@ -11,6 +9,7 @@ import io.tallystick.nostro.orderbook.OrderRequests;
 import io.tallystick.program.cli.ProgramJson;
 import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.cli.UndecidedView;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.forgotten.ForgottenPayOuts;
 import io.tallystick.program.forgotten.OperatorDecisions.Ending;
 import io.tallystick.program.forgotten.Undecided;
@@ -48,9 +47,7 @@ final class OrderEndCommands {
           .called(order)
           .orElseThrow(
               () ->
-                  TallystickException.of(
-                      ErrorKind.NOT_FOUND,
-                      "order_not_found",
+                  ProgramError.ORDER_NOT_FOUND.error(
                       "no order that was sent is named " + order + ": bank order list lists them"));
     }
 

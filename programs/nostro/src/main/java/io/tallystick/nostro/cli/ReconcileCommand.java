@@ -3,6 +3,7 @@ package io.tallystick.nostro.cli;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.reconcile.BankLedger;
 import io.tallystick.nostro.reconcile.Reconciler;
@@ -74,11 +75,11 @@ final class ReconcileCommand extends BankCommand {
             .filter(line -> isShown.test(line.terms().currency()))
             .toList();
     if (nostros.isEmpty() && ledger.lastRestore().isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.NOT_FOUND,
-          "nostro_unknown",
-          "the table nostros has no account"
-              + (currency == null ? "" : " in " + currency(currency)));
+      throw BankError.NOSTRO_UNKNOWN
+          .as(ErrorKind.NOT_FOUND)
+          .error(
+              "the table nostros has no account"
+                  + (currency == null ? "" : " in " + currency(currency)));
     }
     return reconcile(ledger, tables, nostros, undecided);
   }
@@ -97,7 +98,7 @@ final class ReconcileCommand extends BankCommand {
       try {
         result = day == null ? reconciler.latest() : reconciler.on(day);
       } catch (TallystickException e) {
-        if (!e.code().equals(Reconciler.STATEMENT_MISSING)) {
+        if (!e.is(BankError.STATEMENT_MISSING)) {
           throw e;
         }
         // The other accounts are shown first.

@@ -1,12 +1,11 @@
 package io.tallystick.nostro.cli;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.orderbook.ForgottenDecisions;
 import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.program.cli.ProgramJson;
 import io.tallystick.program.cli.RequestOptions;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.forgotten.ForgottenPayOuts;
 import io.tallystick.program.forgotten.OperatorDecisions.Ending;
 import io.tallystick.program.forgotten.Undecided;
@@ -66,9 +65,7 @@ final class ReleaseCommand extends BankCommand {
     for (String order : orders) {
       Optional<Undecided> found = payOuts.decisions().called(order);
       if (found.isEmpty() && payOuts.decisions().ended(order, Ending.RELEASED).isEmpty()) {
-        throw TallystickException.of(
-            ErrorKind.NOT_FOUND,
-            "order_not_found",
+        throw ProgramError.ORDER_NOT_FOUND.error(
             "no undecided pay-out is named " + order + ": bank reconcile lists them");
       }
       found.ifPresent(named::add);

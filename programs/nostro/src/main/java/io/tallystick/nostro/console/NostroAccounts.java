@@ -1,6 +1,7 @@
 package io.tallystick.nostro.console;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.event.BankEvents;
 import io.tallystick.nostro.event.entry.ItemDecided;
 import io.tallystick.nostro.event.order.OrderApproved;
@@ -253,7 +254,7 @@ public final class NostroAccounts {
     try {
       return Optional.of(new Reconciler(openItems(nostro).bank()).latest());
     } catch (TallystickException e) {
-      if (!e.code().equals(Reconciler.STATEMENT_MISSING)) {
+      if (!e.is(BankError.STATEMENT_MISSING)) {
         throw e;
       }
       return Optional.empty();

@@ -1,8 +1,8 @@
 package io.tallystick.nostro.desk;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.event.BankIds;
 import io.tallystick.nostro.event.NostroChangeRequested;
 import io.tallystick.nostro.event.NostroChangeRequested.Kind;
@@ -71,9 +71,7 @@ public final class NostroChanges {
     }
     for (Nostro nostro : before) {
       if (named(after, nostro).filter(nostro::isContinuedBy).isEmpty() && isInUse(nostro)) {
-        throw TallystickException.of(
-            ErrorKind.UNPROCESSABLE,
-            "nostro_lost",
+        throw BankError.NOSTRO_LOST.error(
             "nostros: %s has entries or orders, so its row must stay, with the same name, currency, use and account. Add a row above it for a new account"
                 .formatted(nostro.name()));
       }
@@ -161,9 +159,7 @@ public final class NostroChanges {
       }
     }
     if (lines.size() > NOTES_MAX) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "nostros_too_many",
+      throw BankError.NOSTROS_TOO_MANY.error(
           "nostros: change fewer than " + NOTES_MAX + " rows with one load");
     }
     return lines;

@@ -9,8 +9,7 @@ import static io.tallystick.nostro.match.ItemKind.INCOMPLETE;
 import static io.tallystick.nostro.match.ItemKind.UNCONFIRMED;
 import static io.tallystick.nostro.match.ItemKind.UNIDENTIFIED;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.event.entry.ItemDecided;
 import io.tallystick.nostro.event.entry.ItemDecided.Kind;
 import io.tallystick.nostro.match.BankPayment;
@@ -27,6 +26,7 @@ import io.tallystick.nostro.money.MemberMoney.Typed;
 import io.tallystick.nostro.reconcile.BankLedger;
 import io.tallystick.nostro.reconcile.Standing;
 import io.tallystick.nostro.table.Nostro.Use;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.Evidence;
 import io.tallystick.program.ledger.PaymentOutcome;
 import java.time.LocalDate;
@@ -100,10 +100,10 @@ public final class ItemDecisions {
       return assign(name, member);
     }
     if (part > Math.abs(item.amount())) {
-      throw refused("amount_above_item", "the amount is more than that of " + name);
+      throw BankError.AMOUNT_ABOVE_ITEM.error("the amount is more than that of " + name);
     }
     if (finding.payment().filter(payment -> !payment.isStated()).isPresent()) {
-      throw refused("item_not_on_statement", name + " can be split once a statement has it");
+      throw BankError.ITEM_NOT_ON_STATEMENT.error(name + " can be split once a statement has it");
     }
     Placement to = owner(member.toUpperCase(Locale.ROOT));
     long signed = item.amount() < 0 ? -part : part;
@@ -159,12 +159,10 @@ public final class ItemDecisions {
       return Placement.of(Place.NETWORK, "");
     }
     if (!bank.tables().members().contains(member)) {
-      throw TallystickException.of(
-          ErrorKind.NOT_FOUND, "member_unknown", member + " is not in the table members");
+      throw ProgramError.MEMBER_UNKNOWN.error(member + " is not in the table members");
     }
     if (!hasAccount) {
-      throw refused(
-          "currency_unknown",
+      throw ProgramError.CURRENCY_UNKNOWN.error(
           "%s has no account in %s: add the currency in the table members, or return the money"
               .formatted(member, bank.nostro().currency()));
     }
@@ -200,8 +198,7 @@ public final class ItemDecisions {
     }
     boolean isLine = finding.item().kind() == HELD_LINE;
     if (isLine && !isCorrected) {
-      throw refused(
-          "item_on_statement",
+      throw BankError.ITEM_ON_STATEMENT.error(
           "a statement has %s, so the bank has booked it: match, accept or assign it. If the member was credited manually, add --corrected"
               .formatted(name));
     }
@@ -270,8 +267,7 @@ public final class ItemDecisions {
   private PaymentOutcome advance(BankPayment credit) {
     String name = bank.name(credit);
     if (credit.place() == Place.ORDER) {
-      throw refused(
-          "entry_of_order",
+      throw BankError.ENTRY_OF_ORDER.error(
           name + " returns an order: take it back, accept it, then match it with the order");
     }
     LocalDate valueDate = credit.placement().valueDate().orElseThrow();
@@ -292,8 +288,8 @@ public final class ItemDecisions {
     }
     BankPayment payment = named.get();
     if (!payment.place().isAttributed() || payment.place() == Place.CLOSED) {
-      throw refused(
-          "entry_not_attributed", name + " cannot be taken back: " + Findings.describe(payment));
+      throw BankError.ENTRY_NOT_ATTRIBUTED.error(
+          name + " cannot be taken back: " + Findings.describe(payment));
     }
     String was = Findings.describe(payment.placement(), payment.amount() > 0);
     return requests.submit(
@@ -311,8 +307,7 @@ public final class ItemDecisions {
             .filter(one -> one.kind().equals(Typed.PAY_IN) && OpenItems.isCalled(one, name))
             .toList();
     if (all.size() > 1) {
-      throw refused(
-          "pay_in_ambiguous",
+      throw BankError.PAY_IN_AMBIGUOUS.error(
           "several pay-ins have the reference " + name + ": write MEMBER/" + name);
     }
     return all.stream().findFirst().orElseThrow(() -> OpenItems.notFound(name));
@@ -336,14 +331,9 @@ public final class ItemDecisions {
     Finding finding = OpenItems.finding(standing, name).orElseThrow(() -> OpenItems.notFound(name));
     OpenItem item = finding.item();
     if (!List.of(kinds).contains(item.kind())) {
-      throw refused(
-          "item_ends_otherwise",
+      throw BankError.ITEM_ENDS_OTHERWISE.error(
           name + " (" + item.what() + ") ends with the command " + item.commands());
     }
     return finding;
-  }
-
-  static TallystickException refused(String code, String message) {
-    return TallystickException.of(ErrorKind.UNPROCESSABLE, code, message);
   }
 }

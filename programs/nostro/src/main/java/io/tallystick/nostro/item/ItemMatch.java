@@ -1,7 +1,7 @@
 package io.tallystick.nostro.item;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.Finding;
 import io.tallystick.nostro.match.ItemKind;
@@ -135,9 +135,7 @@ final class ItemMatch {
             .called(items.nostro(), reference)
             .orElseThrow(
                 () ->
-                    TallystickException.of(
-                        ErrorKind.NOT_FOUND,
-                        "pay_in_not_found",
+                    BankError.PAY_IN_NOT_FOUND.error(
                         reference
                             + " names no item, no order, and no unmatched pay-in or draw of this amount"));
     return withOrder(orders.match(order, amount, item.key()));
@@ -193,6 +191,6 @@ final class ItemMatch {
   }
 
   private static TallystickException misfit(String remedy) {
-    return ItemDecisions.refused("items_do_not_match", "these do not match: " + remedy);
+    return BankError.ITEMS_DO_NOT_MATCH.error("these do not match: " + remedy);
   }
 }

@@ -2,7 +2,7 @@ package io.tallystick.nostro.item;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Attempts;
-import io.tallystick.client.RowResult;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.event.entry.CreditRequest;
 import io.tallystick.nostro.event.entry.ItemDecided;
 import io.tallystick.nostro.money.Approvals;
@@ -67,8 +67,7 @@ final class ItemRequests {
                 usable(
                     stem + attempt, what, rows(stem + attempt, what, evidence, decision), draft));
     if (chain.size() > ROWS_MAX) {
-      throw ItemDecisions.refused(
-          "too_many_items",
+      throw BankError.TOO_MANY_ITEMS.error(
           "one approval covers at most " + ROWS_MAX + " transfers: name fewer items");
     }
     return Approvals.outcome(
@@ -92,8 +91,7 @@ final class ItemRequests {
     chain.addAll(rows.all());
     Optional<Id> usedUp = new ChainAttempts(money.ledger()).firstUsedUp(chain);
     if (usedUp.filter(id -> draft.stream().anyMatch(row -> row.id().equals(id))).isPresent()) {
-      throw ItemDecisions.refused(
-          RowResult.ID_ALREADY_FAILED, "the ledger refused this before: " + what.key());
+      throw BankError.ID_ALREADY_FAILED.error("the ledger refused this before: " + what.key());
     }
     if (usedUp.isPresent() || rows.credits().stream().anyMatch(this::isSuperseded)) {
       return Optional.empty();
@@ -136,8 +134,7 @@ final class ItemRequests {
   }
 
   private static TallystickException booked(ManualPayIn twin) {
-    return ItemDecisions.refused(
-        "possible_duplicate",
+    return BankError.POSSIBLE_DUPLICATE.error(
         "%s was credited with this amount by the manual pay-in %s. If that is the same payment, match the item with %s. If it is a further payment, add --further"
             .formatted(twin.member(), twin.reference(), twin.name()));
   }

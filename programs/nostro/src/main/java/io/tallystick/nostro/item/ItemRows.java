@@ -1,6 +1,7 @@
 package io.tallystick.nostro.item;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.event.entry.CreditRequest;
 import io.tallystick.nostro.event.entry.EntryNote;
 import io.tallystick.nostro.event.entry.EntryNote.Wording;
@@ -143,8 +144,7 @@ final class ItemRows {
   void requireAvailable(BankPayment payment) {
     Optional<LocalDate> valueDate = forwardTo(payment);
     if (valueDate.isPresent()) {
-      throw ItemDecisions.refused(
-          "credit_not_available",
+      throw BankError.CREDIT_NOT_AVAILABLE.error(
           "%s has the value date %s: repeat the command on that day"
               .formatted(bank.name(payment), valueDate.get()));
     }

@@ -1,7 +1,7 @@
 package io.tallystick.nostro.item;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.event.BankIds;
 import io.tallystick.nostro.event.entry.EntryEvents;
 import io.tallystick.nostro.event.entry.EntryNote.Wording;
@@ -88,9 +88,7 @@ public final class OpenItems {
   }
 
   static TallystickException notFound(String name) {
-    return TallystickException.of(
-        ErrorKind.NOT_FOUND,
-        "open_item_not_found",
+    return BankError.OPEN_ITEM_NOT_FOUND.error(
         "no open item is named " + name + ": bank item list lists them");
   }
 

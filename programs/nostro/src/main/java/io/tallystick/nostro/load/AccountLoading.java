@@ -1,11 +1,10 @@
 package io.tallystick.nostro.load;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.booking.FormerNames;
 import io.tallystick.nostro.booking.NostroLoad;
 import io.tallystick.nostro.booking.ReportedEntry;
 import io.tallystick.nostro.booking.ReportedEntry.Message;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.match.Dispute;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
@@ -92,9 +91,7 @@ final class AccountLoading {
   private void checkDate(Page statement) {
     LocalDate day = statement.closed();
     if (day.isAfter(today.plusDays(DAYS_AHEAD_MAX))) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "statement_date_wrong",
+      throw BankError.STATEMENT_DATE_WRONG.error(
           "%s closes on %s, but today is %s: ask the bank for a corrected statement"
               .formatted(statement.name(), day, today));
     }

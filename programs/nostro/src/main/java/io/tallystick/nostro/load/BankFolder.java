@@ -3,6 +3,7 @@ package io.tallystick.nostro.load;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.WholeFile;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.program.file.FileNames;
 import io.tallystick.program.file.IsoText;
 import io.tallystick.program.inbox.MemberFile;
@@ -102,9 +103,7 @@ public final class BankFolder {
         | IndexOutOfBoundsException
         | NoSuchElementException
         | NullPointerException e) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "file_not_loaded",
+      throw BankError.FILE_NOT_LOADED.error(
           "%s could not be loaded (%s). Loading it again books nothing twice"
               .formatted(file.getFileName(), e),
           e);

@@ -1,7 +1,6 @@
 package io.tallystick.nostro.load;
 
 import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.message.BankEntry;
 import io.tallystick.nostro.message.BankMessages;
 import io.tallystick.nostro.message.OrderReturn;
@@ -13,6 +12,7 @@ import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.orderbook.OrderAnswers;
 import io.tallystick.nostro.orderbook.OrderAnswers.OrderAnswer;
 import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.error.ProgramError;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -79,12 +79,12 @@ final class FileContent implements BankMessages {
       entries.add(packed);
       heapBytes += packed.length + PAYMENT_BYTES * (1L + entry.details().size());
       if (heapBytes > heapBytesMax) {
-        throw TallystickException.of(
-            ErrorKind.TOO_LARGE,
-            "file_too_large",
-            "the file has more entries than fit a heap of "
-                + (heapBytesMax >> 20)
-                + " MiB: load its statements one by one, or raise -Xmx in TALLYSTICK_JAVA_OPTS");
+        throw ProgramError.FILE_TOO_LARGE
+            .as(ErrorKind.TOO_LARGE)
+            .error(
+                "the file has more entries than fit a heap of "
+                    + (heapBytesMax >> 20)
+                    + " MiB: load its statements one by one, or raise -Xmx in TALLYSTICK_JAVA_OPTS");
       }
     }
   }

@@ -1,7 +1,7 @@
 package io.tallystick.nostro.load;
 
 import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.match.Report;
 import io.tallystick.nostro.message.BankEntry;
 import io.tallystick.nostro.message.ReportHead;
@@ -11,6 +11,7 @@ import io.tallystick.nostro.message.StatementBalances.Balance;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.file.IsoText;
 import io.tallystick.program.ledger.KeyedIds;
+import io.tallystick.tables.TableError;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -39,11 +40,11 @@ record Page(
   /** Adds an amount to a sum, or refuses the file. */
   static long add(long sum, long amount) {
     if (Math.abs(amount) > AMOUNT_MAX || Math.abs(sum + amount) > AMOUNT_MAX) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "amount_too_large",
-          "amounts and their sums are limited to %s minor units: ask the bank for a correct file"
-              .formatted(AMOUNT_MAX));
+      throw TableError.AMOUNT_TOO_LARGE
+          .as(ErrorKind.UNPROCESSABLE)
+          .error(
+              "amounts and their sums are limited to %s minor units: ask the bank for a correct file"
+                  .formatted(AMOUNT_MAX));
     }
     return sum + amount;
   }
@@ -106,17 +107,12 @@ record Page(
   void checkSum(LongFunction<String> amounts) {
     if (balances.opening().isEmpty() || balances.closing().isEmpty()) {
       String missing = balances.opening().isEmpty() ? "opening" : "closing";
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "statement_incomplete",
-          name() + " lacks its " + missing + " balance");
+      throw BankError.STATEMENT_INCOMPLETE.error(name() + " lacks its " + missing + " balance");
     }
     if (!addsUp()) {
       String opening = amounts.apply(balances.opening().get().amount());
       String closing = amounts.apply(balances.closing().get().amount());
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "statement_sum_wrong",
+      throw BankError.STATEMENT_SUM_WRONG.error(
           "%s opens with %s and its entries add up to %s, but it closes with %s: ask the bank for a correct one; none of its entries was booked"
               .formatted(name(), opening, amounts.apply(sum), closing));
     }

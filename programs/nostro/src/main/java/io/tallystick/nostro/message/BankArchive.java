@@ -1,7 +1,7 @@
 package io.tallystick.nostro.message;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.error.BankError;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -61,7 +61,7 @@ final class BankArchive {
       throw damaged(name, nameNotUtf8);
     }
     if (files.isEmpty()) {
-      throw source.refused("message_unsupported", "this ZIP archive holds no bank message");
+      throw source.refused(BankError.MESSAGE_UNSUPPORTED, "this ZIP archive holds no bank message");
     }
     if (files.stream().mapToDouble(ZipEntry::getSize).sum() > BYTES_MAX) {
       throw tooLarge(name + " unpacks to more than " + MEBIBYTES_MAX + " MiB");
@@ -84,16 +84,13 @@ final class BankArchive {
   }
 
   private static TallystickException damaged(String name, Exception cause) {
-    return TallystickException.of(
-        ErrorKind.INVALID,
-        "message_malformed",
+    return BankError.MESSAGE_MALFORMED.error(
         name
             + ": this ZIP archive is incomplete, damaged or encrypted; download it again, or unpack it and load the files in it",
         cause);
   }
 
   private static TallystickException tooLarge(String what) {
-    return TallystickException.of(
-        ErrorKind.TOO_LARGE, "archive_too_large", what + ": unpack it and load the files in it");
+    return BankError.ARCHIVE_TOO_LARGE.error(what + ": unpack it and load the files in it");
   }
 }

@@ -1,6 +1,7 @@
 package io.tallystick.nostro.message;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.error.BankError;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -120,7 +121,7 @@ public record BankFile(Path file, ToIntFunction<String> scales, Year now) {
 
   private static TallystickException unsupported(MessageSource source, String what) {
     return source.refused(
-        "message_unsupported",
+        BankError.MESSAGE_UNSUPPORTED,
         what
             + "; the bank can send camt.052, camt.053, camt.054, MT940, MT942, MT950, MT900 or MT910");
   }

@@ -1,8 +1,10 @@
 package io.tallystick.nostro.message;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.program.currency.MinorUnits;
+import io.tallystick.tables.TableError;
 import java.math.BigDecimal;
 import java.time.Year;
 import java.util.OptionalLong;
@@ -44,14 +46,16 @@ record MessageSource(String name, ToIntFunction<String> scales, Year now, BankMe
             ? MinorUnits.exact(new BigDecimal(plain), scales.applyAsInt(currency))
             : OptionalLong.empty();
     return minor.orElseThrow(
-        () -> refused(MinorUnits.MALFORMED, '"' + text + "\" is not an amount in " + currency));
+        () ->
+            refused(
+                TableError.AMOUNT_MALFORMED, '"' + text + "\" is not an amount in " + currency));
   }
 
   TallystickException malformed(String what) {
-    return refused("message_malformed", what);
+    return refused(BankError.MESSAGE_MALFORMED, what);
   }
 
-  TallystickException refused(String code, String what) {
-    return TallystickException.of(ErrorKind.INVALID, code, name + ": " + what);
+  TallystickException refused(ErrorCode code, String what) {
+    return code.error(name + ": " + what);
   }
 }

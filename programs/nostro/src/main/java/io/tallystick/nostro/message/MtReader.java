@@ -2,6 +2,7 @@ package io.tallystick.nostro.message;
 
 import com.prowidesoftware.swift.model.field.Field28C;
 import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.message.StatementBalances.Balance;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -279,7 +280,7 @@ final class MtReader {
     if (envelope.type().isEmpty()) {
       throw here()
           .refused(
-              "message_type_missing",
+              BankError.MESSAGE_TYPE_MISSING,
               "this notice lacks the blocks {1:…} and {2:…}, which distinguish a debit (MT900)"
                   + " from a credit (MT910): export the complete message");
     }
@@ -317,7 +318,7 @@ final class MtReader {
     String stated = isIntraday() ? "an MT942 with balances" : "MT" + envelope.type().orElse("");
     return here()
         .refused(
-            "message_unsupported",
+            BankError.MESSAGE_UNSUPPORTED,
             stated + " is not read: send MT940, MT942, MT950, MT900 or MT910");
   }
 }

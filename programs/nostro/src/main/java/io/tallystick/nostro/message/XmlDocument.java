@@ -1,7 +1,7 @@
 package io.tallystick.nostro.message;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.error.BankError;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
@@ -95,9 +95,7 @@ public final class XmlDocument {
   /** Reads on to the element's first child, or to its end. */
   private Element begin() throws XMLStreamException {
     if (lengths.size() == DEPTH_MAX) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          "message_malformed",
+      throw BankError.MESSAGE_MALFORMED.error(
           source.name()
               + " nests more than "
               + DEPTH_MAX
@@ -138,10 +136,7 @@ public final class XmlDocument {
   private static TallystickException notWellFormed(MessageSource source, XMLStreamException e) {
     MessageSource place =
         e.getLocation() == null ? source : source.line(e.getLocation().getLineNumber());
-    return TallystickException.of(
-        ErrorKind.INVALID,
-        "message_malformed",
-        place.name() + ": this is not well-formed XML; ask the bank to send the file again",
-        e);
+    return BankError.MESSAGE_MALFORMED.error(
+        place.name() + ": this is not well-formed XML; ask the bank to send the file again", e);
   }
 }

@@ -1,8 +1,7 @@
 package io.tallystick.nostro.money;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.event.BankIds;
 import io.tallystick.nostro.event.NostroClaimed;
 import io.tallystick.nostro.table.Nostro;
@@ -34,9 +33,7 @@ public final class AccountClaims {
     String other = money.program().equals("fx") ? "cards" : "fx";
     for (Nostro nostro : after) {
       if (!has(before, nostro) && money.ledger().balance(account(other, nostro)).net() > 0) {
-        throw TallystickException.of(
-            ErrorKind.UNPROCESSABLE,
-            "nostro_shared",
+        throw BankError.NOSTRO_SHARED.error(
             "nostros: %s uses the account %s in %s already, and both would credit its statements."
                     .formatted(other, nostro.account(), nostro.currency())
                 + " Use another bank account");

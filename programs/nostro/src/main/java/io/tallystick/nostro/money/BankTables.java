@@ -1,7 +1,6 @@
 package io.tallystick.nostro.money;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.match.PayerRule;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
@@ -25,9 +24,7 @@ public record BankTables(
         return nostro;
       }
     }
-    throw TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        "nostro_unknown",
+    throw BankError.NOSTRO_UNKNOWN.error(
         "no row of nostros has the account %s: state it there as the bank does, or load the file with the program that uses the account"
             .formatted(currency.isEmpty() ? account : account + " in " + currency));
   }
@@ -44,9 +41,7 @@ public record BankTables(
     return findInstruction(member, currency)
         .orElseThrow(
             () ->
-                TallystickException.of(
-                    ErrorKind.UNPROCESSABLE,
-                    "settlement_instruction_missing",
+                BankError.SETTLEMENT_INSTRUCTION_MISSING.error(
                     "settlement-instructions has no row for %s in %s: without BIC and account no bank could pay it"
                         .formatted(member, currency)));
   }

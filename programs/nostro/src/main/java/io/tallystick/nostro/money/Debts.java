@@ -1,11 +1,11 @@
 package io.tallystick.nostro.money;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Attempts;
 import io.tallystick.client.Balances;
 import io.tallystick.nostro.event.DebtRepaid;
 import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Ledger;
@@ -174,9 +174,7 @@ public final class Debts {
     if (!debts.isEmpty()) {
       Debt debt = debts.get(0);
 
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "member_owes",
+      throw ProgramError.MEMBER_OWES.error(
           "%s owes %s: nothing is paid out until it has paid that in"
               .formatted(member, money.text(debt.amount(), debt.currency())));
     }

@@ -1,13 +1,14 @@
 package io.tallystick.nostro.orderbook;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.money.Approvals;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.Debts;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.Evidence;
 import io.tallystick.program.event.PayOutTerms;
 import io.tallystick.program.forgotten.ForgottenPayOuts;
@@ -72,17 +73,13 @@ public final class ForgottenDecisions {
   public PaymentOutcome confirm(Undecided payOut) {
     PayOutTerms terms = payOut.terms();
     if (hasStatements(terms)) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "order_has_nostro",
+      throw BankError.ORDER_HAS_NOSTRO.error(
           terms.key()
               + " is booked with its debit: load the bank's statement. If the debit does not name"
               + " it, assign that item to the member and withdraw the pay-out");
     }
     if (!money.has(terms.member(), terms.currency())) {
-      throw TallystickException.of(
-          ErrorKind.NOT_FOUND,
-          "member_unknown",
+      throw ProgramError.MEMBER_UNKNOWN.error(
           "%s has no account in %s: load the tables again first"
               .formatted(terms.member(), terms.currency()));
     }

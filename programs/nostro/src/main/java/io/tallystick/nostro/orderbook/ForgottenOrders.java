@@ -1,6 +1,5 @@
 package io.tallystick.nostro.orderbook;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.event.order.OrderApproved;
 import io.tallystick.nostro.event.order.OrderNote;
@@ -14,6 +13,7 @@ import io.tallystick.nostro.order.OrderName;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.register.Registers;
 import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.BankTrace;
 import io.tallystick.program.event.PayOutBooked;
 import io.tallystick.program.event.PayOutTerms;
@@ -114,7 +114,7 @@ public final class ForgottenOrders {
    * Refuses a pay-out while an open item may be the debit of a forgotten order to its payee, whose
    * balance is then too high.
    *
-   * @throws TallystickException {@value ForgottenPayOuts#UNDECIDED}
+   * @throws TallystickException {@code pay_out_undecided}
    */
   public void requireDebitsAssigned(PayOutTerms terms, BankTables tables) {
     Predicate<BankTrace> mayBeItsOwn =
@@ -146,9 +146,7 @@ public final class ForgottenOrders {
 
   private void requireAssigned(BankTrace debit, Nostro nostro) {
     if (placement(debit, nostro).filter(at -> at.place().isOpen()).isPresent()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          ForgottenPayOuts.UNDECIDED,
+      throw ProgramError.PAY_OUT_UNDECIDED.error(
           "the open item %s may be the debit of an order that a recovery has lost: end it first; see bank item list"
               .formatted(money.ids().itemName(debit.entry())));
     }

@@ -1,8 +1,7 @@
 package io.tallystick.nostro.orderbook;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.message.OrderReturn;
 import io.tallystick.nostro.message.OrderStatus;
 import io.tallystick.nostro.message.OriginalOrder;
@@ -107,9 +106,7 @@ public final class OrderAnswers {
       }
       // Another program has recorded a step since this one read the order.
     }
-    throw TallystickException.of(
-        ErrorKind.UNAVAILABLE,
-        "order_changing",
+    throw BankError.ORDER_CHANGING.error(
         "the order %s changed while an answer was recorded; load the file again"
             .formatted(order.payOut()));
   }

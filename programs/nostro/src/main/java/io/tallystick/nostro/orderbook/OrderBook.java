@@ -1,7 +1,7 @@
 package io.tallystick.nostro.orderbook;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.event.order.OrderApproved;
 import io.tallystick.nostro.event.order.OrderChanged;
 import io.tallystick.nostro.message.BankEntry;
@@ -359,9 +359,7 @@ public final class OrderBook {
     OrderEvent event = new OrderEvent(amount < 0 ? Kind.MATCH : Kind.CREDIT, Math.abs(amount));
     OrderEntry entry = entry(order, event, key);
     if (!entry.isPlaced()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "order_does_not_fit",
+      throw BankError.ORDER_DOES_NOT_FIT.error(
           entry.remark() + ". Book the item to the member or the network, or match two items");
     }
     return entry;

@@ -1,7 +1,6 @@
 package io.tallystick.nostro.orderbook;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.money.Approvals;
 import io.tallystick.nostro.money.Debts;
 import io.tallystick.nostro.money.MemberMoney;
@@ -50,9 +49,7 @@ public final class OrderDecisions {
     Effect effect =
         OrderRules.decide(order.order().amount(), order.progress(), OrderEvent.of(kind));
     if (!effect.fits()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "order_does_not_fit",
+      throw BankError.ORDER_DOES_NOT_FIT.error(
           "the order " + order.payOut() + " stays as it is: " + effect.remark());
     }
     List<Posting> chain = new ArrayList<>(new OrderRows(money).step(order, effect.next(), why));

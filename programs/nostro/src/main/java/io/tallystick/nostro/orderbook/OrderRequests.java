@@ -1,21 +1,21 @@
 package io.tallystick.nostro.orderbook;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.money.Approvals;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.OrderName;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.orderbook.PayOutRecords.Request;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.Evidence;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
-import io.tallystick.program.ledger.RequestingLedger;
 import io.tallystick.protocol.Id;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -35,8 +35,6 @@ import java.util.stream.Collectors;
  * approve; then it is either paid or withdrawn.
  */
 public final class OrderRequests {
-  /** Code of a withdrawal that has lost to the booking. */
-  public static final String SENT = "order_sent";
 
   /** Older approvals are not paid automatically; repeating the command still pays them. */
   private static final Duration VALID = Duration.ofDays(7);
@@ -110,8 +108,7 @@ public final class OrderRequests {
     } catch (TallystickException e) {
       // The account control remembers an ended request whose record a crash or a recovery has lost.
       // Without a record, no list or task would show the pay-out.
-      boolean hasEnded =
-          e.code().equals(RequestingLedger.DECLINED) || e.code().equals(RequestingLedger.EXPIRED);
+      boolean hasEnded = e.is(ProgramError.REQUEST_DECLINED) || e.is(ProgramError.APPROVAL_EXPIRED);
       if (hasEnded && !isRecorded(order)) {
         record(order);
       }
@@ -271,9 +268,7 @@ public final class OrderRequests {
       throw OrderSearch.ambiguous(text, payOuts);
     }
     if (payOuts.isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.NOT_FOUND,
-          "order_not_found",
+      throw ProgramError.ORDER_NOT_FOUND.error(
           "no unpaid order is named %s: bank order list lists them. Once an order is sent, only the bank can stop it"
               .formatted(text));
     }
@@ -295,9 +290,7 @@ public final class OrderRequests {
     chain.add(0, rows.withdrawal(payOut, who));
     List<RowResult> results = ledger.submit(Ops.chain(chain)).join();
     if (results.get(0).isTakenOtherwise()) {
-      throw TallystickException.of(
-          ErrorKind.CONFLICT,
-          SENT,
+      throw BankError.ORDER_SENT.error(
           "the order " + payOut + " was just paid: only the bank can stop it now");
     }
     return Approvals.outcome(results, "the withdrawal");

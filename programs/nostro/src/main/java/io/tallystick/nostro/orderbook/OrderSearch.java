@@ -1,6 +1,5 @@
 package io.tallystick.nostro.orderbook;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.message.Amount;
 import io.tallystick.nostro.message.BankEntry;
@@ -11,6 +10,7 @@ import io.tallystick.nostro.order.OrderName;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.orderbook.OrderBook.Placed;
 import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.error.ProgramError;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -168,9 +168,7 @@ final class OrderSearch {
   }
 
   static TallystickException ambiguous(String text, Collection<String> payOuts) {
-    return TallystickException.of(
-        ErrorKind.CONFLICT,
-        "order_ambiguous",
+    return ProgramError.ORDER_AMBIGUOUS.error(
         "several orders have the reference %s: name one of %s"
             .formatted(text, String.join(", ", payOuts)));
   }

@@ -6,8 +6,8 @@ import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.orderbook.OrderRequests;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Settled;
-import io.tallystick.program.treasury.Treasury;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -65,7 +65,7 @@ final class FormerBookings {
         return false;
       }
     } catch (TallystickException e) {
-      if (!e.code().equals(Treasury.REFERENCE_USED)) {
+      if (!e.is(ProgramError.REFERENCE_USED)) {
         throw e;
       }
       return true;

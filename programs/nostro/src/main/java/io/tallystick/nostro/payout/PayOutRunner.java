@@ -1,10 +1,12 @@
 package io.tallystick.nostro.payout;
 
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.desk.Booker;
 import io.tallystick.nostro.desk.ForgottenFiles;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PayOut;
@@ -15,13 +17,12 @@ import io.tallystick.nostro.orderbook.OrderRequests.Unpaid;
 import io.tallystick.nostro.payout.PayOuts.Paid;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.cli.Failures;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.file.OrderNotWritten;
-import io.tallystick.program.forgotten.ForgottenPayOuts;
 import io.tallystick.program.inbox.Retries;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Settled;
-import io.tallystick.program.treasury.Treasury;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,8 +45,8 @@ public final class PayOutRunner {
   private static final Duration BETWEEN_REQUESTS = Duration.ofHours(1);
 
   /** Codes after which a reference can never be paid. */
-  private static final Set<String> FINAL_REFUSALS =
-      Set.of(PayOuts.WITHDRAWN, Treasury.REFERENCE_USED);
+  private static final Set<ErrorCode> FINAL_REFUSALS =
+      Set.of(ProgramError.ORDER_WITHDRAWN, ProgramError.REFERENCE_USED);
 
   private final Ledger ledger;
   private final BankProgram program;
@@ -197,9 +198,9 @@ public final class PayOutRunner {
       schedule.end(payOut);
       return outcome == PaymentOutcome.DONE;
     } catch (TallystickException e) {
-      if (FINAL_REFUSALS.contains(e.code()) || e.code().equals(OrderRequests.SENT)) {
+      if (e.isAnyOf(FINAL_REFUSALS) || e.is(BankError.ORDER_SENT)) {
         schedule.end(payOut);
-      } else if (!e.code().equals(ForgottenPayOuts.UNDECIDED)) {
+      } else if (!e.is(ProgramError.PAY_OUT_UNDECIDED)) {
         throw e;
       }
       return false;
@@ -242,7 +243,7 @@ public final class PayOutRunner {
     if (isNew(payOut, reason)) {
       log.refused(payOut, reason);
     }
-    if (FINAL_REFUSALS.contains(reason.code())) {
+    if (reason.isAnyOf(FINAL_REFUSALS)) {
       schedule.end(payOut);
     } else {
       schedule.refused(payOut, reason);
@@ -266,9 +267,7 @@ public final class PayOutRunner {
   }
 
   private static TallystickException nostroMissing(PayOut payOut) {
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        "nostro_unknown",
+    return BankError.NOSTRO_UNKNOWN.error(
         "nostros no longer has an account in %s: load its row again, or withdraw the order"
             .formatted(payOut.currency()));
   }

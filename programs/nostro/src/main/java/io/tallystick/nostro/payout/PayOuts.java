@@ -1,10 +1,11 @@
 package io.tallystick.nostro.payout;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.desk.Booker;
 import io.tallystick.nostro.desk.MemberPayment;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.event.order.PayOutFileDue;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.MemberMoney;
@@ -19,11 +20,11 @@ import io.tallystick.nostro.reconcile.NostroFunds;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.cli.PaymentReport;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.forgotten.Due;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
-import io.tallystick.program.treasury.Treasury;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -34,7 +35,6 @@ import java.util.function.Supplier;
 
 /** Makes one pay-out, for a command or a server: checks, approval, the money, then the file. */
 public final class PayOuts {
-  public static final String WITHDRAWN = "order_withdrawn";
 
   private static final int ATTEMPTS_MAX = 20;
 
@@ -100,8 +100,11 @@ public final class PayOuts {
       } else if (failed.refunded() == 0) {
         next = "and is not refunded yet: see bank item list. " + remedy;
       }
-      throw TallystickException.of(
-          ErrorKind.CONFLICT, "order_" + state, "this order was " + state + ", " + next);
+      ErrorCode code =
+          failed.state() == OrderState.REJECTED
+              ? BankError.ORDER_REJECTED
+              : ProgramError.ORDER_RETURNED;
+      throw code.error("this order was " + state + ", " + next);
     }
 
     /** Explains a repeat that wrote no file. */
@@ -237,9 +240,7 @@ public final class PayOuts {
         return repeated.get();
       }
     }
-    throw TallystickException.of(
-        ErrorKind.UNAVAILABLE,
-        "order_changing",
+    throw BankError.ORDER_CHANGING.error(
         "other orders from " + order.nostro().name() + " were first: run the command again");
   }
 
@@ -286,17 +287,13 @@ public final class PayOuts {
         return Optional.of(repeatAdvice(payOut));
       }
       if (requests.isWithdrawn(payOut.key())) {
-        throw TallystickException.of(
-            ErrorKind.CONFLICT,
-            WITHDRAWN,
+        throw ProgramError.ORDER_WITHDRAWN.error(
             "the pay-out with this reference was withdrawn, so nothing was paid: use a new reference");
       }
       return Optional.empty();
     }
     if (placed.get().order().amount() != payOut.amount()) {
-      throw TallystickException.of(
-          ErrorKind.CONFLICT,
-          Treasury.REFERENCE_USED,
+      throw ProgramError.REFERENCE_USED.error(
           "another amount was paid out under this reference: use a new one");
     }
     Optional<Path> file = Optional.empty();

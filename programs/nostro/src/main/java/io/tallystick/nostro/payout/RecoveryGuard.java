@@ -1,7 +1,5 @@
 package io.tallystick.nostro.payout;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.desk.Booker;
 import io.tallystick.nostro.money.BankTables;
@@ -12,6 +10,7 @@ import io.tallystick.nostro.orderbook.ForgottenOrders;
 import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.BankTrace;
 import io.tallystick.program.event.PayOutTerms;
 import io.tallystick.program.forgotten.Due;
@@ -76,9 +75,7 @@ final class RecoveryGuard {
     }
     forgotten().requireDebitsAssigned(terms, tables);
     if (forgotten().payOuts().reservedBeside(terms) > 0) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          ForgottenPayOuts.UNDECIDED,
+      throw ProgramError.PAY_OUT_UNDECIDED.error(
           "the bank may have returned this credit before a recovery: end the undecided returns in"
               + " bank reconcile first");
     }

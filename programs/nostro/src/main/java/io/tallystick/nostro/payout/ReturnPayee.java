@@ -1,7 +1,7 @@
 package io.tallystick.nostro.payout;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.message.PostalAddress;
 import io.tallystick.nostro.order.Creditor;
@@ -107,9 +107,7 @@ record ReturnPayee(Instruction instruction, Creditor creditor) {
   }
 
   private static TallystickException unknown(String what, boolean isMissing, String options) {
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        "payer_unknown",
+    return BankError.PAYER_UNKNOWN.error(
         "the payer's %s is %s: state it with %s"
             .formatted(what, isMissing ? "missing" : "not valid", options));
   }

@@ -5,6 +5,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.desk.Booker;
 import io.tallystick.nostro.desk.MemberPayment;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.item.OpenItems;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
@@ -98,10 +99,9 @@ public final class Returns {
         .filter(item -> item.kind() == ItemKind.UNIDENTIFIED && item.amount() > 0)
         .orElseThrow(
             () ->
-                TallystickException.of(
-                    ErrorKind.UNPROCESSABLE,
-                    "item_not_returnable",
-                    name + " is not a credit in suspense: bank item list lists those"));
+                BankError.ITEM_NOT_RETURNABLE
+                    .as(ErrorKind.UNPROCESSABLE)
+                    .error(name + " is not a credit in suspense: bank item list lists those"));
   }
 
   /** The item's money, which leaves suspense with the order's first step. */
@@ -131,9 +131,7 @@ public final class Returns {
     }
 
     private TallystickException changed() {
-      return TallystickException.of(
-          ErrorKind.CONFLICT,
-          "item_not_returnable",
+      return BankError.ITEM_NOT_RETURNABLE.error(
           "the open item " + name + " has changed: see bank item list");
     }
   }

@@ -1,9 +1,9 @@
 package io.tallystick.nostro.reconcile;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.event.entry.CreditRequest;
 import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.Finding;
@@ -280,7 +280,7 @@ public final class BankLedger {
 
   /** The refusal of a manual pay-in that would count twice. */
   public static TallystickException reportedByBank(String message) {
-    return TallystickException.of(ErrorKind.CONFLICT, "reported_by_bank", message);
+    return BankError.REPORTED_BY_BANK.error(message);
   }
 
   /** Manual pay-ins from the first day of the pool until a time, that no entry is matched with. */

@@ -1,8 +1,8 @@
 package io.tallystick.nostro.reconcile;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.Place;
 import io.tallystick.nostro.money.BankTables;
@@ -62,9 +62,7 @@ public final class NostroFunds {
     Funds funds = read(nostro, tables);
     long suspense = order.isToPayer() ? funds.doubtfulBeside(order.amount()) : funds.suspense;
     if (funds.held - suspense < order.amount() - nostro.creditLine()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "nostro_short",
+      throw BankError.NOSTRO_SHORT.error(
           "the nostro account %s holds only %s %s after the orders under way%s%s: fund it, or load the"
                   .formatted(
                       nostro.name(),

@@ -1,7 +1,7 @@
 package io.tallystick.nostro.reconcile;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.Finding;
 import io.tallystick.nostro.match.Findings;
@@ -26,8 +26,6 @@ import java.util.stream.Collectors;
  * count at once; payments and orders of later days do not.
  */
 public final class Reconciler {
-  /** Code of the refusal where no statement covers the day. */
-  public static final String STATEMENT_MISSING = "statement_missing";
 
   private final BankLedger bank;
 
@@ -174,9 +172,7 @@ public final class Reconciler {
   }
 
   private TallystickException missing(String what) {
-    return TallystickException.of(
-        ErrorKind.NOT_FOUND,
-        STATEMENT_MISSING,
+    return BankError.STATEMENT_MISSING.error(
         "no statement of " + bank.nostro().name() + what + ": load it with bank import FILE");
   }
 }

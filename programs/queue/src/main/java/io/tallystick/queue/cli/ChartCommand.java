@@ -1,9 +1,8 @@
 package io.tallystick.queue.cli;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.queue.delay.DelayChart;
 import io.tallystick.queue.delay.DelayCurves;
+import io.tallystick.queue.error.QueueError;
 import io.tallystick.queue.file.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,8 +23,6 @@ import picocli.CommandLine.Parameters;
     },
     footer = {"", "Example:", "  ./tallystick queue chart queue.json --out delay.svg"})
 final class ChartCommand extends SolverCommand {
-  /** Code of a file in which no scenario has the number. */
-  private static final String SCENARIO_NOT_FOUND = "scenario_not_found";
 
   @Parameters(paramLabel = "FILE.json", description = "Scenarios: see docs/reference/fx-files.md.")
   Path file;
@@ -58,8 +55,7 @@ final class ChartCommand extends SolverCommand {
   public Integer call() throws IOException {
     List<Scenario> scenarios = read(file);
     if (scenario < 1 || scenario > scenarios.size()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE, SCENARIO_NOT_FOUND, "the file has " + scenarios.size());
+      throw QueueError.SCENARIO_NOT_FOUND.error("the file has " + scenarios.size());
     }
     Scenario chosen = scenarios.get(scenario - 1);
     DelayCurves curves = DelayCurves.of(chosen.queue());

@@ -5,6 +5,8 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.program.approval.ShownRows;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.cli.ProgramJson;
+import io.tallystick.program.error.ProgramError;
+import io.tallystick.queue.error.QueueError;
 import io.tallystick.queue.settle.payment.Payment;
 import io.tallystick.queue.settle.payment.PaymentName;
 import io.tallystick.tables.Column;
@@ -23,8 +25,6 @@ import java.util.Set;
 
 /** Reads payments from a table. */
 final class PaymentFile {
-  /** Code of a payment repeated within a file. */
-  static final String REPEATED = "payment_repeated";
 
   private static final List<Column> COLUMNS =
       List.of(
@@ -47,7 +47,8 @@ final class PaymentFile {
       for (Row row = table.next(); row != null; row = table.next()) {
         Payment payment = payment(row);
         if (!known.add(payment.name())) {
-          throw refused(row, REPEATED, payment.name() + " is in the file twice");
+          throw refused(
+              row, QueueError.PAYMENT_REPEATED.code(), payment.name() + " is in the file twice");
         }
         payments.add(payment);
       }
@@ -91,7 +92,7 @@ final class PaymentFile {
     } catch (TallystickException e) {
       throw e.getMessage().startsWith("line ") ? e : refused(row, e.code(), e.getMessage());
     } catch (ArithmeticException | IllegalArgumentException e) {
-      throw refused(row, PaymentTexts.INVALID, "no amount or currency: " + row.raw());
+      throw refused(row, ProgramError.VALUE_INVALID.code(), "no amount or currency: " + row.raw());
     }
   }
 

@@ -1,7 +1,7 @@
 package io.tallystick.queue.cli;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.queue.settle.payment.Payment.Times;
 import io.tallystick.queue.settle.payment.Priority;
 import java.time.DateTimeException;
@@ -14,8 +14,6 @@ import picocli.CommandLine.ParameterException;
 
 /** Parses priorities and times from the command line. */
 final class PaymentTexts {
-  /** Code of a malformed value. */
-  static final String INVALID = "value_invalid";
 
   private PaymentTexts() {}
 
@@ -54,6 +52,6 @@ final class PaymentTexts {
   }
 
   private static TallystickException invalid(String text, String rule) {
-    return TallystickException.of(ErrorKind.INVALID, INVALID, "\"" + text + "\" is " + rule);
+    return ProgramError.VALUE_INVALID.error("\"" + text + "\" is " + rule);
   }
 }

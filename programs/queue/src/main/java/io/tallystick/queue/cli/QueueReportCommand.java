@@ -1,10 +1,9 @@
 package io.tallystick.queue.cli;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.queue.error.QueueError;
 import io.tallystick.queue.settle.QueueReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,8 +25,6 @@ import picocli.CommandLine.Parameters;
     },
     footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} EUR --out queue.html"})
 final class QueueReportCommand extends LedgerCommand {
-  /** Code of a day without payments. */
-  static final String NO_PAYMENTS = "no_payments";
 
   @Parameters(paramLabel = "CURRENCY", description = "Such as EUR.")
   String currency;
@@ -55,8 +52,7 @@ final class QueueReportCommand extends LedgerCommand {
     Instant now = context.clock().instant().truncatedTo(ChronoUnit.SECONDS).plusSeconds(2);
     QueueReport report = QueueReport.read(ledger, code, from, now.isBefore(end) ? now : end);
     if (report.isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.NOT_FOUND, NO_PAYMENTS, "no payment was entered in " + code + " on " + date);
+      throw QueueError.NO_PAYMENTS.error("no payment was entered in " + code + " on " + date);
     }
     if (isJson()) {
       printJson(report.toJson());

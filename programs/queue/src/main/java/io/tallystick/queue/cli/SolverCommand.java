@@ -5,6 +5,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
 import io.tallystick.options.ExitCode;
 import io.tallystick.options.Failure;
+import io.tallystick.options.error.CommandLineError;
 import io.tallystick.options.grammar.FailureReport;
 import io.tallystick.program.cli.ProgramCommand;
 import io.tallystick.queue.file.Scenario;
@@ -44,13 +45,13 @@ abstract class SolverCommand extends ProgramCommand implements FailureReport {
       int exitCode = ours.kind() == ErrorKind.INTERNAL ? failure.exitCode() : ExitCode.REFUSED;
       return failure.withText(place(ours) + ours.getMessage(), "").withExitCode(exitCode);
     }
-    String message =
-        switch (failure.code()) {
-          case Failure.FILE_NOT_FOUND -> "There is no file or folder " + thrown.getMessage() + ".";
-          case Failure.FILE_NOT_ACCESSIBLE -> "No permission for " + thrown.getMessage() + ".";
-          default -> thrown.toString();
-        };
-    return failure.withText(message, "");
+    if (failure.is(CommandLineError.FILE_NOT_FOUND)) {
+      return failure.withText("There is no file or folder " + thrown.getMessage() + ".", "");
+    }
+    if (failure.is(CommandLineError.FILE_NOT_ACCESSIBLE)) {
+      return failure.withText("No permission for " + thrown.getMessage() + ".", "");
+    }
+    return failure.withText(thrown.toString(), "");
   }
 
   /** The refused input as a prefix of the message, such as {@code payment 3, amount "x": }. */

@@ -5,13 +5,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.UserData;
 import io.tallystick.program.cli.Money;
 import io.tallystick.program.event.Event;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.TransferRow;
+import io.tallystick.queue.error.QueueError;
 import io.tallystick.queue.settle.chain.QueueAccounts;
 import io.tallystick.queue.settle.chain.QueueCode;
 import io.tallystick.queue.settle.chain.QueueIds;
@@ -26,8 +25,6 @@ import java.time.Instant;
  * equal payments have equal digests.
  */
 public record PaymentEntered(Payment payment) implements Event {
-  /** Code of a note that does not describe a payment. */
-  public static final String MALFORMED = "payment_note_malformed";
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -90,8 +87,8 @@ public record PaymentEntered(Payment payment) implements Event {
           Priority.of(member(note, "priority")),
           new Times(time(note, "not_before", Instant.EPOCH), time(note, "not_after", Instant.MAX)));
     } catch (JsonProcessingException | RuntimeException e) {
-      throw TallystickException.of(
-          ErrorKind.INVALID, MALFORMED, "the ledger holds a note that is no payment: " + text, e);
+      throw QueueError.PAYMENT_NOTE_MALFORMED.error(
+          "the ledger holds a note that is no payment: " + text, e);
     }
   }
 

@@ -6,9 +6,11 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.program.error.ProgramError;
+import io.tallystick.queue.error.QueueError;
 import io.tallystick.queue.payments.PaymentQueue;
+import io.tallystick.tables.TableError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;
@@ -25,17 +27,6 @@ import java.util.regex.Pattern;
  * numbers, or texts of digits.
  */
 public final class ScenarioReader {
-  /** Code of text that is no JSON. */
-  public static final String JSON_MALFORMED = "json_malformed";
-
-  /** Code of a missing required member. */
-  public static final String FIELD_MISSING = "field_missing";
-
-  /** Code of a member with the wrong type. */
-  public static final String FIELD_TYPE = "field_type";
-
-  /** Code of an amount that is no whole number. */
-  public static final String AMOUNT_MALFORMED = "amount_malformed";
 
   private static final String BALANCES = "balances";
   private static final String PAYMENTS = "payments";
@@ -61,17 +52,11 @@ public final class ScenarioReader {
       }
       boolean ends = alone ? json.currentToken() == null : json.nextToken() == null;
       if (scenarios.isEmpty() || !ends || (alone && scenarios.size() > 1)) {
-        throw refused(
-            JSON_MALFORMED,
-            "file",
-            null,
-            TallystickException.NO_ROW,
-            "expected an array of scenarios");
+        throw ProgramError.JSON_MALFORMED.field(
+            "file", null, TallystickException.NO_ROW, "expected an array of scenarios");
       }
     } catch (JsonProcessingException e) {
-      throw TallystickException.of(
-          ErrorKind.INVALID,
-          JSON_MALFORMED,
+      throw ProgramError.JSON_MALFORMED.error(
           "line %d, column %d: %s"
               .formatted(
                   e.getLocation() == null ? 0 : e.getLocation().getLineNr(),
@@ -102,7 +87,8 @@ public final class ScenarioReader {
       }
       for (String member : List.of(BALANCES, PAYMENTS)) {
         if (!found.contains(member)) {
-          throw refused(FIELD_MISSING, member, null, TallystickException.NO_ROW, "it is required");
+          throw QueueError.FIELD_MISSING.field(
+              member, null, TallystickException.NO_ROW, "it is required");
         }
       }
     } catch (TallystickException e) {
@@ -159,22 +145,18 @@ public final class ScenarioReader {
     String text = value.asText();
     boolean whole = value.isIntegralNumber() || value.isTextual();
     if (!whole || !DIGITS.matcher(text).matches()) {
-      throw refused(AMOUNT_MALFORMED, field, text, row, "expected a whole number of minor units");
+      throw TableError.AMOUNT_MALFORMED.field(
+          field, text, row, "expected a whole number of minor units");
     }
     if (text.length() > LONG_DIGITS && new BigInteger(text).bitLength() >= Long.SIZE) {
-      throw refused(PaymentQueue.SOLVER_RANGE, field, text, row, "amounts add up to 2^62 at most");
+      throw QueueError.SOLVER_RANGE.field(field, text, row, "amounts add up to 2^62 at most");
     }
     return Long.parseLong(text);
   }
 
   private static TallystickException wrong(JsonNode value, String field, int row, String rule) {
     return value == null
-        ? refused(FIELD_MISSING, field, null, row, rule)
-        : refused(FIELD_TYPE, field, value.toString(), row, rule);
-  }
-
-  private static TallystickException refused(
-      String code, String field, String value, int row, String rule) {
-    return TallystickException.field(ErrorKind.INVALID, code, field, value, row, rule);
+        ? QueueError.FIELD_MISSING.field(field, null, row, rule)
+        : QueueError.FIELD_TYPE.field(field, value.toString(), row, rule);
   }
 }

@@ -2,6 +2,7 @@ package io.tallystick.queue.payments;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.queue.error.QueueError;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -17,17 +18,6 @@ import java.util.stream.IntStream;
  * 0. Immutable.
  */
 public final class PaymentQueue {
-  /** Code of totals beyond the solver's range. */
-  public static final String SOLVER_RANGE = "solver_range";
-
-  /** Code of a repeated payment id. */
-  public static final String ID_REPEATED = "payment_id_repeated";
-
-  /** Code of a payment from a bank to itself. */
-  public static final String PAYEE_IS_PAYER = "payee_is_payer";
-
-  /** Code of a negative balance or amount. */
-  public static final String AMOUNT_NEGATIVE = "amount_negative";
 
   /** Largest total of all amounts and balances. */
   public static final long TOTAL_MAX = 1L << 62;
@@ -95,17 +85,10 @@ public final class PaymentQueue {
       int row = ids.size();
       count(amount, "amount", Long.toString(amount), row);
       if (!known.add(id)) {
-        throw TallystickException.field(
-            ErrorKind.CONFLICT, ID_REPEATED, "id", id, row, "each payment has its own");
+        throw QueueError.PAYMENT_ID_REPEATED.field("id", id, row, "each payment has its own");
       }
       if (payer.equals(payee)) {
-        throw TallystickException.field(
-            ErrorKind.UNPROCESSABLE,
-            PAYEE_IS_PAYER,
-            "payee",
-            payee,
-            row,
-            "another bank than payer");
+        throw QueueError.PAYEE_IS_PAYER.field("payee", payee, row, "another bank than payer");
       }
       ids.add(id);
       payers.add(bank(payer));
@@ -135,17 +118,12 @@ public final class PaymentQueue {
 
     private void count(long amount, String field, String value, int row) {
       if (amount < 0) {
-        throw TallystickException.field(
-            ErrorKind.INVALID, AMOUNT_NEGATIVE, field, value, row, "zero or more");
+        throw QueueError.AMOUNT_NEGATIVE.field(field, value, row, "zero or more");
       }
       if (amount > TOTAL_MAX - total) {
-        throw TallystickException.field(
-            ErrorKind.UNPROCESSABLE,
-            SOLVER_RANGE,
-            field,
-            value,
-            row,
-            "all amounts and balances add up to 2^62 at most");
+        throw QueueError.SOLVER_RANGE
+            .as(ErrorKind.UNPROCESSABLE)
+            .field(field, value, row, "all amounts and balances add up to 2^62 at most");
       }
       total += amount;
     }

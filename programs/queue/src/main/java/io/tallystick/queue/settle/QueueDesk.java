@@ -1,11 +1,10 @@
 package io.tallystick.queue.settle;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Body;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.queue.error.QueueError;
 import io.tallystick.queue.event.PaymentEntered;
 import io.tallystick.queue.settle.chain.QueueAccounts;
 import io.tallystick.queue.settle.chain.QueueIds;
@@ -24,8 +23,6 @@ import java.util.TreeSet;
 
 /** Operations on single payments: enter, list, change and cancel. */
 public final class QueueDesk {
-  /** Code of a payment in a final state. */
-  public static final String ENDED = "payment_ended";
 
   /** Retries after concurrent changes of the payment. */
   private static final int LOOKS_MAX = 100;
@@ -117,18 +114,14 @@ public final class QueueDesk {
         return entry;
       }
       if (entry.state().isLast()) {
-        throw TallystickException.of(
-            ErrorKind.UNPROCESSABLE,
-            ENDED,
+        throw QueueError.PAYMENT_ENDED.error(
             name + " is " + entry.state().text() + ": it cannot be " + step.text() + " any more");
       }
       if (settler.change(entry, step, who)) {
         return reads.payment(name);
       }
     }
-    throw TallystickException.of(
-        ErrorKind.CONFLICT,
-        "payment_changing",
+    throw QueueError.PAYMENT_CHANGING.error(
         "others changed " + name + " " + LOOKS_MAX + " times meanwhile: run the command again");
   }
 

@@ -1,8 +1,8 @@
 package io.tallystick.queue.settle;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.ChainResult;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.PayInEntered;
 import io.tallystick.program.event.PayOutBooked;
 import io.tallystick.program.event.PayOutTerms;
@@ -192,9 +192,7 @@ public final class QueueFunding {
     forgotten.update();
     Optional<Undecided> found = forgotten.decisions().called(payOut);
     if (found.isEmpty() && forgotten.decisions().ended(payOut, ending).isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.NOT_FOUND,
-          "order_not_found",
+      throw ProgramError.ORDER_NOT_FOUND.error(
           "no undecided pay-out is named " + payOut + ": queue reconcile lists them");
     }
     return found;
@@ -220,9 +218,7 @@ public final class QueueFunding {
   private TallystickException fundsMissing(Money money) {
     String account = QueueAccounts.paying(money.bank(), money.currency());
     boolean isOnHold = ledger.balance(account).debitsPending() > 0;
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        Treasury.FUNDS_MISSING,
+    return ProgramError.FUNDS_MISSING.error(
         money.bank()
             + " has insufficient funds"
             + (isOnHold ? ": part of its balance is on hold" : "")

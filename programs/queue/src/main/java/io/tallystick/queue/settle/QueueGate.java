@@ -1,8 +1,8 @@
 package io.tallystick.queue.settle;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.client.Balances;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.Event;
 import io.tallystick.program.event.standing.FoundShort;
 import io.tallystick.program.event.standing.OrderEnded;
@@ -16,6 +16,7 @@ import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Feed;
 import io.tallystick.program.projection.KeptTransfers;
+import io.tallystick.queue.error.QueueError;
 import io.tallystick.queue.settle.chain.QueueAccounts;
 import io.tallystick.queue.settle.chain.QueueCode;
 import io.tallystick.queue.settle.payment.Entry;
@@ -44,14 +45,14 @@ public final class QueueGate {
 
   /** Why a bank is stopped, with the code of its refusals. */
   public enum Reason {
-    SUSPENDED("bank_suspended", "is suspended at the currency desk"),
-    OVERDUE("bank_short", "is short at the currency desk, and its pay-in is overdue"),
-    OWES("member_owes", "has a debt at the currency desk or in the queue");
+    SUSPENDED(QueueError.BANK_SUSPENDED, "is suspended at the currency desk"),
+    OVERDUE(QueueError.BANK_SHORT, "is short at the currency desk, and its pay-in is overdue"),
+    OWES(ProgramError.MEMBER_OWES, "has a debt at the currency desk or in the queue");
 
-    private final String code;
+    private final ErrorCode code;
     private final String text;
 
-    Reason(String code, String text) {
+    Reason(ErrorCode code, String text) {
       this.code = code;
       this.text = text;
     }
@@ -111,9 +112,7 @@ public final class QueueGate {
   void requirePayable(String bank) {
     Reason reason = stopped().get(bank);
     if (reason != null) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          reason.code,
+      throw reason.code.error(
           bank + ' ' + reason.text + ": it is paid nothing; see ./tallystick fx default list");
     }
   }

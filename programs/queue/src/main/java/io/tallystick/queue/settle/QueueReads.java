@@ -1,11 +1,10 @@
 package io.tallystick.queue.settle;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
+import io.tallystick.queue.error.QueueError;
 import io.tallystick.queue.settle.chain.QueueAccounts;
 import io.tallystick.queue.settle.chain.QueueCode;
 import io.tallystick.queue.settle.chain.QueueIds;
@@ -21,8 +20,6 @@ import java.util.TreeSet;
 
 /** Reads the queue from the ledger. */
 final class QueueReads {
-  /** Code of an unknown payment. */
-  static final String NOT_FOUND = "payment_not_found";
 
   private final Ledger ledger;
 
@@ -57,10 +54,7 @@ final class QueueReads {
     Settled entered =
         ledger
             .find(id)
-            .orElseThrow(
-                () ->
-                    TallystickException.of(
-                        ErrorKind.NOT_FOUND, NOT_FOUND, "there is no payment " + name));
+            .orElseThrow(() -> QueueError.PAYMENT_NOT_FOUND.error("there is no payment " + name));
     return Book.of(
             List.of(entered),
             ledger.find(Query.of(QueueCode.STEP).with(id)),

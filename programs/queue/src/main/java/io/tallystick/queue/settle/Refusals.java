@@ -1,33 +1,27 @@
 package io.tallystick.queue.settle;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
-import io.tallystick.program.treasury.Treasury;
+import io.tallystick.queue.error.QueueError;
 import io.tallystick.queue.settle.payment.PaymentName;
 import java.util.List;
 
 /** Refusals by the ledger that end a command. */
 final class Refusals {
-  /** Code of a refused transfer. */
-  static final String REFUSED = "transfer_refused";
 
   private Refusals() {}
 
   static TallystickException of(RowResult result) {
     return result.is(Ops.NO_POLICY)
-        ? TallystickException.of(
-            ErrorKind.UNPROCESSABLE, "control_without_policy", Ops.POLICY_MISSING)
-        : TallystickException.of(
-            ErrorKind.UNPROCESSABLE, REFUSED, "the ledger refused a transfer: " + result.result());
+        ? QueueError.CONTROL_WITHOUT_POLICY.error(Ops.POLICY_MISSING)
+        : ProgramError.TRANSFER_REFUSED.error("the ledger refused a transfer: " + result.result());
   }
 
   static TallystickException accountClosed(Posting broken) {
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        "account_closed",
+    return ProgramError.ACCOUNT_CLOSED.error(
         broken.movement().debit()
             + " or "
             + broken.movement().credit()
@@ -38,18 +32,14 @@ final class Refusals {
     if (entered == 1) {
       return referenceUsed(names.get(0));
     }
-    return TallystickException.of(
-        ErrorKind.CONFLICT,
-        Treasury.REFERENCE_USED,
+    return ProgramError.REFERENCE_USED.error(
         "%d of %d payments exist with different values, the first is %s: use new references; "
                 .formatted(names.size(), entered, names.get(0))
             + "the others are queued for the next run");
   }
 
   static TallystickException referenceUsed(PaymentName name) {
-    return TallystickException.of(
-        ErrorKind.CONFLICT,
-        Treasury.REFERENCE_USED,
+    return ProgramError.REFERENCE_USED.error(
         name + " exists with different values: use a new reference for a new payment");
   }
 }

@@ -1,8 +1,8 @@
 package io.tallystick.queue.settle;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.LedgerWrites;
 import io.tallystick.program.ledger.Posting;
@@ -83,9 +83,7 @@ final class Settler {
   }
 
   private static TallystickException tooOften() {
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        "refused_too_often",
+    return ProgramError.REFUSED_TOO_OFTEN.error(
         "the ledger refused this " + ATTEMPTS_MAX + " times: check the balances, then retry");
   }
 }

@@ -113,7 +113,7 @@ class RandomQueueTest {
       assertThatThrownBy(() -> desk.change(PaymentName.parse(name), step, "test"))
           .isInstanceOfSatisfying(
               TallystickException.class,
-              problem -> assertThat(problem.code()).isEqualTo(QueueDesk.ENDED));
+              problem -> assertThat(problem.code()).isEqualTo("payment_ended"));
       return;
     }
     desk.change(PaymentName.parse(name), step, "test");

@@ -76,7 +76,7 @@ final class Clerk {
   }
 
   private String matter(BilateralTask task) {
-    if (task.code().equals(BilateralTask.OPEN_ITEM)) {
+    if (task.code().equals("receipt_unapplied")) {
       return task.counterparty() + item(task).currency();
     }
     return task.code().matches("exposure_limit|counterparty_overdue")

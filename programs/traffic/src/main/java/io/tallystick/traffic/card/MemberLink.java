@@ -4,7 +4,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.iso8583.Dialect;
 import io.tallystick.iso8583.Elements;
@@ -12,6 +11,7 @@ import io.tallystick.iso8583.FrameDecoder;
 import io.tallystick.iso8583.Management;
 import io.tallystick.iso8583.MessageDraft;
 import io.tallystick.iso8583.ReceivedMessage;
+import io.tallystick.traffic.error.TrafficError;
 import io.tallystick.traffic.link.Connection;
 import io.tallystick.traffic.link.Connector;
 import io.tallystick.traffic.link.LinkException;
@@ -46,18 +46,13 @@ abstract class MemberLink extends Connection<ReceivedMessage> {
       connector.connect(acceptor, tls, this, new FrameDecoder(dialect));
       code = manage(signOn);
     } catch (LinkException e) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "link_failed",
+      throw TrafficError.LINK_FAILED.error(
           "no link to %s:%d (%s): check that cards acceptor serve runs there, and read its log"
               .formatted(acceptor.getHostString(), acceptor.getPort(), e.getMessage()));
     }
     if (!code.equals(AcquirerLink.APPROVED)) {
       close();
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "sign_on_refused",
-          "the sign-on got " + code + ": see the table links");
+      throw TrafficError.SIGN_ON_REFUSED.error("the sign-on got " + code + ": see the table links");
     }
   }
 

@@ -3,8 +3,8 @@ package io.tallystick.traffic.fix;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.traffic.error.TrafficError;
 import io.tallystick.traffic.link.Connection;
 import io.tallystick.traffic.link.Connector;
 import io.tallystick.traffic.link.LinkException;
@@ -51,9 +51,7 @@ public final class BankSession extends Connection<FixMessage> {
       session.handshake(LOGON_KEY, FixMessage.of("35=A|98=0|108=" + HEARTBEAT_SECONDS + "|141=Y"));
       return session;
     } catch (LinkException e) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "logon_failed",
+      throw TrafficError.LOGON_FAILED.error(
           "no logon of %s at %s:%d (%s): check that fx serve --fix runs there, and read its log"
               .formatted(
                   address.sender(),

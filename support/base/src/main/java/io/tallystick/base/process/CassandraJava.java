@@ -1,6 +1,6 @@
 package io.tallystick.base.process;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -17,8 +17,6 @@ import java.util.stream.Stream;
  * security manager at every start, which Java 24 and later refuse (JEP 486).
  */
 public final class CassandraJava {
-  /** Error code if there is no suitable Java. */
-  public static final String MISSING = "java_17_missing";
 
   /** Names the Java home to use; the search is then skipped. */
   static final String HOME_VARIABLE = "JAVA17_HOME";
@@ -55,15 +53,13 @@ public final class CassandraJava {
   }
 
   /**
-   * @throws TallystickException UNAVAILABLE {@value #MISSING}, with the remedy
+   * @throws TallystickException UNAVAILABLE {@code java_17_missing}, with the remedy
    */
   public JavaHome require() {
     return find()
         .orElseThrow(
             () ->
-                TallystickException.of(
-                    ErrorKind.UNAVAILABLE,
-                    MISSING,
+                CommonError.JAVA_17_MISSING.error(
                     problem()
                         + ". Alternatively use --cassandra HOST:PORT, or --without-cassandra to"
                         + " run without the journal."));

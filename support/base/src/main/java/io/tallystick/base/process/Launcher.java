@@ -1,6 +1,6 @@
 package io.tallystick.base.process;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
 import java.io.File;
 import java.io.IOException;
@@ -69,9 +69,7 @@ public record Launcher(List<String> prefix, Map<String, String> environment, Pat
     String home = System.getProperty(HOME_PROPERTY, "");
     Path script = Path.of(home).resolve(SCRIPT);
     if (home.isEmpty() || !Files.isExecutable(script)) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "launcher_missing",
+      throw CommonError.LAUNCHER_MISSING.error(
           "The script ./tallystick starts nodes, but it did not start this process (-D"
               + HOME_PROPERTY
               + " names its folder).");
@@ -185,10 +183,7 @@ public record Launcher(List<String> prefix, Map<String, String> environment, Pat
   }
 
   private TallystickException notStarted(IOException problem) {
-    return TallystickException.of(
-        ErrorKind.UNAVAILABLE,
-        "process_not_started",
-        "Cannot start the process " + prefix.get(0) + ": " + problem.getMessage(),
-        problem);
+    return CommonError.PROCESS_NOT_STARTED.error(
+        "Cannot start the process " + prefix.get(0) + ": " + problem.getMessage(), problem);
   }
 }

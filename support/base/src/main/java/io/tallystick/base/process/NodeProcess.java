@@ -1,7 +1,7 @@
 package io.tallystick.base.process;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -91,9 +91,7 @@ public final class NodeProcess implements AutoCloseable {
     }
     String printed = LogEnd.lines(log, LINES_SHOWN);
     close();
-    throw TallystickException.of(
-        ErrorKind.UNAVAILABLE,
-        "node_not_ready",
+    throw CommonError.NODE_NOT_READY.error(
         "the node did not become ready; its last output:\n" + printed);
   }
 

@@ -1,7 +1,6 @@
 package io.tallystick.base.process;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.base.CommonError;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -38,9 +37,7 @@ public final class Ports {
         return first;
       }
     }
-    throw TallystickException.of(
-        ErrorKind.UNAVAILABLE,
-        "port_in_use",
+    throw CommonError.PORT_IN_USE.error(
         count == 1 && asked != 0
             ? "port " + asked + " is in use"
             : "no " + count + " free ports" + (asked == 0 ? "" : " from " + asked));

@@ -1,6 +1,6 @@
 package io.tallystick.base.process;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
@@ -75,7 +75,6 @@ public final class Waiting {
 
   private static TallystickException interrupted(InterruptedException cause) {
     Thread.currentThread().interrupt();
-    return TallystickException.of(
-        ErrorKind.UNAVAILABLE, "interrupted", "Interrupted while waiting.", cause);
+    return CommonError.INTERRUPTED.error("Interrupted while waiting.", cause);
   }
 }

@@ -1,6 +1,6 @@
 package io.tallystick.base.tls;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -96,10 +96,7 @@ public final class KeyStores {
   }
 
   private static TallystickException differs(Path file, Path keyFile, Throwable cause) {
-    return TallystickException.of(
-        ErrorKind.INVALID,
-        "tls_key_differs",
-        "The key " + keyFile + " does not belong to the certificate " + file,
-        cause);
+    return CommonError.TLS_KEY_DIFFERS.error(
+        "The key " + keyFile + " does not belong to the certificate " + file, cause);
   }
 }

@@ -1,6 +1,6 @@
 package io.tallystick.base.tls;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -74,7 +74,6 @@ public final class PemFiles {
   }
 
   public static TallystickException malformed(Path file, String why, Throwable cause) {
-    return TallystickException.of(
-        ErrorKind.INVALID, "tls_file_malformed", "The TLS file " + file + ": " + why, cause);
+    return CommonError.TLS_FILE_MALFORMED.error("The TLS file " + file + ": " + why, cause);
   }
 }

@@ -6,6 +6,7 @@ import io.tallystick.campaign.bench.GroupCheck;
 import io.tallystick.campaign.bench.LinkMesh;
 import io.tallystick.campaign.bench.Mounts;
 import io.tallystick.campaign.bench.StoreFiles;
+import io.tallystick.campaign.error.CampaignError;
 import io.tallystick.campaign.history.Findings;
 import io.tallystick.campaign.history.HistoryCheck;
 import io.tallystick.campaign.history.LoadPlan;
@@ -83,7 +84,7 @@ final class GroupCampaign implements AutoCloseable {
   void run(long seed) throws IOException {
     Required.that(
         disk.isPresent() || !options.faults.contains(DISK_FULL),
-        "no_small_disk",
+        CampaignError.NO_SMALL_DISK,
         "--fault " + DISK_FULL + " requires permission to mount a file system");
     links = LinkMesh.start(plan, seed);
     group = NodeGroup.start(plan, command, links, !options.withoutCassandra);

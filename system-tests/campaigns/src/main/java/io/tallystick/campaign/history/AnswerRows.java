@@ -3,8 +3,7 @@ package io.tallystick.campaign.history;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tallystick.base.Checks;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.campaign.error.CampaignError;
 import io.tallystick.load.wire.BinaryResults;
 import io.tallystick.protocol.AccountResult;
 import io.tallystick.protocol.LedgerResult;
@@ -49,8 +48,7 @@ record AnswerRows(int[] results, long[] timestamps) {
     try {
       rows = MAPPER.readTree(response, 0, length);
     } catch (IOException e) {
-      throw TallystickException.of(
-          ErrorKind.INVALID, "answer_malformed", "a 200 response is not valid JSON", e);
+      throw CampaignError.ANSWER_MALFORMED.error("a 200 response is not valid JSON", e);
     }
     Checks.equal(rows.size(), body.rows(), "number of rows in a response");
     int[] results = new int[body.rows()];

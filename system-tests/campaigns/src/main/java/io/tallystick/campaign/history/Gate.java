@@ -1,7 +1,6 @@
 package io.tallystick.campaign.history;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.process.Waiting;
 import java.util.function.BooleanSupplier;
 
@@ -62,7 +61,7 @@ final class Gate {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw TallystickException.of(ErrorKind.UNAVAILABLE, "interrupted", "interrupted", e);
+      throw CommonError.INTERRUPTED.error("interrupted", e);
     }
   }
 }

@@ -1,7 +1,6 @@
 package io.tallystick.campaign.history;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.campaign.error.CampaignError;
 import io.tallystick.settlement.BodyKind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -101,8 +100,7 @@ final class RecordFile implements AutoCloseable {
         channel.write(frame);
       }
     } catch (IOException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, "record_file_failed", "the record file cannot be written", e);
+      throw CampaignError.RECORD_FILE_FAILED.error("the record file cannot be written", e);
     }
   }
 
@@ -179,18 +177,14 @@ final class RecordFile implements AutoCloseable {
       }
       case LOST -> visitor.lost(body, nanos);
       case NOTE -> visitor.note(nanos, StandardCharsets.UTF_8.decode(frame).toString());
-      default ->
-          throw TallystickException.of(
-              ErrorKind.DAMAGED, "record_file_damaged", "unknown frame type " + type);
+      default -> throw CampaignError.RECORD_FILE_DAMAGED.error("unknown frame type " + type);
     }
   }
 
   private static AnswerRows answer(ByteBuffer frame) {
     int rows = frame.getShort();
     if (frame.remaining() != rows * ANSWER_ROW_BYTES) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "record_file_damaged",
+      throw CampaignError.RECORD_FILE_DAMAGED.error(
           "invalid number of rows in a response: " + rows);
     }
     int[] results = new int[rows];
@@ -208,7 +202,6 @@ final class RecordFile implements AutoCloseable {
         return kind;
       }
     }
-    throw TallystickException.of(
-        ErrorKind.DAMAGED, "record_file_damaged", "unknown kind of body: " + wireNumber);
+    throw CampaignError.RECORD_FILE_DAMAGED.error("unknown kind of body: " + wireNumber);
   }
 }

@@ -1,6 +1,7 @@
 package io.tallystick.campaign.network;
 
 import io.tallystick.base.process.Waiting;
+import io.tallystick.campaign.error.CampaignError;
 import io.tallystick.iso8583.Elements;
 import io.tallystick.iso8583.Management;
 import io.tallystick.iso8583.MessageDraft;
@@ -49,7 +50,8 @@ final class Acquirer {
         held.addAndGet(stan);
         return;
       }
-      Required.that(UNDECIDED.contains(code), "declined", "a valid request got " + code);
+      Required.that(
+          UNDECIDED.contains(code), CampaignError.DECLINED, "a valid request got " + code);
       abandoned.add(stan);
       Waiting.pause(RETRY_MS);
     }
@@ -66,7 +68,7 @@ final class Acquirer {
               .set(Elements.ORIGINAL, "0100" + MessageDraft.digits(stan, 6) + "0".repeat(32));
       Required.that(
           Waiting.until(() -> send(reversal).equals(APPROVED), REVERSED_MS_MAX),
-          "not_reversed",
+          CampaignError.NOT_REVERSED,
           "the acceptor did not reverse request " + stan);
     }
     return count;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Waiting;
+import io.tallystick.campaign.error.CampaignError;
 import io.tallystick.client.AccountFlag;
 import io.tallystick.client.Balances;
 import io.tallystick.client.LedgerClient;
@@ -105,7 +106,8 @@ final class Book {
         default -> throw failure;
       };
     }
-    Required.that(result.isSettled(), "refused", "a valid transfer got " + result.result());
+    Required.that(
+        result.isSettled(), CampaignError.REFUSED, "a valid transfer got " + result.result());
     return true;
   }
 

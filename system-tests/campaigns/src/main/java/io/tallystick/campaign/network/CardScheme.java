@@ -3,6 +3,7 @@ package io.tallystick.campaign.network;
 import io.tallystick.base.process.LogEnd;
 import io.tallystick.base.process.NodeProcess;
 import io.tallystick.base.process.Waiting;
+import io.tallystick.campaign.error.CampaignError;
 import io.tallystick.client.Balances;
 import io.tallystick.load.process.Required;
 import java.io.IOException;
@@ -60,7 +61,7 @@ final class CardScheme implements AutoCloseable {
     Required.that(
         Waiting.until(() -> !process.isAlive() || acquirer.connects(), NodeProcess.START_MS_MAX)
             && process.isAlive(),
-        "acceptor_not_ready",
+        CampaignError.ACCEPTOR_NOT_READY,
         "the acceptor did not start: " + LogEnd.lastLine(log));
   }
 

@@ -1,5 +1,6 @@
 package io.tallystick.campaign.network;
 
+import io.tallystick.campaign.error.CampaignError;
 import io.tallystick.load.process.Required;
 import io.tallystick.load.process.Sleep;
 import java.io.IOException;
@@ -79,7 +80,10 @@ final class Faults {
   private void forgetOneOf(List<TcpConnection> open, Predicate<TcpConnection> eligible)
       throws IOException {
     List<TcpConnection> candidates = open.stream().filter(eligible).toList();
-    Required.that(!candidates.isEmpty(), "no_connection", "no connection to forget among " + open);
+    Required.that(
+        !candidates.isEmpty(),
+        CampaignError.NO_CONNECTION,
+        "no connection to forget among " + open);
     int rank = random.nextInt(candidates.size());
     TcpConnection drawn = candidates.get(rank);
     router.forget(List.of(drawn));

@@ -1,5 +1,6 @@
 package io.tallystick.campaign.network;
 
+import io.tallystick.campaign.error.CampaignError;
 import io.tallystick.load.process.Programs;
 import io.tallystick.load.process.Required;
 import java.io.IOException;
@@ -63,7 +64,8 @@ public final class LoopDisk implements AutoCloseable {
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     freezer = Optional.of(process);
-    Required.that(process.getInputStream().read() >= 0, "not_frozen", "cannot freeze " + folder);
+    Required.that(
+        process.getInputStream().read() >= 0, CampaignError.NOT_FROZEN, "cannot freeze " + folder);
   }
 
   void resume() throws IOException {

@@ -6,12 +6,15 @@ import io.tallystick.base.process.LogEnd;
 import io.tallystick.base.process.NodeProcess;
 import io.tallystick.base.process.Waiting;
 import io.tallystick.campaign.bench.NodeCheck;
+import io.tallystick.campaign.error.CampaignError;
 import io.tallystick.campaign.history.Findings;
 import io.tallystick.cli.cluster.ClusterView;
 import io.tallystick.cli.cluster.MemberChanges;
 import io.tallystick.cli.cluster.NodeView;
+import io.tallystick.load.error.LoadError;
 import io.tallystick.load.process.Required;
 import io.tallystick.load.process.SharedCassandra;
+import io.tallystick.settlement.SettlementError;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -65,7 +68,7 @@ final class RoutedCluster implements AutoCloseable {
   private void requireWhole() {
     nodes.forEach(node -> node.awaitBack(NodeProcess.START_MS_MAX));
     if (!awaitWhole(NodeProcess.START_MS_MAX)) {
-      throw Required.failed("group_not_ready", "the cluster did not form: " + troubles());
+      throw LoadError.GROUP_NOT_READY.error("the cluster did not form: " + troubles());
     }
   }
 
@@ -114,7 +117,7 @@ final class RoutedCluster implements AutoCloseable {
     String output = LogEnd.from(log, offset);
     Required.that(
         exit.equals(OptionalInt.of(0)),
-        "command_failed",
+        CampaignError.COMMAND_FAILED,
         String.join(" ", arguments) + ": " + output);
     return output;
   }
@@ -122,7 +125,7 @@ final class RoutedCluster implements AutoCloseable {
   void lead(int node) {
     Required.that(
         Waiting.until(() -> node(node).metrics().leads(), HANDOVER_MS_MAX, () -> handOver(node)),
-        "no_leader",
+        SettlementError.NO_LEADER,
         "node " + node + " did not become the leader");
   }
 

@@ -1,5 +1,6 @@
 package io.tallystick.campaign.network;
 
+import io.tallystick.campaign.error.CampaignError;
 import io.tallystick.load.process.Programs;
 import io.tallystick.load.process.Required;
 import java.io.IOException;
@@ -68,7 +69,7 @@ final class Router implements AutoCloseable {
   Router(Path folder, List<Integer> nodes) throws IOException {
     Required.that(
         Programs.run("ip", "-oneline", "address").isBlank(),
-        "network_not_isolated",
+        CampaignError.NETWORK_NOT_ISOLATED,
         "the campaign requires a new network namespace: start it with load-tests/campaign");
     this.folder = Files.createDirectories(folder);
     create(ROUTER);

@@ -2,9 +2,9 @@ package io.tallystick.campaign.network;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Waiting;
+import io.tallystick.campaign.error.CampaignError;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.load.process.Required;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +101,7 @@ final class Traffic implements AutoCloseable {
   private void await(Predicate<Caller> served) {
     if (!Waiting.until(() -> all.stream().allMatch(served), SETTLED_MS_MAX)) {
       List<String> waiting = all.stream().filter(served.negate()).map(Caller::name).toList();
-      throw Required.failed("not_served", "not served by a whole cluster: " + waiting);
+      throw CampaignError.NOT_SERVED.error("not served by a whole cluster: " + waiting);
     }
   }
 

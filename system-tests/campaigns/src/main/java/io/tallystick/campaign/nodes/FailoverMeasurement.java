@@ -3,6 +3,7 @@ package io.tallystick.campaign.nodes;
 import io.tallystick.base.process.Launcher;
 import io.tallystick.base.process.Waiting;
 import io.tallystick.campaign.bench.GroupCheck;
+import io.tallystick.campaign.error.CampaignError;
 import io.tallystick.campaign.history.Availability;
 import io.tallystick.campaign.history.Findings;
 import io.tallystick.campaign.history.HistoryCheck;
@@ -96,7 +97,7 @@ final class FailoverMeasurement {
     availability.begin(System.nanoTime());
     Required.that(
         Waiting.until(() -> availability.firstNewNanos().isPresent(), SETTLED_MS_MAX),
-        "nothing_settled",
+        CampaignError.NOTHING_SETTLED,
         "nothing was settled within " + SETTLED_MS_MAX + " ms");
     long newSettledMs =
         TimeUnit.NANOSECONDS.toMillis(availability.firstNewNanos().getAsLong() - killNanos);
@@ -104,16 +105,16 @@ final class FailoverMeasurement {
     group.launch(leader);
     Required.that(
         group.process(leader).awaitReady(BACK_MS_MAX),
-        "node_not_back",
+        CampaignError.NODE_NOT_BACK,
         "node " + leader + " did not come back; see " + plan.folder().nodeLog(leader));
     Required.that(
         group.awaitCaughtUp(leader, BACK_MS_MAX),
-        "node_not_level",
+        CampaignError.NODE_NOT_LEVEL,
         "node " + leader + " did not catch up");
     long backMs = Waiting.msSince(startNanos);
     Required.that(
         group.awaitHealthy(BACK_MS_MAX) && group.awaitWhole(BACK_MS_MAX),
-        "not_whole",
+        CampaignError.NOT_WHOLE,
         "not recovered: " + group.describe());
     return new FailoverRun(number, leader, newSettledMs, backMs);
   }

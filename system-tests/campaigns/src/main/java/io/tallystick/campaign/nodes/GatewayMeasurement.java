@@ -3,6 +3,7 @@ package io.tallystick.campaign.nodes;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.process.Launcher;
 import io.tallystick.base.process.NodeProcess;
+import io.tallystick.campaign.error.CampaignError;
 import io.tallystick.campaign.nodes.GatewayRun.Way;
 import io.tallystick.load.process.GroupPlan;
 import io.tallystick.load.process.Network;
@@ -65,12 +66,14 @@ final class GatewayMeasurement {
         ways.put(Way.RELAY, relay);
         for (NodeProcess each : List.of(member, relay)) {
           Required.that(
-              each.awaitReady(NodeProcess.START_MS_MAX), "gateway_not_ready", each.lastLine());
+              each.awaitReady(NodeProcess.START_MS_MAX),
+              CampaignError.GATEWAY_NOT_READY,
+              each.lastLine());
         }
         List<GatewayRun> runs = runs(ways);
         Required.that(
             group.awaitLeader() == leader,
-            "leader_changed",
+            CampaignError.LEADER_CHANGED,
             "node " + leader + " lost leadership during the measurement");
         return new GatewayTable(runs);
       }

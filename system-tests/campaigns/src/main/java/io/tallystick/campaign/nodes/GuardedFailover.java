@@ -2,10 +2,12 @@ package io.tallystick.campaign.nodes;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.account.error.AccountError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Launcher;
 import io.tallystick.base.process.Waiting;
 import io.tallystick.campaign.bench.GroupCheck;
+import io.tallystick.campaign.error.CampaignError;
 import io.tallystick.campaign.history.Availability;
 import io.tallystick.campaign.history.Findings;
 import io.tallystick.campaign.history.GuardedClient;
@@ -14,6 +16,7 @@ import io.tallystick.campaign.history.LoadPlan;
 import io.tallystick.campaign.history.LoadSession;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.load.error.LoadError;
 import io.tallystick.load.process.GroupPlan;
 import io.tallystick.load.process.Network;
 import io.tallystick.load.process.NodeGroup;
@@ -138,7 +141,7 @@ final class GuardedFailover {
             .put("amount_max", Long.toString(limit(account)));
         Required.that(
             Waiting.until(() -> set(client, path, policy), SETTLED_MS_MAX),
-            "setup_refused",
+            LoadError.SETUP_REFUSED,
             "no policy for account " + account);
       }
     }
@@ -150,7 +153,7 @@ final class GuardedFailover {
       return true;
     } catch (TallystickException refused) {
       // An earlier attempt has set it.
-      return refused.code().equals("version_conflict");
+      return refused.is(AccountError.VERSION_CONFLICT);
     }
   }
 
@@ -174,7 +177,7 @@ final class GuardedFailover {
         Waiting.until(() -> measured().allMatch(account -> isBack(load, account)), SETTLED_MS_MAX);
     Required.that(
         back,
-        "accounts_not_back",
+        CampaignError.ACCOUNTS_NOT_BACK,
         back ? "" : "within " + SETTLED_MS_MAX + " ms: " + silent(load, homes, survivors));
     Sleep.forMs(WATCH_MS - Waiting.msSince(killNanos));
     long endNanos = System.nanoTime();
@@ -187,7 +190,9 @@ final class GuardedFailover {
                     .add(outage(load.availability(account), killNanos, endNanos)));
     nodes.launch(victim);
     Required.that(
-        nodes.awaitHealthy(BACK_MS_MAX), "node_not_back", "node " + victim + " did not come back");
+        nodes.awaitHealthy(BACK_MS_MAX),
+        CampaignError.NODE_NOT_BACK,
+        "node " + victim + " did not come back");
     load.sendTo(group.urls());
     return new GuardedRun(number, victim, led, lost, others);
   }
@@ -244,7 +249,8 @@ final class GuardedFailover {
                 return there > 0 && Waiting.msSince(movedNanos.get()) > UNMOVED_MS;
               },
               BACK_MS_MAX);
-      Required.that(shared, "no_share", "node " + victim + " hosts none of the guarded accounts");
+      Required.that(
+          shared, CampaignError.NO_SHARE, "node " + victim + " hosts none of the guarded accounts");
     }
     return homes;
   }

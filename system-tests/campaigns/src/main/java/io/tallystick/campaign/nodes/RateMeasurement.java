@@ -3,6 +3,7 @@ package io.tallystick.campaign.nodes;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.process.Launcher;
 import io.tallystick.base.process.Waiting;
+import io.tallystick.campaign.error.CampaignError;
 import io.tallystick.load.process.GroupPlan;
 import io.tallystick.load.process.Network;
 import io.tallystick.load.process.NodeGroup;
@@ -63,7 +64,7 @@ final class RateMeasurement {
     long transfers = records(group, leader) - recordsBefore;
     Required.that(
         group.awaitLeader() == leader,
-        "leader_changed",
+        CampaignError.LEADER_CHANGED,
         "node " + leader + " lost leadership during the measurement");
     long followers = 0;
     for (int node : group.plan().numbers()) {
@@ -93,7 +94,7 @@ final class RateMeasurement {
   private static long cpuNanos(long pid) {
     return ProcFs.cpuNanos(pid)
         .orElseThrow(
-            () -> Required.failed("cpu_time_unknown", "/proc has no CPU time of process " + pid));
+            () -> CampaignError.CPU_TIME_UNKNOWN.error("/proc has no CPU time of process " + pid));
   }
 
   private static long records(NodeGroup group, int node) {
@@ -104,7 +105,9 @@ final class RateMeasurement {
   private static void awaitLevel(NodeGroup group) {
     boolean level = Waiting.until(() -> group.view().level(), LEVEL_MS_MAX);
     Required.that(
-        level, "not_level", level ? "" : "the followers did not catch up: " + group.describe());
+        level,
+        CampaignError.NOT_LEVEL,
+        level ? "" : "the followers did not catch up: " + group.describe());
   }
 
   private JsonNode drive(NodeGroup group, int seconds, long run, int drainSeconds)

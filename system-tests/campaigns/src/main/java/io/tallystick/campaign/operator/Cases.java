@@ -2,10 +2,13 @@ package io.tallystick.campaign.operator;
 
 import io.tallystick.base.process.NodeProcess;
 import io.tallystick.base.process.Waiting;
+import io.tallystick.campaign.error.CampaignError;
 import io.tallystick.campaign.operator.Operator.Recovery;
 import io.tallystick.campaign.operator.Site.Cut;
+import io.tallystick.load.error.LoadError;
 import io.tallystick.load.process.Required;
 import io.tallystick.load.process.Sleep;
+import io.tallystick.pipeline.error.RingError;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,7 +89,7 @@ final class Cases {
   /** A drill beside the running cluster, and later the real loss of all disks. */
   private void drill(Machine machine) throws IOException {
     Sleep.forMs(ARCHIVE_MS);
-    Required.that(operator.drill(machine), "drill_refused", "the drill was refused");
+    Required.that(operator.drill(machine), CampaignError.DRILL_REFUSED, "the drill was refused");
     startAndRequire(all);
     for (Machine any : all) {
       loseDisk(any);
@@ -131,7 +134,8 @@ final class Cases {
   }
 
   private static Recovery required(Optional<Recovery> recovery) {
-    Required.that(recovery.isPresent(), "recovery_refused", "a correct recovery was refused");
+    Required.that(
+        recovery.isPresent(), CampaignError.RECOVERY_REFUSED, "a correct recovery was refused");
     return recovery.orElseThrow();
   }
 
@@ -260,7 +264,7 @@ final class Cases {
       }
       Required.that(
           !EXIT_CODES_OF_DEFECTS.contains(one.exitCode().orElse(0)),
-          "node_failed",
+          RingError.NODE_FAILED,
           one.describe(sinceMs));
     }
     return machines.stream().allMatch(one -> one.runs() && one.servedAfter(sinceMs));
@@ -276,7 +280,7 @@ final class Cases {
   private void startAndRequire(List<Machine> machines) throws IOException {
     Required.that(
         start(machines, NodeProcess.START_MS_MAX),
-        "group_not_ready",
+        LoadError.GROUP_NOT_READY,
         "a node that should serve does not");
   }
 }

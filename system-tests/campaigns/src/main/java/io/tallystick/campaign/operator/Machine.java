@@ -3,6 +3,7 @@ package io.tallystick.campaign.operator;
 import io.tallystick.base.process.Launcher;
 import io.tallystick.base.process.LogEnd;
 import io.tallystick.base.process.NodeProcess;
+import io.tallystick.campaign.error.CampaignError;
 import io.tallystick.campaign.operator.Evidence.History;
 import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.NodeSettings;
@@ -194,7 +195,8 @@ final class Machine {
         StandardOpenOption.APPEND);
     long offset = Files.size(log);
     OptionalInt exit = launcher.run(log, words, COMMAND_MS_MAX);
-    Required.that(exit.isPresent(), "command_hangs", words.get(0) + " did not end; see " + log);
+    Required.that(
+        exit.isPresent(), CampaignError.COMMAND_HANGS, words.get(0) + " did not end; see " + log);
     return new Output(exit.getAsInt(), LogEnd.from(log, offset));
   }
 }

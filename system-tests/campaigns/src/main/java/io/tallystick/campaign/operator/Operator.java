@@ -3,6 +3,7 @@ package io.tallystick.campaign.operator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.tallystick.base.process.NodeProcess;
+import io.tallystick.campaign.error.CampaignError;
 import io.tallystick.campaign.operator.Evidence.Fence;
 import io.tallystick.campaign.operator.Evidence.History;
 import io.tallystick.campaign.operator.Evidence.Loss;
@@ -250,7 +251,8 @@ final class Operator {
     try (NodeProcess drill = machine.start(scratch, 0, plan.file("drill.log"), options)) {
       boolean isPaid =
           Payer.pay(Payer.connect(drill.requireReady().url()).api(), Evidence.DRILL_PAYMENT, 1);
-      Required.that(isPaid, "drill_refuses", "the drill's node did not settle a payment");
+      Required.that(
+          isPaid, CampaignError.DRILL_REFUSES, "the drill's node did not settle a payment");
     }
     return true;
   }
@@ -268,7 +270,10 @@ final class Operator {
             ? Json.text(report, "error")
             : Json.text(report, "action") + " " + report.path("obstacles");
     say.accept("  exit code " + last.exitCode() + ": " + outcome);
-    Required.that(!EXIT_CODES_OF_DEFECTS.contains(last.exitCode()), "command_failed", last.text());
+    Required.that(
+        !EXIT_CODES_OF_DEFECTS.contains(last.exitCode()),
+        CampaignError.COMMAND_FAILED,
+        last.text());
   }
 
   private JsonNode report() {

@@ -3,19 +3,21 @@ package io.tallystick.api.endpoint.account;
 import io.tallystick.account.AccountAnswer;
 import io.tallystick.account.WaitingCursor;
 import io.tallystick.account.actor.Accounts;
+import io.tallystick.account.error.AccountError;
 import io.tallystick.api.decode.ApprovalOrder;
 import io.tallystick.api.decode.PolicyOrder;
 import io.tallystick.api.endpoint.AccountDocuments;
 import io.tallystick.api.endpoint.AmbiguousPath;
 import io.tallystick.api.endpoint.ReadContext;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.api.http.Parameters;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.base.CommonError;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.protocol.member.Roles;
 import io.tallystick.settlement.Queries;
@@ -84,8 +86,8 @@ public final class AccountPolicies {
     String state = Objects.toString(p.text(STATE), "waiting");
     boolean isEnded = state.equals("ended") && p.text(APPROVER) == null;
     if (!isEnded && !state.equals("waiting")) {
-      throw Parameters.invalid(
-          "parameter_malformed", STATE, state, "waiting, or ended without the parameter approver");
+      throw ApiError.PARAMETER_MALFORMED.field(
+          STATE, state, "waiting, or ended without the parameter approver");
     }
     return isEnded;
   }
@@ -98,8 +100,8 @@ public final class AccountPolicies {
     }
     Id key = KeyIds.parse(text);
     if (key == null || key.equals(Id.ZERO)) {
-      throw Parameters.invalid(
-          "parameter_malformed", APPROVER, text, "the id of a key, 32 lower-case hex digits");
+      throw ApiError.PARAMETER_MALFORMED.field(
+          APPROVER, text, "the id of a key, 32 lower-case hex digits");
     }
     return key;
   }
@@ -177,9 +179,7 @@ public final class AccountPolicies {
 
   private static void requireGuarded(AccountRow account) {
     if ((account.flags() & AccountFlags.GUARDED) == 0) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "account_not_guarded",
+      throw AccountError.ACCOUNT_NOT_GUARDED.error(
           "Only accounts created with the flag guarded have a policy.");
     }
   }
@@ -189,7 +189,7 @@ public final class AccountPolicies {
       Optional<AccountRow> found, Submitter submitter, ApiRequest request) {
     ReadContext.orNotFound(
         found.filter(row -> submitter.isOperator() || row.owner() == submitter.owner()),
-        "account_not_found",
+        ProtocolError.ACCOUNT_NOT_FOUND,
         request);
   }
 
@@ -200,9 +200,7 @@ public final class AccountPolicies {
             request,
             answer,
             () ->
-                TallystickException.of(
-                    ErrorKind.OUTCOME_UNKNOWN,
-                    "outcome_unknown",
+                CommonError.OUTCOME_UNKNOWN.error(
                     "the account's actor did not respond; check the policy before you repeat the"
                         + " request"))
         .thenCompose(document -> documents.answer(document, request.submitter(), null));

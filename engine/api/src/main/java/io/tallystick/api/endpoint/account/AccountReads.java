@@ -8,6 +8,7 @@ import io.tallystick.api.endpoint.LedgerCodes;
 import io.tallystick.api.endpoint.ReadContext;
 import io.tallystick.api.endpoint.SearchedValues;
 import io.tallystick.api.endpoint.Visibility;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.format.Json;
 import io.tallystick.api.format.TimeFields;
 import io.tallystick.api.http.Answer;
@@ -15,6 +16,7 @@ import io.tallystick.api.http.ApiRequest;
 import io.tallystick.api.http.Parameters;
 import io.tallystick.base.EpochNanos;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.protocol.member.Roles;
 import io.tallystick.settlement.AccountFilter;
 import io.tallystick.settlement.Consistency;
@@ -72,9 +74,9 @@ public final class AccountReads {
           var seen = visibility.account(found);
           var row =
               at == null
-                  ? ReadContext.orNotFound(seen, "account_not_found", request)
+                  ? ReadContext.orNotFound(seen, ProtocolError.ACCOUNT_NOT_FOUND, request)
                   : ReadContext.orNotFound(
-                      seen, "account_not_found", request, noneAt(request, timestamp));
+                      seen, ProtocolError.ACCOUNT_NOT_FOUND, request, noneAt(request, timestamp));
           return at == null
               ? json -> context.accountJson(request).write(json, row)
               : json ->
@@ -155,8 +157,8 @@ public final class AccountReads {
     String text = p.text(NAME_PREFIX);
     byte[] prefix = text == null ? null : text.getBytes(StandardCharsets.UTF_8);
     if (prefix != null && prefix.length > Id.NAME_CHARS_MAX) {
-      throw Parameters.invalid(
-          "parameter_malformed", NAME_PREFIX, text, "at most " + Id.NAME_CHARS_MAX + " bytes");
+      throw ApiError.PARAMETER_MALFORMED.field(
+          NAME_PREFIX, text, "at most " + Id.NAME_CHARS_MAX + " bytes");
     }
     return prefix;
   }
@@ -210,7 +212,7 @@ public final class AccountReads {
                 .thenCompose(
                     bare ->
                         ofVisible(visibility, queries, id, () -> read.page(queries, id, filter))),
-        "account_not_found",
+        ProtocolError.ACCOUNT_NOT_FOUND,
         text);
   }
 

@@ -15,6 +15,7 @@ import io.tallystick.api.http.Parameters;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.member.Roles;
+import io.tallystick.query.QueryError;
 import io.tallystick.settlement.Queries;
 import io.tallystick.settlement.Views.AccountRow;
 import java.io.IOException;
@@ -93,8 +94,8 @@ public final class ApprovalList {
       return "";
     }
     if (!CURSOR.matcher(text).matches()) {
-      throw Parameters.invalid(
-          "cursor_invalid", "cursor", text, "must be a cursor from a previous response");
+      throw QueryError.CURSOR_INVALID.field(
+          "cursor", text, "must be a cursor from a previous response");
     }
     return text;
   }

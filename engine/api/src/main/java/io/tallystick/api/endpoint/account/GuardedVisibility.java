@@ -9,6 +9,7 @@ import io.tallystick.api.http.ApiRequest;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.protocol.member.Roles;
 import io.tallystick.settlement.Queries;
@@ -53,7 +54,8 @@ final class GuardedVisibility {
                     ? CompletableFuture.completedStage(found)
                     : isApprover(submitter, found.get(), id)
                         .thenApply(approves -> approves ? found : Optional.<AccountRow>empty()))
-        .thenApply(visible -> ReadContext.orNotFound(visible, "account_not_found", request));
+        .thenApply(
+            visible -> ReadContext.orNotFound(visible, ProtocolError.ACCOUNT_NOT_FOUND, request));
   }
 
   private CompletionStage<Boolean> isApprover(Submitter submitter, AccountRow account, Id id) {

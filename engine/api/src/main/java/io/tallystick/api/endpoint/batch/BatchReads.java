@@ -3,9 +3,11 @@ package io.tallystick.api.endpoint.batch;
 import io.tallystick.api.encode.BatchJson;
 import io.tallystick.api.endpoint.ReadContext;
 import io.tallystick.api.endpoint.Visibility;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.api.http.Parameters;
+import io.tallystick.base.CommonError;
 import io.tallystick.protocol.member.Roles;
 import java.util.concurrent.CompletionStage;
 
@@ -31,7 +33,9 @@ public final class BatchReads {
     Parameters p = request.parameters("after", "limit");
     String after = p.text("after");
     EventId seen =
-        after == null ? EventId.BEGINNING : EventId.parse(after, "parameter_malformed", "after");
+        after == null
+            ? EventId.BEGINNING
+            : EventId.parse(after, ApiError.PARAMETER_MALFORMED, "after");
     if (SealedBytes.areWanted(request, SealedBytes.MANY)) {
       request.require(Roles.AUDITOR);
       int most = p.limit(SEALED_MAX, SEALED_MAX);
@@ -66,13 +70,15 @@ public final class BatchReads {
           queries ->
               queries
                   .sealedBatch(height)
-                  .thenApply(found -> ReadContext.orNotFound(found, "batch_not_found", request)));
+                  .thenApply(
+                      found ->
+                          ReadContext.orNotFound(found, CommonError.BATCH_NOT_FOUND, request)));
     }
     return context.batchAnswer(
         request,
         queries -> queries.batch(height),
         found -> {
-          var row = ReadContext.orNotFound(found, "batch_not_found", request);
+          var row = ReadContext.orNotFound(found, CommonError.BATCH_NOT_FOUND, request);
           return json -> BatchJson.write(json, row);
         });
   }
@@ -89,7 +95,7 @@ public final class BatchReads {
                 .batch(height)
                 .thenCompose(
                     found -> {
-                      ReadContext.orNotFound(found, "batch_not_found", request);
+                      ReadContext.orNotFound(found, CommonError.BATCH_NOT_FOUND, request);
                       return queries.batchRecords(height, limit);
                     }),
         rows ->
@@ -101,7 +107,7 @@ public final class BatchReads {
     String text = request.pathValue(0);
     boolean digits = !text.isEmpty() && text.chars().allMatch(c -> c >= '0' && c <= '9');
     if (!digits || text.length() > 18) {
-      throw Parameters.invalid("height_malformed", "height", text, "the height of a batch");
+      throw ApiError.HEIGHT_MALFORMED.field("height", text, "the height of a batch");
     }
     return Long.parseLong(text);
   }

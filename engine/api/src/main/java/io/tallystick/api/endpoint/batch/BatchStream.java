@@ -11,6 +11,7 @@ import io.tallystick.api.encode.BatchJson;
 import io.tallystick.api.endpoint.EdgeContext;
 import io.tallystick.api.endpoint.OpenStreams;
 import io.tallystick.api.endpoint.ReadContext;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.format.Json;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.ApiRequest;
@@ -84,12 +85,13 @@ public final class BatchStream {
    */
   private CompletionStage<Long> after(ApiRequest request) {
     String after = request.parameters(AFTER).text(AFTER);
-    EventId named = after == null ? null : EventId.parse(after, "parameter_malformed", AFTER);
+    EventId named =
+        after == null ? null : EventId.parse(after, ApiError.PARAMETER_MALFORMED, AFTER);
     SeenHistory history = new SeenHistory(queries);
     String last = request.header(LAST_EVENT_ID);
     if (last != null && !last.isEmpty()) {
       return history.heightAfter(
-          EventId.parse(last, "header_malformed", LAST_EVENT_ID), LAST_EVENT_ID);
+          EventId.parse(last, ApiError.HEADER_MALFORMED, LAST_EVENT_ID), LAST_EVENT_ID);
     }
     return named == null
         ? CompletableFuture.completedStage(null)

@@ -1,6 +1,6 @@
 package io.tallystick.api.endpoint.batch;
 
-import io.tallystick.api.http.Parameters;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.settlement.Views.BatchRow;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -31,14 +31,11 @@ record EventId(long height, String hash) {
    * @param code error code (INVALID) for other texts
    * @param field for the error
    */
-  static EventId parse(String text, String code, String field) {
+  static EventId parse(String text, ErrorCode code, String field) {
     Matcher form = FORM.matcher(text);
     if (!form.matches()) {
-      throw Parameters.invalid(
-          code,
-          field,
-          text,
-          "must be the height of a batch, or the id of its event such as 23-9f3c01aa");
+      throw code.field(
+          field, text, "must be the height of a batch, or the id of its event such as 23-9f3c01aa");
     }
     return new EventId(Long.parseLong(form.group(1)), form.group(2) == null ? "" : form.group(2));
   }

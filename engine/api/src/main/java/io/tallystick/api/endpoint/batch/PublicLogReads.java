@@ -1,12 +1,11 @@
 package io.tallystick.api.endpoint.batch;
 
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.api.http.ContentTypes;
 import io.tallystick.api.http.Response;
 import io.tallystick.api.http.Router;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.member.Roles;
 import io.tallystick.transparency.log.Tile;
 import io.tallystick.transparency.log.Tile.Request;
@@ -55,7 +54,7 @@ public final class PublicLogReads {
     String checkpoint =
         log.checkpoint()
             .orElseThrow(
-                () -> notFound("checkpoint_missing", "no checkpoint: " + log.status().text()));
+                () -> ApiError.CHECKPOINT_MISSING.error("no checkpoint: " + log.status().text()));
     return CompletableFuture.completedFuture(
         () -> plain(checkpoint).withField("Cache-Control", BRIEFLY));
   }
@@ -64,7 +63,8 @@ public final class PublicLogReads {
     request.parameters();
     return text(
         log.former()
-            .orElseThrow(() -> notFound("former_log_missing", "the log never had another origin")));
+            .orElseThrow(
+                () -> ApiError.FORMER_LOG_MISSING.error("the log never had another origin")));
   }
 
   private CompletionStage<Answer> keys(ApiRequest request) {
@@ -93,7 +93,7 @@ public final class PublicLogReads {
     request.parameters();
     Request asked =
         Tile.parse(request.pathValue(0) + '/' + request.pathValue(1))
-            .orElseThrow(() -> notFound("tile_malformed", "this path is not a tile"));
+            .orElseThrow(() -> ApiError.TILE_MALFORMED.error("this path is not a tile"));
     String kept = (log.hasPublicTiles() ? "public, " : "private, ") + A_DAY;
     return CompletableFuture.supplyAsync(
         () -> {
@@ -102,13 +102,10 @@ public final class PublicLogReads {
           byte[] bytes =
               found.orElseThrow(
                   () ->
-                      notFound("tile_not_found", "the newest checkpoint does not cover this tile"));
+                      ApiError.TILE_NOT_FOUND.error(
+                          "the newest checkpoint does not cover this tile"));
           return () -> Response.of(OK, ContentTypes.BYTES, bytes).withField("Cache-Control", kept);
         },
         aside);
-  }
-
-  private static TallystickException notFound(String code, String text) {
-    return TallystickException.of(ErrorKind.NOT_FOUND, code, text);
   }
 }

@@ -1,7 +1,9 @@
 package io.tallystick.api.endpoint.batch;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.api.error.ApiError;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cluster.error.ClusterError;
 import io.tallystick.settlement.Queries;
 import io.tallystick.settlement.Views.BatchRow;
 import java.util.concurrent.CompletableFuture;
@@ -46,7 +48,7 @@ final class SeenHistory {
 
   private TallystickException notSettled(EventId seen, String field) {
     return conflict(
-        "height_not_settled",
+        ApiError.HEIGHT_NOT_SETTLED,
         seen,
         field,
         "Batch "
@@ -59,7 +61,7 @@ final class SeenHistory {
 
   private static TallystickException differs(EventId seen, BatchRow here, String field) {
     return conflict(
-        "history_differs",
+        ClusterError.HISTORY_DIFFERS,
         seen,
         field,
         "A different batch has settled at height "
@@ -71,7 +73,7 @@ final class SeenHistory {
   }
 
   private static TallystickException conflict(
-      String code, EventId seen, String field, String message) {
-    return TallystickException.field(ErrorKind.CONFLICT, code, field, seen.toString(), message);
+      ErrorCode code, EventId seen, String field, String message) {
+    return code.field(field, seen.toString(), message);
   }
 }

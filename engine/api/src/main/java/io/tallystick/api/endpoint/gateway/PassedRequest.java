@@ -4,9 +4,10 @@ import akka.actor.Cancellable;
 import akka.stream.javadsl.Sink;
 import io.tallystick.api.endpoint.Deadline;
 import io.tallystick.api.endpoint.Edge;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.format.Json;
 import io.tallystick.api.http.Response;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -164,17 +165,12 @@ final class PassedRequest {
   }
 
   private static TallystickException unreachable() {
-    return TallystickException.retry(
-        ErrorKind.UNAVAILABLE,
-        "replica_unreachable",
-        "No ledger node responded; nothing was entered. See the gateway's log.",
-        RETRY_AFTER_MS);
+    return ApiError.REPLICA_UNREACHABLE.retry(
+        "No ledger node responded; nothing was entered. See the gateway's log.", RETRY_AFTER_MS);
   }
 
   private static TallystickException unknown(Throwable cause) {
-    return TallystickException.of(
-        ErrorKind.OUTCOME_UNKNOWN,
-        "outcome_unknown",
+    return CommonError.OUTCOME_UNKNOWN.error(
         "There was no response. Resending rows with the same ids is safe; for any other change,"
             + " use GET to check whether it was made.",
         cause);

@@ -7,13 +7,13 @@ import io.tallystick.api.client.ReplicaClient;
 import io.tallystick.api.endpoint.Edge;
 import io.tallystick.api.endpoint.OpenStreams;
 import io.tallystick.api.endpoint.OpenStreams.Place;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.api.http.Endpoint;
 import io.tallystick.api.http.Hop;
 import io.tallystick.api.http.Response;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.cluster.error.ClusterError;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -189,17 +189,14 @@ public final class ReplicaProxy {
 
   private List<URI> order(ApiRequest request) {
     if (request.header(Hop.HEADER) != null) {
-      throw TallystickException.retry(
-          ErrorKind.UNAVAILABLE,
-          "gateway_loop",
+      throw ApiError.GATEWAY_LOOP.retry(
           "This request already came through a gateway: one of the ledger nodes' addresses belongs"
               + " to a gateway.",
           RETRY_AFTER_MS);
     }
     List<URI> order = replicas.inOrder();
     if (order.isEmpty()) {
-      throw TallystickException.retry(
-          ErrorKind.UNAVAILABLE, "no_replica", "No ledger node is reachable.", RETRY_AFTER_MS);
+      throw ClusterError.NO_REPLICA.retry("No ledger node is reachable.", RETRY_AFTER_MS);
     }
     return order;
   }

@@ -1,14 +1,14 @@
 package io.tallystick.api.endpoint.node;
 
+import io.tallystick.account.error.AccountError;
 import io.tallystick.api.decode.NodeOrder;
 import io.tallystick.api.endpoint.EdgeContext;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.Answers;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.api.status.ClusterDocument;
 import io.tallystick.api.status.StatusMapper;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.pipeline.Members;
 import io.tallystick.protocol.member.Roles;
 import java.util.Optional;
@@ -80,21 +80,15 @@ public final class ClusterEndpoints {
       if (request.submitter().isNobody()) {
         return CompletableFuture.completedFuture(null);
       }
-      throw TallystickException.field(
-          ErrorKind.INVALID,
-          "field_missing",
-          VERSION,
-          "",
-          "is required for authenticated changes: the version from GET /v1/cluster");
+      throw ApiError.FIELD_MISSING.field(
+          VERSION, "", "is required for authenticated changes: the version from GET /v1/cluster");
     }
     return members
         .settledView()
         .thenAccept(
             view -> {
               if (!view.version().equals(version)) {
-                throw TallystickException.field(
-                    ErrorKind.UNPROCESSABLE,
-                    "version_conflict",
+                throw AccountError.VERSION_CONFLICT.field(
                     VERSION,
                     version,
                     "must be "

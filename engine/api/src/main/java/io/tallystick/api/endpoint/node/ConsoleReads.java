@@ -1,5 +1,6 @@
 package io.tallystick.api.endpoint.node;
 
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.Answers;
 import io.tallystick.api.http.ApiRequest;
@@ -8,8 +9,7 @@ import io.tallystick.api.http.Response;
 import io.tallystick.api.http.Router;
 import io.tallystick.base.ConsoleFiles;
 import io.tallystick.base.ConsoleFiles.PageFile;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.ProtocolError;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -40,9 +40,7 @@ public final class ConsoleReads {
   private CompletionStage<Answer> file(ApiRequest request, String name) {
     request.parameters();
     if (!settings.on()) {
-      throw TallystickException.of(
-          ErrorKind.FORBIDDEN,
-          "console_closed",
+      throw ApiError.CONSOLE_CLOSED.error(
           "The console is only served to other machines with security.mode = signed.");
     }
     if (name.equals(TITLE)) {
@@ -58,11 +56,7 @@ public final class ConsoleReads {
         files
             .find(name)
             .orElseThrow(
-                () ->
-                    TallystickException.of(
-                        ErrorKind.NOT_FOUND,
-                        "path_unknown",
-                        "The console has no file " + name + "."));
+                () -> ProtocolError.PATH_UNKNOWN.error("The console has no file " + name + "."));
     boolean known = file.tag().equals(request.header("if-none-match"));
     return CompletableFuture.completedFuture(() -> known ? unchanged(file) : whole(file));
   }

@@ -2,6 +2,7 @@ package io.tallystick.api.endpoint.node;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tallystick.api.endpoint.batch.PublicLog;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.Answers;
 import io.tallystick.api.http.ApiRequest;
@@ -9,8 +10,7 @@ import io.tallystick.api.http.ContentTypes;
 import io.tallystick.api.http.Response;
 import io.tallystick.api.status.HealthDocument;
 import io.tallystick.api.status.StatusMapper;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.base.CommonError;
 import io.tallystick.protocol.member.Roles;
 import io.tallystick.settlement.NodeState;
 import io.tallystick.settlement.Views.StatusRow;
@@ -91,8 +91,7 @@ public final class NodeReads {
   public CompletionStage<Answer> ready(ApiRequest request) {
     Optional<String> because = node.notReadyBecause();
     if (because.isPresent()) {
-      throw TallystickException.retry(
-          ErrorKind.UNAVAILABLE, "not_ready", because.get(), READY_RETRY_MS);
+      throw ApiError.NOT_READY.retry(because.get(), READY_RETRY_MS);
     }
     return health(HealthDocument.ready(node.status().role()));
   }
@@ -131,8 +130,7 @@ public final class NodeReads {
     try (InputStream in = NodeReads.class.getResourceAsStream(resource)) {
       return in.readAllBytes();
     } catch (IOException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, "resource_unreadable", resource + " cannot be read", e);
+      throw CommonError.RESOURCE_UNREADABLE.error(resource + " cannot be read", e);
     }
   }
 }

@@ -1,8 +1,7 @@
 package io.tallystick.api.endpoint.participant;
 
 import io.tallystick.api.decode.DecodedRows;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.ledger.member.KeyView;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.key.Ed25519Verifier;
@@ -74,9 +73,7 @@ final class OfficerCheck {
             || (key.isPresent()
                 && ed25519.verifies(keyId, key.get().publicKey(), statement, signed.signature()));
     if (!right) {
-      throw TallystickException.field(
-          ErrorKind.FORBIDDEN,
-          "officer_signature_invalid",
+      throw ApiError.OFFICER_SIGNATURE_INVALID.field(
           "signatures",
           KeyIds.text(keyId),
           row,

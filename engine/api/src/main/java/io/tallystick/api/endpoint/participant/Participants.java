@@ -10,13 +10,12 @@ import io.tallystick.api.endpoint.Visibility;
 import io.tallystick.api.endpoint.submission.RowSubmissions;
 import io.tallystick.api.endpoint.submission.WaitingResponder;
 import io.tallystick.api.endpoint.submission.Writes;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.format.Json;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.api.http.ApiSettings;
 import io.tallystick.api.http.Parameters;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.pipeline.WallClock;
 import io.tallystick.protocol.ParticipantCode;
 import io.tallystick.protocol.member.Roles;
@@ -147,7 +146,7 @@ public final class Participants {
         at ->
             at.participant(code)
                 .thenApply(found -> visibility.ofParticipant(code) ? found : Optional.empty()),
-        "participant_not_found",
+        ApiError.PARTICIPANT_NOT_FOUND,
         writer);
   }
 
@@ -161,9 +160,7 @@ public final class Participants {
 
   private static void requireOwn(ApiRequest request, String code) {
     if (!request.submitter().isOperator() && !request.submitter().code().equals(code)) {
-      throw TallystickException.of(
-          ErrorKind.FORBIDDEN,
-          "participant_not_yours",
+      throw ApiError.PARTICIPANT_NOT_YOURS.error(
           "Only an operator may change another participant's keys.");
     }
   }

@@ -3,8 +3,7 @@ package io.tallystick.api.endpoint.submission;
 import io.tallystick.account.AccountAnswer;
 import io.tallystick.account.actor.Accounts;
 import io.tallystick.api.endpoint.EdgeContext;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.base.CommonError;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.Outcome;
 import java.util.concurrent.CompletionStage;
@@ -40,8 +39,6 @@ final class BodySender {
         .await(
             answer,
             deadlineNanos + TimeUnit.MILLISECONDS.toNanos(GRACE_MS),
-            () ->
-                TallystickException.of(
-                    ErrorKind.OUTCOME_UNKNOWN, "outcome_unknown", "the engine did not respond"));
+            () -> CommonError.OUTCOME_UNKNOWN.error("the engine did not respond"));
   }
 }

@@ -7,6 +7,7 @@ import io.tallystick.api.endpoint.submission.RowFates.Fate;
 import io.tallystick.api.format.Json;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.Problem;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.settlement.Body;
@@ -108,7 +109,7 @@ final class LostOutcome {
   private static Problem problem(Json.Document more) {
     return new Problem(
         GATEWAY_TIMEOUT,
-        "outcome_unknown",
+        CommonError.OUTCOME_UNKNOWN.code(),
         "It is unknown whether these rows settled. Send the same body again with the same ids:"
             + " rows that have settled return exists, and nothing settles twice.",
         null,

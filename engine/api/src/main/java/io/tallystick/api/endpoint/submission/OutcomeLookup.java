@@ -3,8 +3,7 @@ package io.tallystick.api.endpoint.submission;
 import io.tallystick.api.endpoint.Deadline;
 import io.tallystick.api.endpoint.EdgeContext;
 import io.tallystick.api.http.Answer;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.base.CommonError;
 import io.tallystick.settlement.Body;
 import java.time.Duration;
 import java.util.List;
@@ -26,9 +25,7 @@ public final class OutcomeLookup {
             context.system(),
             lostOutcome.resolve(body, ids, encoder),
             Duration.ofMillis(context.settings().timeouts().outcomeLookupMs()),
-            () ->
-                TallystickException.of(
-                    ErrorKind.OUTCOME_UNKNOWN, "outcome_unknown", "the lookup did not complete"))
+            () -> CommonError.OUTCOME_UNKNOWN.error("the lookup did not complete"))
         .exceptionally(failure -> LostOutcome.unknown(body, ids));
   }
 }

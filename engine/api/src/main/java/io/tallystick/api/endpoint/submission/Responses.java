@@ -1,11 +1,10 @@
 package io.tallystick.api.endpoint.submission;
 
 import io.tallystick.account.AccountAnswer;
+import io.tallystick.account.error.AccountError;
 import io.tallystick.api.endpoint.Deadline;
 import io.tallystick.api.endpoint.EdgeContext;
 import io.tallystick.api.http.Answer;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.TransferResult;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.Outcome;
@@ -58,9 +57,7 @@ public final class Responses {
         return;
       }
     }
-    throw TallystickException.of(
-        ErrorKind.FORBIDDEN,
-        "submitter_not_authorised",
+    throw AccountError.SUBMITTER_NOT_AUTHORISED.error(
         "The key lacks permission or is no longer valid. Requests without a key are refused once"
             + " an operator has one.");
   }

@@ -1,6 +1,6 @@
 package io.tallystick.api.endpoint.submission;
 
-import io.tallystick.account.actor.Accounts;
+import io.tallystick.account.error.AccountError;
 import io.tallystick.api.endpoint.EdgeContext;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.Problem;
@@ -66,6 +66,6 @@ public final class Submissions {
 
   private static boolean isWithActor(Throwable failure) {
     return Problem.unwrap(failure) instanceof TallystickException unknown
-        && unknown.code().equals(Accounts.SENT_TO_ACTOR);
+        && unknown.is(AccountError.SENT_TO_ACTOR);
   }
 }

@@ -1,6 +1,6 @@
 package io.tallystick.api.endpoint.transfer;
 
-import io.tallystick.api.http.Parameters;
+import io.tallystick.query.QueryError;
 import io.tallystick.settlement.Views.SealedRecord;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -41,8 +41,7 @@ record ChangeCursor(String group, long number, String hash) {
     }
     Matcher form = FORM.matcher(text);
     if (!form.matches()) {
-      throw Parameters.invalid(
-          "cursor_invalid",
+      throw QueryError.CURSOR_INVALID.field(
           field,
           text,
           "must be start, now, or the whole cursor of a change, such as 5f0c11aa-4711-9f3c01aa27b4e6d0");

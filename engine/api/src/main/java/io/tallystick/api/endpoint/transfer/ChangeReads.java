@@ -3,11 +3,13 @@ package io.tallystick.api.endpoint.transfer;
 import io.tallystick.api.encode.RecordJson;
 import io.tallystick.api.endpoint.ReadContext;
 import io.tallystick.api.endpoint.Visibility;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.api.http.Parameters;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cluster.error.ClusterError;
 import io.tallystick.ledger.RecordType;
 import io.tallystick.ledger.StoredRecord;
 import io.tallystick.settlement.Consistency;
@@ -116,20 +118,20 @@ public final class ChangeReads {
   private static TallystickException refusal(ChangeCursor seen, List<SealedRecord> first) {
     if (first.isEmpty() || !ChangeCursor.of(first.get(0)).group().equals(seen.group())) {
       return conflict(
-          "cursor_of_other_ledger",
+          ApiError.CURSOR_OF_OTHER_LEDGER,
           seen,
           "This cursor comes from another ledger. Check the server's address; to read this ledger,"
               + " begin after the cursor start.");
     }
     return conflict(
-        "history_differs",
+        ClusterError.HISTORY_DIFFERS,
         seen,
         "This ledger does not contain the change of this cursor: a restore or rebuild has discarded"
             + " it. Undo the changes above the height that the restore reported, and continue after"
             + " the cursor of the last remaining one; or read everything again, after the cursor start.");
   }
 
-  private static TallystickException conflict(String code, ChangeCursor seen, String message) {
-    return TallystickException.field(ErrorKind.CONFLICT, code, AFTER, seen.toString(), message);
+  private static TallystickException conflict(ErrorCode code, ChangeCursor seen, String message) {
+    return code.field(AFTER, seen.toString(), message);
   }
 }

@@ -1,6 +1,6 @@
 package io.tallystick.api.endpoint.transfer;
 
-import io.tallystick.base.ErrorKind;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.ledger.RecordType;
 import io.tallystick.ledger.StoredRecord;
@@ -39,8 +39,7 @@ record Reversal(Id original, byte[] record, int attempt) {
   }
 
   private static TallystickException notPossible(Id original, String rule) {
-    return TallystickException.field(
-        ErrorKind.UNPROCESSABLE, "reversal_not_possible", "id", original.toText(), rule);
+    return ApiError.REVERSAL_NOT_POSSIBLE.field("id", original.toText(), rule);
   }
 
   /** Whether a stored record moved money, so that it can have a reversal. */

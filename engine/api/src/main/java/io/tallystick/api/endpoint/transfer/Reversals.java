@@ -10,13 +10,11 @@ import io.tallystick.api.endpoint.Visibility;
 import io.tallystick.api.endpoint.submission.MemberLookup;
 import io.tallystick.api.endpoint.submission.OutcomeLookup;
 import io.tallystick.api.endpoint.submission.Submissions;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.Answers;
 import io.tallystick.api.http.ApiRequest;
-import io.tallystick.api.http.Parameters;
 import io.tallystick.api.http.Response;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferResult;
@@ -110,7 +108,7 @@ public final class Reversals {
     OptionalInt attempt =
         text == null
             ? OptionalInt.empty()
-            : OptionalInt.of(ReversalOrder.attempt(text, "parameter_malformed"));
+            : OptionalInt.of(ReversalOrder.attempt(text, ApiError.PARAMETER_MALFORMED));
     Visibility visibility = new Visibility(request.submitter());
     CompletionStage<Void> unambiguous =
         AmbiguousPath.check(
@@ -135,7 +133,7 @@ public final class Reversals {
   /** Without a number, a late copy would abandon the next attempt. */
   private static OptionalInt required(OptionalInt attempt) {
     if (attempt.isEmpty()) {
-      throw Parameters.invalid("field_missing", ReversalOrder.ATTEMPT, null, "is required");
+      throw ApiError.FIELD_MISSING.field(ReversalOrder.ATTEMPT, null, "is required");
     }
     return attempt;
   }
@@ -151,7 +149,9 @@ public final class Reversals {
                 found -> {
                   TransferRow original =
                       ReadContext.orNotFound(
-                          new Visibility(sender).transfer(found), "transfer_not_found", request);
+                          new Visibility(sender).transfer(found),
+                          ApiError.TRANSFER_NOT_FOUND,
+                          request);
                   Reversal first = Reversal.first(id, original.record());
                   boolean mayDebit =
                       sender.isOperator() || sender.owner() == original.creditOwner();
@@ -172,9 +172,7 @@ public final class Reversals {
     }
     int attempt = asked.orElse(current.number());
     if (attempt > current.number()) {
-      throw TallystickException.field(
-          ErrorKind.CONFLICT,
-          "reversal_attempt_invalid",
+      throw ApiError.REVERSAL_ATTEMPT_INVALID.field(
           ReversalOrder.ATTEMPT,
           Integer.toString(attempt),
           "no refusal has used up attempt " + current.number() + ": send that one");

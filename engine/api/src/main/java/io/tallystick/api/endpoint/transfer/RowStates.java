@@ -9,7 +9,7 @@ import io.tallystick.api.endpoint.Visibility;
 import io.tallystick.api.endpoint.submission.Responses;
 import io.tallystick.api.format.Abandonment;
 import io.tallystick.api.http.ApiRequest;
-import io.tallystick.base.ErrorKind;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferRequest;
@@ -201,9 +201,7 @@ final class RowStates {
   }
 
   private static TallystickException unknown() {
-    return TallystickException.of(
-        ErrorKind.OUTCOME_UNKNOWN,
-        "outcome_unknown",
+    return CommonError.OUTCOME_UNKNOWN.error(
         "It is unknown whether these ids were abandoned. Send the same request again.");
   }
 }

@@ -1,8 +1,8 @@
 package io.tallystick.api.endpoint.transfer;
 
 import io.tallystick.api.endpoint.Visibility;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.http.Parameters;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.ledger.member.KeyView;
 import io.tallystick.ledger.member.ParticipantView;
@@ -33,14 +33,14 @@ record SearchedSubmitter(Integer participant, KeyView key) {
     static Wanted read(Parameters p) {
       String code = p.text(PARTICIPANT);
       if (code != null && !ParticipantCode.acceptable(code)) {
-        throw Parameters.invalid(
-            "parameter_malformed", PARTICIPANT, code, "a participant: 1 to 32 of A-Z a-z 0-9 -");
+        throw ApiError.PARAMETER_MALFORMED.field(
+            PARTICIPANT, code, "a participant: 1 to 32 of A-Z a-z 0-9 -");
       }
       String key = p.text(KEY);
       Id id = key == null ? null : KeyIds.parse(key);
       if (key != null && id == null) {
-        throw Parameters.invalid(
-            "parameter_malformed", KEY, key, "a key's id: 32 hex digits in lower case");
+        throw ApiError.PARAMETER_MALFORMED.field(
+            KEY, key, "a key's id: 32 hex digits in lower case");
       }
       return new Wanted(code, id);
     }
@@ -77,8 +77,7 @@ record SearchedSubmitter(Integer participant, KeyView key) {
     }
 
     private static TallystickException unknown(String field, String value, String rule) {
-      return TallystickException.field(
-          ErrorKind.UNPROCESSABLE, "submitter_unknown", field, value, rule);
+      return ApiError.SUBMITTER_UNKNOWN.field(field, value, rule);
     }
   }
 

@@ -2,12 +2,12 @@ package io.tallystick.api.endpoint.transfer;
 
 import io.tallystick.api.endpoint.ReadContext;
 import io.tallystick.api.endpoint.Visibility;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.api.http.Parameters;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
+import io.tallystick.protocol.error.ProtocolError;
 import io.tallystick.settlement.Queries;
 import io.tallystick.settlement.SumFilter;
 import io.tallystick.settlement.SumGrouping;
@@ -69,12 +69,8 @@ public final class SumReads {
         .thenAccept(
             found -> {
               if (visibility.account(found).isEmpty()) {
-                throw TallystickException.field(
-                    ErrorKind.NOT_FOUND,
-                    "account_not_found",
-                    ACCOUNT,
-                    p.text(ACCOUNT),
-                    "nothing with this name or number exists");
+                throw ProtocolError.ACCOUNT_NOT_FOUND.field(
+                    ACCOUNT, p.text(ACCOUNT), "nothing with this name or number exists");
               }
             });
   }
@@ -84,7 +80,7 @@ public final class SumReads {
       return Id.parse(p.text(ACCOUNT), scope);
     }
     if (p.text(SIDE) != null) {
-      throw Parameters.invalid("parameter_missing", ACCOUNT, null, "side requires an account");
+      throw ApiError.PARAMETER_MISSING.field(ACCOUNT, null, "side requires an account");
     }
     return null;
   }
@@ -100,11 +96,8 @@ public final class SumReads {
       case "debit_account" -> SumGrouping.DEBIT_ACCOUNT;
       case "credit_account" -> SumGrouping.CREDIT_ACCOUNT;
       default ->
-          throw Parameters.invalid(
-              "parameter_malformed",
-              GROUP_BY,
-              text,
-              "code, day, month, debit_account or credit_account");
+          throw ApiError.PARAMETER_MALFORMED.field(
+              GROUP_BY, text, "code, day, month, debit_account or credit_account");
     };
   }
 
@@ -113,8 +106,8 @@ public final class SumReads {
       // A plus sign that was not percent-encoded arrives as a space.
       return text == null ? ZoneOffset.UTC : ZoneId.of(text.replace(' ', '+'));
     } catch (DateTimeException unknown) {
-      throw Parameters.invalid(
-          "parameter_malformed", ZONE, text, "a time zone such as Europe/Prague, UTC or +01:00");
+      throw ApiError.PARAMETER_MALFORMED.field(
+          ZONE, text, "a time zone such as Europe/Prague, UTC or +01:00");
     }
   }
 }

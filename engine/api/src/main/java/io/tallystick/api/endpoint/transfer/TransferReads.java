@@ -4,6 +4,7 @@ import io.tallystick.api.encode.BatchJson;
 import io.tallystick.api.endpoint.AmbiguousPath;
 import io.tallystick.api.endpoint.ReadContext;
 import io.tallystick.api.endpoint.Visibility;
+import io.tallystick.api.error.ApiError;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.ApiRequest;
 import io.tallystick.api.http.Parameters;
@@ -38,7 +39,7 @@ public final class TransferReads {
         request,
         consistency,
         queries -> SingleTransfer.read(queries, id, visibility),
-        "transfer_not_found",
+        ApiError.TRANSFER_NOT_FOUND,
         (json, one) -> one.write(json, context.recordJson(request)));
   }
 
@@ -87,7 +88,7 @@ public final class TransferReads {
             AmbiguousPath.check(
                     request, "proof", other -> queries.transfer(other.high(), other.low()))
                 .thenCompose(bare -> proof(visibility, queries, id, treeSize, ofResolution)),
-        "transfer_not_found",
+        ApiError.TRANSFER_NOT_FOUND,
         BatchJson::writeProof);
   }
 
@@ -110,7 +111,7 @@ public final class TransferReads {
                             ? queries.chain(
                                 id.high(), id.low(), p.text("cursor"), limit, visibility::of)
                             : CompletableFuture.completedFuture(Optional.empty())),
-        "transfer_not_found",
+        ApiError.TRANSFER_NOT_FOUND,
         (json, page) -> context.recordJson(request).writePage(json, page));
   }
 
@@ -119,7 +120,7 @@ public final class TransferReads {
     Visibility visibility = ReadContext.visibility(request);
     String id = request.pathValue(0);
     if (!id.matches("[1-9][0-9]{0,9}") || Long.parseLong(id) > LEDGER_MAX) {
-      throw Parameters.invalid("parameter_malformed", "id", id, "the number of a ledger");
+      throw ApiError.PARAMETER_MALFORMED.field("id", id, "the number of a ledger");
     }
     Parameters parameters = request.parameters(ReadContext.CONSISTENCY, TREE_SIZE);
     long treeSize = treeSize(parameters);
@@ -127,7 +128,7 @@ public final class TransferReads {
         request,
         ReadContext.consistency(parameters),
         queries -> ledgerProof(visibility, queries, (int) Long.parseLong(id), treeSize),
-        "ledger_not_found",
+        ApiError.LEDGER_NOT_FOUND,
         BatchJson::writeProof);
   }
 
@@ -148,8 +149,7 @@ public final class TransferReads {
       return Queries.NEWEST_TREE;
     }
     if (!text.matches("[1-9][0-9]{0,17}")) {
-      throw Parameters.invalid(
-          "parameter_malformed", TREE_SIZE, text, "must be the size of a checkpoint");
+      throw ApiError.PARAMETER_MALFORMED.field(TREE_SIZE, text, "must be the size of a checkpoint");
     }
     return Long.parseLong(text);
   }

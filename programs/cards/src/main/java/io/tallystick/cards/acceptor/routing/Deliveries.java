@@ -1,6 +1,7 @@
 package io.tallystick.cards.acceptor.routing;
 
 import io.tallystick.cards.card.CardRequest;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.event.route.MessageOwed;
 import io.tallystick.cards.event.route.NumberLost;
 import io.tallystick.cards.event.route.OwedEnded;
@@ -209,7 +210,7 @@ final class Deliveries {
     if (!lost.isEmpty() && folder.isOnlyFolder()) {
       lost.forEach(one -> marks.accept(new NumberLost(one.message().id()).posting()));
       host.alarm(
-          "card_numbers_lost",
+          CardError.CARD_NUMBERS_LOST.code(),
           "owed messages without a card number: %d. The issuers' next files list them. Check that all acceptors share one --card-numbers folder"
               .formatted(lost.size()));
     }

@@ -1,5 +1,6 @@
 package io.tallystick.cards.acceptor.routing;
 
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.event.route.FolderReported;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.program.ledger.Ledger;
@@ -93,7 +94,7 @@ final class FolderWatch {
     } catch (UncheckedIOException e) {
       if (isAvailable) {
         host.alarm(
-            "card_numbers_unavailable",
+            CardError.CARD_NUMBERS_UNAVAILABLE.code(),
             "cannot read the --card-numbers folder (%s): mount it again. If it is lost for good, restart the acceptor"
                 .formatted(e.getCause().getMessage()));
       }
@@ -117,7 +118,7 @@ final class FolderWatch {
     if (differs) {
       doubtfulRounds = ROUNDS_OF_DOUBT;
       host.alarm(
-          "card_numbers_not_shared",
+          CardError.CARD_NUMBERS_NOT_SHARED.code(),
           "an acceptor has reported another --card-numbers folder than this one: check that all of them have mounted the shared folder");
     }
   }

@@ -2,6 +2,7 @@ package io.tallystick.cards.acceptor.routing;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.event.route.Change;
 import io.tallystick.cards.route.RoutedAuthorisation;
 import io.tallystick.cards.route.RoutedRequest;
@@ -53,7 +54,7 @@ final class LateApprovals {
     } else if (!lane.hasOverflowed) {
       lane.hasOverflowed = true;
       host.alarm(
-          "late_approvals_ignored",
+          CardError.LATE_APPROVALS_IGNORED.code(),
           "%s has sent more than %d late approvals at once, and the rest are not reversed again: ask it to compare its holds with the reversals that it has received"
               .formatted(approval.issuer(), QUEUED_MAX));
     }

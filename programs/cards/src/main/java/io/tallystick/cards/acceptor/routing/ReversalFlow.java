@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.tallystick.cards.card.CardRequest;
 import io.tallystick.cards.card.CardResponse;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.event.cardholder.ResponseCode;
 import io.tallystick.cards.event.route.Change;
 import io.tallystick.cards.event.route.RouteKey;
@@ -79,7 +80,7 @@ final class ReversalFlow {
 
   private CompletableFuture<CardResponse> refuse(RoutedAuthorisation found) {
     host.alarm(
-        "reversal_amount_differs",
+        CardError.REVERSAL_AMOUNT_DIFFERS.code(),
         ("a reversal from %s (STAN %s) does not fit authorisation %d, which is for %s. It was not"
                 + " forwarded: the acquirer must send the full amount, or the remainder in DE95")
             .formatted(

@@ -2,9 +2,8 @@ package io.tallystick.cards.acceptor.routing;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.cards.card.MessageRows;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.event.route.Change;
 import io.tallystick.cards.event.route.RouteKey;
 import io.tallystick.cards.route.RouteLogs;
@@ -66,9 +65,7 @@ final class StepWriter {
 
   private void countRead() {
     if (++reads > READS_MAX) {
-      throw TallystickException.of(
-          ErrorKind.UNAVAILABLE,
-          "hold_busy",
+      throw CardError.HOLD_BUSY.error(
           "an authorisation was read " + READS_MAX + " times for one message, and kept changing");
     }
   }

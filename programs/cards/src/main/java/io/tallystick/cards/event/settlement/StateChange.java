@@ -1,7 +1,6 @@
 package io.tallystick.cards.event.settlement;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.CardError;
 import io.tallystick.cards.ledger.Accounts;
 import io.tallystick.cards.ledger.Code;
 import io.tallystick.cards.ledger.Ids;
@@ -177,9 +176,7 @@ public record StateChange(
   private static StateChange parse(int window, int flags, String note) {
     Matcher parts = FORM.matcher(note);
     if (!parts.matches()) {
-      throw TallystickException.of(
-          ErrorKind.DAMAGED,
-          "window_note_malformed",
+      throw CardError.WINDOW_NOTE_MALFORMED.error(
           "a state of window " + window + " has a note without currency and number");
     }
     String currency = parts.group(1);

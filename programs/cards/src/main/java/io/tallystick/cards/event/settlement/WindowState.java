@@ -1,7 +1,6 @@
 package io.tallystick.cards.event.settlement;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.cards.error.CardError;
 
 /** States of a currency in a window. */
 public enum WindowState {
@@ -38,7 +37,6 @@ public enum WindowState {
         return state;
       }
     }
-    throw TallystickException.of(
-        ErrorKind.DAMAGED, "window_state_unknown", "no state has the number " + number);
+    throw CardError.WINDOW_STATE_UNKNOWN.error("no state has the number " + number);
   }
 }

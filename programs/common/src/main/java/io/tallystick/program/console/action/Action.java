@@ -3,9 +3,9 @@ package io.tallystick.program.console.action;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.program.cli.ProgramJson;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.KeyedIds;
 import java.util.ArrayList;
@@ -118,9 +118,7 @@ public final class Action {
     List<String> words = words(field -> field.checkedWords(values.getOrDefault(field.name(), "")));
     for (Precedent earlier : precedents) {
       if (earlier.isRepeatedBy(values) && values.getOrDefault(IS_FURTHER, "").isEmpty()) {
-        throw TallystickException.of(
-            ErrorKind.INVALID,
-            "field_invalid",
+        throw ProgramError.FIELD_INVALID.error(
             earlier.text() + " Confirm that this is a further booking, or go back.");
       }
     }

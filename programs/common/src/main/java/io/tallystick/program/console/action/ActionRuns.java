@@ -3,12 +3,12 @@ package io.tallystick.program.console.action;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.DaemonThreads;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.program.cli.KeyNames;
 import io.tallystick.program.cli.ProgramJson;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.remote.RemoteLedger;
 import java.io.PrintWriter;
@@ -126,8 +126,7 @@ public final class ActionRuns implements AutoCloseable {
               .findFirst()
               .orElseThrow(
                   () ->
-                      conflict(
-                          "task_changed",
+                      ProgramError.TASK_CHANGED.error(
                           "This step has been done meanwhile, or its figures have changed. Check the page again."));
       requireFree(running, action::conflictsWith);
       List<String> words = action.words(texts(request.path("values")));
@@ -150,12 +149,12 @@ public final class ActionRuns implements AutoCloseable {
 
   private static void requireFree(List<Action> running, Predicate<Action> isInTheWay) {
     if (running.stream().anyMatch(isInTheWay)) {
-      throw conflict(
-          "task_busy",
+      throw ProgramError.TASK_BUSY.error(
           "A step of this task is already under way, here or in another tab. Check the page again shortly.");
     }
     if (running.size() >= RUNNING_MAX) {
-      throw conflict("task_busy", RUNNING_MAX + " other steps are under way. Try again shortly.");
+      throw ProgramError.TASK_BUSY.error(
+          RUNNING_MAX + " other steps are under way. Try again shortly.");
     }
   }
 
@@ -236,9 +235,7 @@ public final class ActionRuns implements AutoCloseable {
     return Optional.ofNullable(runs.get(name))
         .orElseThrow(
             () ->
-                TallystickException.of(
-                    ErrorKind.NOT_FOUND,
-                    "action_unknown",
+                ProgramError.ACTION_UNKNOWN.error(
                     "The server no longer knows this step. It may have restarted."));
   }
 
@@ -246,10 +243,6 @@ public final class ActionRuns implements AutoCloseable {
     Map<String, String> texts = new HashMap<>();
     object.properties().forEach(field -> texts.put(field.getKey(), field.getValue().asText()));
     return texts;
-  }
-
-  private static TallystickException conflict(String code, String message) {
-    return TallystickException.of(ErrorKind.CONFLICT, code, message);
   }
 
   @Override

@@ -2,8 +2,8 @@ package io.tallystick.program.console.action;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.program.error.ProgramError;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.List;
@@ -130,7 +130,6 @@ public record Field(
   }
 
   private TallystickException invalid(String rule) {
-    return TallystickException.of(
-        ErrorKind.INVALID, "field_invalid", '"' + label + "\" " + rule + '.');
+    return ProgramError.FIELD_INVALID.error('"' + label + "\" " + rule + '.');
   }
 }

@@ -1,8 +1,7 @@
 package io.tallystick.program.console.action;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.ExternalSigner;
+import io.tallystick.program.error.ProgramError;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
@@ -94,7 +93,7 @@ final class TabSigner implements ExternalSigner {
 
   private void requireRunning() {
     if (stopped.isPresent()) {
-      throw TallystickException.of(ErrorKind.FORBIDDEN, "action_stopped", stopped.get());
+      throw ProgramError.ACTION_STOPPED.error(stopped.get());
     }
   }
 

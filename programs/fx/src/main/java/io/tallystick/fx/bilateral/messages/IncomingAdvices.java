@@ -6,6 +6,7 @@ import io.tallystick.client.RowResult;
 import io.tallystick.fx.bilateral.BilateralDesk;
 import io.tallystick.fx.bilateral.book.Advice;
 import io.tallystick.fx.bilateral.book.Fixing;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.bilateral.AdviceEvent;
 import io.tallystick.fx.event.bilateral.Amount;
 import io.tallystick.fx.ledger.Refusals;
@@ -13,6 +14,7 @@ import io.tallystick.fx.load.Bics;
 import io.tallystick.fx.swift.NetAdvice;
 import io.tallystick.fx.trade.booking.Admission;
 import io.tallystick.program.currency.MinorUnits;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Posting;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +69,7 @@ public final class IncomingAdvices {
   }
 
   private static TallystickException unknown(String field, String bic, String rule) {
-    return TallystickException.field(ErrorKind.UNPROCESSABLE, "member_unknown", field, bic, rule);
+    return ProgramError.MEMBER_UNKNOWN.as(ErrorKind.UNPROCESSABLE).field(field, bic, rule);
   }
 
   /** Returns whether it was recorded before. Fails with {@code advices_limit}. */
@@ -75,9 +77,7 @@ public final class IncomingAdvices {
     Posting row = event.posting("");
     if (desk.book().of(event.counterparty()).advices().size() >= ADVICES_MAX
         && desk.ledger().find(row.id()).isEmpty()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "advices_limit",
+      throw DeskError.ADVICES_LIMIT.error(
           "the desk already has %d recent advices of %s: have two people agree its nets with fx fixing agree"
               .formatted(ADVICES_MAX, event.counterparty()));
     }

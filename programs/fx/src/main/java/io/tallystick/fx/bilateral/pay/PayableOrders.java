@@ -7,12 +7,14 @@ import io.tallystick.fx.bilateral.OrderSteps;
 import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.book.Leg;
 import io.tallystick.fx.bilateral.rules.PaymentRules;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.bilateral.FixingEvent;
 import io.tallystick.fx.event.bilateral.FixingName;
 import io.tallystick.fx.tables.SharedTables;
 import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.desk.Booker;
 import io.tallystick.nostro.desk.MemberPayment;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.money.BankBooks;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.MemberMoney;
@@ -117,8 +119,9 @@ public final class PayableOrders implements BankProgram, PayOutSchedule {
 
   @Override
   public Pacs009.Order advice(Ledger ledger, PayOut payOut, Settled booking) {
-    throw TallystickException.of(
-        ErrorKind.INTERNAL, "nostro_unknown", "a payable is paid only from a nostro account");
+    throw BankError.NOSTRO_UNKNOWN
+        .as(ErrorKind.INTERNAL)
+        .error("a payable is paid only from a nostro account");
   }
 
   @Override
@@ -193,9 +196,7 @@ public final class PayableOrders implements BankProgram, PayOutSchedule {
             .nostro(currency)
             .orElseThrow(
                 () ->
-                    TallystickException.of(
-                        ErrorKind.UNPROCESSABLE,
-                        "nostro_unknown",
+                    BankError.NOSTRO_UNKNOWN.error(
                         "nostros has no account in " + currency + ": load its row again"));
     if (payOuts.isPaidByBank(current, () -> since(current))) {
       return new PayOuts.Paid(PaymentOutcome.DONE_BEFORE, Optional.empty(), Optional.empty());
@@ -223,9 +224,7 @@ public final class PayableOrders implements BankProgram, PayOutSchedule {
   }
 
   private static TallystickException nothingOpen(FixingName name, String currency) {
-    return TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        "nothing_open",
+    return DeskError.NOTHING_OPEN.error(
         "the fixing %s has no open payable in %s".formatted(name, currency));
   }
 }

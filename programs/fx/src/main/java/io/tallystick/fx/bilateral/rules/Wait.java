@@ -1,49 +1,50 @@
 package io.tallystick.fx.bilateral.rules;
 
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.nostro.payout.PayOuts;
-import io.tallystick.program.ledger.RequestingLedger;
-import java.util.Locale;
+import io.tallystick.fx.error.DeskError;
+import io.tallystick.nostro.error.BankError;
+import io.tallystick.program.error.ProgramError;
 import java.util.stream.Stream;
 
 /** Why an open payable is not ordered. */
 public record Wait(Reason reason, String text) {
-  /** Its name in lower case is the code of the refusal. */
   public enum Reason {
-    /** The net waits for the counterparty's advice, or for two people. */
-    FIXING_UNAGREED,
-    /** We have amended or cancelled one of its trades. */
-    FIXING_HELD,
-    /** The counterparty has not paid the opposite amount of the same gross trade. */
-    FIXING_OFFSET,
-    /** Its order has come back or was withdrawn. */
-    ORDER_ENDED,
-    /** A debit in the counterparty's account may already have paid it. */
-    DEBIT_UNAPPLIED,
-    RATE_MISSING,
-    COUNTERPARTY_OVERDUE,
-    EXPOSURE_LIMIT,
-    SETTLEMENT_INSTRUCTION_MISSING,
-    NOSTRO_SHORT,
-    PAY_OUTS_HELD,
-    PAY_OUT_UNDECIDED,
-    REQUEST_DECLINED,
-    AWAITING_APPROVAL;
+    FIXING_UNAGREED(DeskError.FIXING_UNAGREED),
+    FIXING_HELD(DeskError.FIXING_HELD),
+    FIXING_OFFSET(DeskError.FIXING_OFFSET),
+    ORDER_ENDED(DeskError.ORDER_ENDED),
+    DEBIT_UNAPPLIED(DeskError.DEBIT_UNAPPLIED),
+    RATE_MISSING(DeskError.RATE_MISSING),
+    COUNTERPARTY_OVERDUE(DeskError.COUNTERPARTY_OVERDUE),
+    EXPOSURE_LIMIT(DeskError.EXPOSURE_LIMIT),
+    SETTLEMENT_INSTRUCTION_MISSING(BankError.SETTLEMENT_INSTRUCTION_MISSING),
+    NOSTRO_SHORT(BankError.NOSTRO_SHORT),
+    PAY_OUTS_HELD(ProgramError.PAY_OUTS_HELD),
+    PAY_OUT_UNDECIDED(ProgramError.PAY_OUT_UNDECIDED),
+    REQUEST_DECLINED(ProgramError.REQUEST_DECLINED),
+    AWAITING_APPROVAL(DeskError.AWAITING_APPROVAL);
+
+    private final ErrorCode error;
+
+    Reason(ErrorCode error) {
+      this.error = error;
+    }
 
     public String code() {
-      return name().toLowerCase(Locale.ROOT);
+      return error.code();
     }
   }
 
   /** Whether a refusal is a wait, which a task explains. */
   public static boolean isCode(String code) {
-    return code.equals(RequestingLedger.EXPIRED)
-        || code.equals(PayOuts.WITHDRAWN)
+    return code.equals(ProgramError.APPROVAL_EXPIRED.code())
+        || code.equals(ProgramError.ORDER_WITHDRAWN.code())
         || Stream.of(Reason.values()).anyMatch(reason -> reason.code().equals(code));
   }
 
   public TallystickException refusal() {
-    return TallystickException.of(ErrorKind.UNPROCESSABLE, reason.code(), text);
+    return reason.error.as(ErrorKind.UNPROCESSABLE).error(text);
   }
 }

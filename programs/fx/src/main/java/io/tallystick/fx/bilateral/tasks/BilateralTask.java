@@ -1,5 +1,6 @@
 package io.tallystick.fx.bilateral.tasks;
 
+import io.tallystick.fx.error.DeskError;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -20,15 +21,7 @@ public record BilateralTask(
     String text,
     Optional<Instant> deadline,
     List<Remedy> remedies) {
-  public static final String UNCONFIRMED = "trade_unconfirmed";
-  public static final String DIFFERS = "confirmation_differs";
-  public static final String UNKNOWN_TRADE = "confirmation_unmatched";
-  public static final String OUR_CHANGE = "change_unconfirmed";
-  public static final String THEIR_CHANGE = "change_requested";
-  public static final String NO_NOSTRO = "nostro_missing";
-  public static final String NET_DIFFERS = "net_differs";
-  public static final String OVERDUE = "receipt_overdue";
-  public static final String OPEN_ITEM = "receipt_unapplied";
+  public static final String NET_DIFFERS = DeskError.NET_DIFFERS.code();
 
   /**
    * @param when the condition under which the command is right

@@ -11,6 +11,7 @@ import io.tallystick.fx.bilateral.rules.ReceiptRules;
 import io.tallystick.fx.bilateral.rules.SettlementRisk;
 import io.tallystick.fx.bilateral.rules.Timetable;
 import io.tallystick.fx.bilateral.rules.Wait;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.bilateral.FixingName;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ public final class BilateralTasks {
             "%s has not paid %s for the fixing %s. Import the latest statement, or ask it"
                 .formatted(name.counterparty(), leg.open().text(), name);
         add(
-            BilateralTask.OVERDUE,
+            DeskError.RECEIPT_OVERDUE.code(),
             fixing,
             leg,
             text,
@@ -224,7 +225,7 @@ public final class BilateralTasks {
                 doubt.text());
     tasks.add(
         new BilateralTask(
-            BilateralTask.OPEN_ITEM,
+            DeskError.RECEIPT_UNAPPLIED.code(),
             receipt.counterparty(),
             receipt.name(),
             text,

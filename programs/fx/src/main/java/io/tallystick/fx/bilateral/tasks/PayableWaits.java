@@ -14,8 +14,8 @@ import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.orderbook.OrderRequests;
 import io.tallystick.nostro.reconcile.NostroFunds;
 import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.PayOutTerms;
-import io.tallystick.program.forgotten.ForgottenPayOuts;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -109,7 +109,7 @@ public final class PayableWaits {
           desk.timetable().banks());
       return Optional.empty();
     } catch (TallystickException e) {
-      if (!e.code().equals(ForgottenPayOuts.UNDECIDED)) {
+      if (!e.is(ProgramError.PAY_OUT_UNDECIDED)) {
         throw e;
       }
       return waits(Wait.Reason.PAY_OUT_UNDECIDED, e.getMessage());

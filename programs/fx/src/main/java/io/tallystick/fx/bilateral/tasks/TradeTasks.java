@@ -1,8 +1,10 @@
 package io.tallystick.fx.bilateral.tasks;
 
+import io.tallystick.base.ErrorCode;
 import io.tallystick.fx.bilateral.BilateralDesk;
 import io.tallystick.fx.bilateral.rules.Draft;
 import io.tallystick.fx.bilateral.rules.Timetable;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.bilateral.Amount;
 import io.tallystick.fx.trade.AwaitedConfirmations;
 import io.tallystick.fx.trade.ChangeState;
@@ -68,7 +70,7 @@ final class TradeTasks {
                 differs(side, misses.get(side.id()));
               } else {
                 add(
-                    BilateralTask.UNCONFIRMED,
+                    DeskError.TRADE_UNCONFIRMED,
                     side,
                     "%s has not confirmed %s".formatted(side.counterparty(), describe(side)),
                     affirm(side, "it has confirmed by telephone"),
@@ -80,7 +82,7 @@ final class TradeTasks {
   private void differs(Trade ours, NearMiss miss) {
     Trade theirs = book.find(miss.theirs()).orElseThrow();
     add(
-        BilateralTask.DIFFERS,
+        DeskError.CONFIRMATION_DIFFERS,
         ours,
         "the confirmation %s differs from %s in %s"
             .formatted(theirs.label(), ours.label(), fields(ours, miss)),
@@ -96,7 +98,7 @@ final class TradeTasks {
     Trade ours = view.trade();
     Trade theirs = book.find(miss.theirs()).orElseThrow();
     add(
-        BilateralTask.DIFFERS,
+        DeskError.CONFIRMATION_DIFFERS,
         ours,
         "the confirmation %s differs from the affirmed trade %s in %s. The trade settles as affirmed: ask %s to correct its confirmation"
             .formatted(theirs.label(), ours.label(), fields(ours, miss), theirs.party()),
@@ -154,7 +156,7 @@ final class TradeTasks {
                         .formatted(theirs.party(), candidates));
     tasks.add(
         new BilateralTask(
-            BilateralTask.UNKNOWN_TRADE,
+            DeskError.CONFIRMATION_UNMATCHED.code(),
             theirs.party(),
             theirs.label(),
             text,
@@ -167,7 +169,7 @@ final class TradeTasks {
     TradeView theirs = book.get(view.match().orElseThrow());
     if (view.change().isRequested()) {
       add(
-          BilateralTask.OUR_CHANGE,
+          DeskError.CHANGE_UNCONFIRMED,
           ours,
           "%s has not confirmed our %s of %s. Its unbooked orders are held"
               .formatted(ours.counterparty(), kind(view), describe(ours)),
@@ -185,7 +187,7 @@ final class TradeTasks {
                           .formatted(amounts.get(1).directed(), amounts.get(0).directed()))
               .orElse("");
       add(
-          BilateralTask.THEIR_CHANGE,
+          DeskError.CHANGE_REQUESTED,
           ours,
           "%s has sent its %s of %s%s. The trade settles as it stands until we send the same"
               .formatted(ours.counterparty(), kind(theirs), describe(ours), terms),
@@ -193,7 +195,7 @@ final class TradeTasks {
     }
     if (!timetable.settles(ours) && !timetable.isSettledElsewhere(ours)) {
       add(
-          BilateralTask.NO_NOSTRO,
+          DeskError.NOSTRO_MISSING,
           ours,
           "%s is not settled, because the table nostros lacks one of its currencies"
               .formatted(describe(ours)));
@@ -224,10 +226,10 @@ final class TradeTasks {
     return BilateralTask.Remedy.of(when, "trade", "cancel", side.label());
   }
 
-  private void add(String code, Trade ours, String text, BilateralTask.Remedy... remedies) {
+  private void add(ErrorCode code, Trade ours, String text, BilateralTask.Remedy... remedies) {
     tasks.add(
         new BilateralTask(
-            code,
+            code.code(),
             ours.counterparty(),
             ours.label(),
             text,

@@ -1,6 +1,7 @@
 package io.tallystick.fx.day.scheduled;
 
 import io.tallystick.fx.defaults.Payable;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.day.LongBalance;
 import io.tallystick.fx.event.day.Round;
 import io.tallystick.fx.funding.Payment;
@@ -227,7 +228,7 @@ final class PayOutRounds {
         (currency, amount) ->
             day.events()
                 .alarm(
-                    "currency_short",
+                    DeskError.CURRENCY_SHORT.code(),
                     "pay-outs of value date %s are shared in proportion: %s stays on the banks' balances"
                         .formatted(valueDate, day.balances().text(currency, amount))));
   }

@@ -1,5 +1,6 @@
 package io.tallystick.fx.day.scheduled;
 
+import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.calendar.DayHours;
 import io.tallystick.fx.day.DayClose;
@@ -7,6 +8,7 @@ import io.tallystick.fx.defaults.DefaultProcedure.Ended;
 import io.tallystick.fx.defaults.Shortfall;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.net.Schedule;
 import io.tallystick.fx.net.Schedule.LateInstalment;
 import io.tallystick.fx.report.Amounts;
@@ -17,6 +19,7 @@ import io.tallystick.nostro.payout.PayOutRunner;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.Failures;
 import io.tallystick.program.inbox.MemberFolders;
+import io.tallystick.queue.error.QueueError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +83,8 @@ public final class ScheduledDay {
     ended
         .lapse()
         .ifPresentOrElse(
-            text -> alarm("order_lapsed", text), () -> day.events().carriedOut(ended.order()));
+            text -> alarm(DeskError.ORDER_LAPSED, text),
+            () -> day.events().carriedOut(ended.order()));
   }
 
   /**
@@ -142,7 +146,7 @@ public final class ScheduledDay {
     CloseTiming timing = CloseTiming.of(closing, since, tradeFilesRead, now());
     if (timing == CloseTiming.TOO_LATE) {
       alarm(
-          "close_overdue",
+          DeskError.CLOSE_OVERDUE,
           "value date %s was due to close at %s, over %d minutes ago, and waits for an operator: ./tallystick fx value-date close %s"
               .formatted(valueDate, closing, CloseTiming.LATE_MAX.toMinutes(), valueDate));
     }
@@ -163,7 +167,7 @@ public final class ScheduledDay {
       return false;
     }
     alarm(
-        "close_overdue",
+        DeskError.CLOSE_OVERDUE,
         "value date %s stays open until ./tallystick pay-out resume, so that banks can resend the trades that the recovery has lost"
             .formatted(valueDate));
     return true;
@@ -200,7 +204,7 @@ public final class ScheduledDay {
 
   private void alarmShort(LocalDate valueDate, String bank, String currency, long amount) {
     alarm(
-        "bank_short",
+        QueueError.BANK_SHORT,
         "value date %s stays open: %s is short and has to pay in %s; see ./tallystick fx default list"
             .formatted(valueDate, bank, day.balances().text(currency, amount)));
   }
@@ -229,7 +233,7 @@ public final class ScheduledDay {
       if (alarms.add(List.of(late.position(), late.number()))) {
         day.events()
             .alarm(
-                "instalment_late",
+                DeskError.INSTALMENT_LATE.code(),
                 "%s is late: %s of instalment %d for value date %s was due at %s"
                     .formatted(
                         late.position().member(),
@@ -246,7 +250,7 @@ public final class ScheduledDay {
     for (LocalDate date : schedule.savings().headMap(today).keySet()) {
       if (!desk.openDays().contains(date) && !desk.isClosed(date)) {
         alarm(
-            "value_date_missed",
+            DeskError.VALUE_DATE_MISSED,
             "value date %s has matched trades but was never opened: ./tallystick fx value-date open %s"
                 .formatted(date, date));
       }
@@ -285,19 +289,18 @@ public final class ScheduledDay {
         reported.remove(valueDate);
         throw (TallystickException) e;
       }
-      if (!(e instanceof TallystickException refusal
-          && refusal.code().equals("value_date_empty"))) {
+      if (!(e instanceof TallystickException refusal && refusal.is(DeskError.VALUE_DATE_EMPTY))) {
         alarm(
-            "report_failed",
+            DeskError.REPORT_FAILED,
             "the report of %s was not written (%s): ./tallystick fx value-date report %s"
                 .formatted(valueDate, Failures.line(e), valueDate));
       }
     }
   }
 
-  private void alarm(String code, String message) {
+  private void alarm(ErrorCode code, String message) {
     if (alarms.add(message)) {
-      day.events().alarm(code, message);
+      day.events().alarm(code.code(), message);
     }
   }
 

@@ -2,8 +2,8 @@ package io.tallystick.fx.event.bilateral;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.TradeError;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -28,9 +28,7 @@ public record FixingName(String counterparty, String series, int number) {
   }
 
   public static TallystickException notFound(String text) {
-    return TallystickException.of(
-        ErrorKind.NOT_FOUND,
-        "fixing_not_found",
+    return TradeError.FIXING_NOT_FOUND.error(
         "there is no fixing "
             + text
             + ": fx fixing list shows them, with names such as B/N260107-1");

@@ -4,10 +4,9 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.UserData;
 import io.tallystick.fx.currency.CurrencyPair;
+import io.tallystick.fx.error.TradeError;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.ledger.Ids;
@@ -39,8 +38,6 @@ import java.util.Optional;
  * trades have equal digests. Amounts are in minor units.
  */
 public record TradeCaptured(Trade trade) implements Event {
-  /** Code of a note that does not describe a trade. */
-  public static final String MALFORMED = "trade_note_malformed";
 
   private static final JsonFactory JSON = new JsonFactory();
 
@@ -194,8 +191,7 @@ public record TradeCaptured(Trade trade) implements Event {
               references.equals(References.NONE) ? References.NONE : references,
               origin(members, shared)));
     } catch (IOException | RuntimeException e) {
-      throw TallystickException.of(
-          ErrorKind.INVALID, MALFORMED, "the note is not that of a currency trade", e);
+      throw TradeError.TRADE_NOTE_MALFORMED.error("the note is not that of a currency trade", e);
     }
   }
 

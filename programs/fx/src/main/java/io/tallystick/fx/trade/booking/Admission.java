@@ -1,8 +1,9 @@
 package io.tallystick.fx.trade.booking;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.currency.Scales;
+import io.tallystick.fx.error.DeskError;
+import io.tallystick.fx.error.TradeError;
 import io.tallystick.fx.event.trade.TradeCaptured;
 import io.tallystick.fx.history.History;
 import io.tallystick.fx.load.DeskTables;
@@ -14,6 +15,7 @@ import io.tallystick.fx.trade.Tolerance;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeRoom;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Posting;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -23,8 +25,6 @@ import java.util.Set;
 
 /** Validates new trades: members, currencies, amounts, rates, dates, cut-offs and their number. */
 public final class Admission {
-  /** Code of a currency that {@code currencies.csv} does not list. */
-  public static final String CURRENCY_UNKNOWN = "currency_unknown";
 
   /** The limit on further references is that on places, divided by this. One takes 700 bytes. */
   private static final int PLACES_OF_REFERENCE = 2;
@@ -77,9 +77,7 @@ public final class Admission {
 
   void requireRoomForReference(String bank) {
     if (!hasRoomForReference(bank)) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "references_limit",
+      throw TradeError.REFERENCES_LIMIT.error(
           "%s has used its share of the desk's limit of %d further references, and this message states no new terms: the trade and any pending change stay as they are. The operator can raise the desk's heap"
               .formatted(bank, placesMax / PLACES_OF_REFERENCE));
     }
@@ -116,9 +114,7 @@ public final class Admission {
 
   private void checkParties(Trade trade, String ownBank) {
     if (!trade.party().equals(ownBank) && !trade.counterparty().equals(ownBank)) {
-      throw TallystickException.field(
-          ErrorKind.UNPROCESSABLE,
-          "trade_not_ours",
+      throw DeskError.TRADE_NOT_OURS.field(
           "counterparty",
           trade.counterparty(),
           "this is the desk of " + ownBank + ", which has to be a party to each trade");
@@ -128,9 +124,7 @@ public final class Admission {
         .flatMap(history.book()::find)
         .filter(old -> !old.counterparty().equals(trade.counterparty()))
         .isPresent()) {
-      throw TallystickException.field(
-          ErrorKind.UNPROCESSABLE,
-          "counterparty_changed",
+      throw TradeError.COUNTERPARTY_CHANGED.field(
           "counterparty",
           trade.counterparty(),
           "an amendment keeps the counterparty: cancel the trade, and capture a new one");
@@ -154,21 +148,15 @@ public final class Admission {
 
   /** The refusal of a closed value date. */
   public static TallystickException closed(LocalDate valueDate) {
-    return TallystickException.field(
-        ErrorKind.UNPROCESSABLE,
-        "value_date_closed",
-        "value_date",
-        valueDate.toString(),
-        "this value date is closed: use a later one");
+    return TradeError.VALUE_DATE_CLOSED.field(
+        "value_date", valueDate.toString(), "this value date is closed: use a later one");
   }
 
   /** A note that is too long would cause the whole request to be refused. */
   private static void checkNote(Trade trade) {
     int bytes = new TradeCaptured(trade).noteBytes();
     if (bytes > Posting.NOTE_BYTES_MAX) {
-      throw TallystickException.field(
-          ErrorKind.UNPROCESSABLE,
-          "reference_too_long",
+      throw TradeError.REFERENCE_TOO_LONG.field(
           "uti",
           trade.references().uti(),
           "UTI and broker's reference are too long together: shorten one");
@@ -178,9 +166,7 @@ public final class Admission {
   /** Fails with {@code currency_unknown} unless this desk settles the currency. */
   public static void checkCurrency(DeskTables tables, String currency) {
     if (!tables.instalments().containsKey(currency)) {
-      throw TallystickException.field(
-          ErrorKind.UNPROCESSABLE,
-          CURRENCY_UNKNOWN,
+      throw ProgramError.CURRENCY_UNKNOWN.field(
           "currency",
           currency,
           "currencies.csv does not list this currency: add it and load the tables again");

@@ -1,10 +1,9 @@
 package io.tallystick.fx.trade.booking;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
 import io.tallystick.fx.currency.Scales;
+import io.tallystick.fx.error.TradeError;
 import io.tallystick.fx.event.trade.TradesAdmitted;
 import io.tallystick.fx.event.trade.TradesAdmitted.Admitted;
 import io.tallystick.fx.history.History;
@@ -47,9 +46,7 @@ public final class LateTrades {
    */
   public Request admit(Set<TradeId> named) {
     if (!ledger.holdsPayOuts()) {
-      throw TallystickException.of(
-          ErrorKind.UNPROCESSABLE,
-          "admission_closed",
+      throw TradeError.ADMISSION_CLOSED.error(
           "late trades can be admitted only between a recovery and pay-out resume: have the banks capture them with new ids for a later value date");
     }
     List<Admitted> waiting = awaitingApproval();
@@ -91,9 +88,7 @@ public final class LateTrades {
   public void requireNoneOn(LocalDate valueDate) {
     if (history.book().unadmitted().sides().stream()
         .anyMatch(side -> history.book().get(side).trade().terms().valueDate().equals(valueDate))) {
-      throw TallystickException.field(
-          ErrorKind.UNPROCESSABLE,
-          "admission_pending",
+      throw TradeError.ADMISSION_PENDING.field(
           "value_date",
           valueDate.toString(),
           "resent trades of this date await admission: run ./tallystick fx trade admit, or cancel them");

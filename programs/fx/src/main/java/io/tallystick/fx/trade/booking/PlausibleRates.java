@@ -1,9 +1,9 @@
 package io.tallystick.fx.trade.booking;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.currency.CurrencyPair;
 import io.tallystick.fx.currency.Scales;
+import io.tallystick.fx.error.TradeError;
 import io.tallystick.fx.risk.Rates;
 import io.tallystick.fx.trade.Terms;
 import java.math.BigDecimal;
@@ -41,9 +41,7 @@ public final class PlausibleRates {
     }
     BigDecimal known = base.get().usdRate().divide(quote.get().usdRate(), RATE_SHOWN);
     return Optional.of(
-        TallystickException.field(
-            ErrorKind.UNPROCESSABLE,
-            "rate_implausible",
+        TradeError.RATE_IMPLAUSIBLE.field(
             "rate",
             terms.rate().toPlainString(),
             "more than ten times away from %s, the desk's rate of %s: state the price of one %s in %s"

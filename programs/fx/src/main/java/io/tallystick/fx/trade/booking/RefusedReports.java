@@ -1,8 +1,7 @@
 package io.tallystick.fx.trade.booking;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
+import io.tallystick.fx.error.TradeError;
 import io.tallystick.fx.event.trade.ReportRefusal;
 import io.tallystick.fx.history.History;
 import io.tallystick.fx.ledger.Refusals;
@@ -77,9 +76,7 @@ public final class RefusedReports {
   public void dismiss(List<String> ids) {
     for (String id : ids) {
       if (!history.refusedReports().containsKey(id)) {
-        throw TallystickException.of(
-            ErrorKind.NOT_FOUND,
-            "refusal_not_found",
+        throw TradeError.REFUSAL_NOT_FOUND.error(
             "there is no open refusal " + id + ": fx refusal list shows them");
       }
     }

@@ -2,6 +2,7 @@ package io.tallystick.fx.trade.booking;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.TradeError;
 import io.tallystick.fx.event.trade.TradeRows;
 import io.tallystick.fx.event.trade.UtiClaimed;
 import io.tallystick.fx.trade.Trade;
@@ -72,7 +73,7 @@ final class UtiClaims {
           ? Optional.empty()
           : Optional.of(current.id());
     } catch (TallystickException e) {
-      if (e.kind() != ErrorKind.NOT_FOUND && !e.code().equals(TradeVersions.OUTDATED)) {
+      if (e.kind() != ErrorKind.NOT_FOUND && !e.is(TradeError.REFERENCE_OUTDATED)) {
         throw e;
       }
       // Not known to have ended.

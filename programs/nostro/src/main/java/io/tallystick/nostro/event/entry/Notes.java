@@ -4,8 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.match.Place;
 import io.tallystick.nostro.match.Placement;
 import io.tallystick.program.ledger.Posting;
@@ -40,8 +39,7 @@ final class Notes {
     try {
       return JSON.readTree(note);
     } catch (JsonProcessingException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, "entry_unreadable", "not the note of a bank entry: " + note, e);
+      throw BankError.ENTRY_UNREADABLE.error("not the note of a bank entry: " + note, e);
     }
   }
 

@@ -4,13 +4,12 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.UserData;
 import io.tallystick.nostro.event.BankIds;
 import io.tallystick.nostro.order.OrderProgress;
 import io.tallystick.nostro.order.OrderProgress.Fact;
 import io.tallystick.nostro.order.OrderState;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.Event;
 import io.tallystick.program.file.IsoText;
 import io.tallystick.program.ledger.Codes;
@@ -80,11 +79,7 @@ public record OrderChanged(String payOut, OrderProgress progress, String why) im
           new OrderProgress(note.state, Long.parseLong(note.refunded), Set.copyOf(note.facts));
       return new OrderChanged(note.payOut, progress, note.why);
     } catch (JsonProcessingException | IllegalArgumentException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL,
-          "order_unreadable",
-          "this note is not a step of an order: " + text,
-          e);
+      throw ProgramError.ORDER_UNREADABLE.error("this note is not a step of an order: " + text, e);
     }
   }
 }

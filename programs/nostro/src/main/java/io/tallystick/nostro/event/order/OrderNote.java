@@ -4,14 +4,13 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.message.PostalAddress;
 import io.tallystick.nostro.order.Creditor;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.protocol.Id;
 import java.math.BigDecimal;
@@ -131,8 +130,7 @@ public final class OrderNote {
               address(note)),
           note.path("format").asInt(PaymentOrder.FIRST_FORMAT));
     } catch (JsonProcessingException | IllegalArgumentException e) {
-      throw TallystickException.of(
-          ErrorKind.INTERNAL, "order_unreadable", "this note is not a payment order: " + text, e);
+      throw ProgramError.ORDER_UNREADABLE.error("this note is not a payment order: " + text, e);
     }
   }
 

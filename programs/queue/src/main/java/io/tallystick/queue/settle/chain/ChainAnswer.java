@@ -1,12 +1,11 @@
 package io.tallystick.queue.settle.chain;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Turnover;
 import io.tallystick.protocol.TransferResult;
+import io.tallystick.queue.error.QueueError;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,9 +29,6 @@ public record ChainAnswer(Outcome outcome, Optional<Posting> broken) {
     /** Nothing moved: the bank's account that the refused row credits can take no more. */
     ACCOUNT_FULL
   }
-
-  /** Code of a refusal that a retry cannot change. */
-  public static final String REFUSED = "settlement_refused";
 
   /** Interprets the results of a chain's rows. */
   public static ChainAnswer of(List<Posting> rows, List<RowResult> results) {
@@ -67,9 +63,7 @@ public record ChainAnswer(Outcome outcome, Optional<Posting> broken) {
     if (result.isBurnt() && !result.is(TransferResult.EXCEEDS_CREDITS) && !isOwn) {
       return Outcome.ACCOUNT_CLOSED;
     }
-    throw TallystickException.of(
-        ErrorKind.UNPROCESSABLE,
-        REFUSED,
+    throw QueueError.SETTLEMENT_REFUSED.error(
         row.code() == QueueCode.LEVEL
             ? row.movement().credit()
                 + " is below zero, so other programs use it: restore it to zero, then run again"

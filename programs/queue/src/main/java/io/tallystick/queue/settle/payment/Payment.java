@@ -1,7 +1,7 @@
 package io.tallystick.queue.settle.payment;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.queue.error.QueueError;
 import java.time.Instant;
 
 /**
@@ -17,9 +17,6 @@ public record Payment(
     PaymentName name, String payee, long amount, String currency, Priority priority, Times times) {
   /** Largest amount. The total of thousands of such payments stays within the solver's range. */
   public static final long AMOUNT_MAX = 1_000_000_000_000_000L;
-
-  /** Code of an invalid payment. */
-  public static final String REFUSED = "payment_refused";
 
   /**
    * When a payment may settle.
@@ -49,6 +46,6 @@ public record Payment(
   }
 
   private static TallystickException refused(String message) {
-    return TallystickException.of(ErrorKind.UNPROCESSABLE, REFUSED, message);
+    return QueueError.PAYMENT_REFUSED.error(message);
   }
 }

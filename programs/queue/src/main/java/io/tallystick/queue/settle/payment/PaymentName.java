@@ -1,7 +1,7 @@
 package io.tallystick.queue.settle.payment;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.queue.error.QueueError;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -12,8 +12,6 @@ import java.util.regex.Pattern;
  * @param reference up to 35 characters
  */
 public record PaymentName(String payer, String reference) {
-  /** Code of a malformed name. */
-  public static final String MALFORMED = "payment_name_malformed";
 
   private static final Pattern BANK = Pattern.compile("[A-Z0-9][A-Z0-9._-]{0,10}");
   private static final Pattern REFERENCE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._:-]{0,34}");
@@ -43,8 +41,8 @@ public record PaymentName(String payer, String reference) {
   }
 
   private static TallystickException malformed(String field, String value, String rule) {
-    return TallystickException.field(
-        ErrorKind.INVALID, MALFORMED, field, value, field + " \"" + value + "\" is not " + rule);
+    return QueueError.PAYMENT_NAME_MALFORMED.field(
+        field, value, field + " \"" + value + "\" is not " + rule);
   }
 
   @Override

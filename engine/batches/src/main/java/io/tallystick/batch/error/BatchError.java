@@ -1,0 +1,41 @@
+package io.tallystick.batch.error;
+
+import static io.tallystick.base.ErrorKind.DAMAGED;
+
+import io.tallystick.base.ErrorCode;
+import io.tallystick.base.ErrorKind;
+
+/** The damage that the verification of batches can find. */
+public enum BatchError implements ErrorCode {
+  CHAIN_STATE_DAMAGED(DAMAGED, "The saved state of the batches' hash chain is invalid."),
+  CUT_END(
+      DAMAGED,
+      "The stored batches end earlier than a signed checkpoint or the journal shows they"
+          + " should."),
+  ENTRY_DAMAGED(
+      DAMAGED,
+      "An entry of the ordering log is damaged, or has an unknown format. See"
+          + " [recovery](../guides/recovery.md)."),
+  SIDE_GRANT(DAMAGED, "A grant stored with a batch has an invalid length."),
+  SIDE_SUBMITTER(DAMAGED, "The submitter stored with a batch has an invalid length."),
+  SUBTREE_DIFFERS(
+      DAMAGED, "A stored subtree root of the Merkle log differs from the recomputed one.");
+
+  private final ErrorKind kind;
+  private final String meaning;
+
+  BatchError(ErrorKind kind, String meaning) {
+    this.kind = kind;
+    this.meaning = meaning;
+  }
+
+  @Override
+  public ErrorKind kind() {
+    return kind;
+  }
+
+  @Override
+  public String meaning() {
+    return meaning;
+  }
+}

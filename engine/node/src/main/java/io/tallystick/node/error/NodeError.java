@@ -1,0 +1,108 @@
+package io.tallystick.node.error;
+
+import static io.tallystick.base.ErrorKind.DAMAGED;
+import static io.tallystick.base.ErrorKind.INVALID;
+import static io.tallystick.base.ErrorKind.UNAVAILABLE;
+import static io.tallystick.base.ErrorKind.UNPROCESSABLE;
+
+import io.tallystick.base.ErrorCode;
+import io.tallystick.base.ErrorKind;
+
+/** The errors in starting a node and in joining a cluster. */
+public enum NodeError implements ErrorCode {
+  CASSANDRA_NOT_SHARED(
+      INVALID, "All nodes of a cluster must use the same Cassandra, or run `--without-cassandra`."),
+  CLEAN_WITH_EXTERNAL_CASSANDRA(
+      INVALID, "`--clean` cannot delete a journal in an external Cassandra."),
+  CLOCK_NOT_ADVANCED(
+      UNAVAILABLE,
+      "A temporary node's ledger did not reach the time that its clock was advanced to."),
+  GATEWAY_CA_MISSING(
+      INVALID,
+      "A gateway that connects over HTTPS requires the ledger nodes' CAs in `gateway.ca`."),
+  GATEWAY_PEERS_UNUSED(
+      INVALID, "A gateway takes either `--peers` or the ledger nodes' URLs, not both."),
+  GATEWAY_URLS_MISSING(
+      INVALID,
+      "A gateway for signed requests requires the ledger nodes' URLs instead of `--peers`. See"
+          + " [settings](settings.md)."),
+  GROUP_NOT_FORMED(
+      UNAVAILABLE,
+      "The nodes did not form a cluster in time. The message says what they are waiting for."),
+  HISTORY_NOT_OFFERED(
+      UNAVAILABLE,
+      "The node lacks history, and no leader supplied it. Restart it once the other nodes settle"
+          + " transfers."),
+  HTTP_WITHOUT_CREDENTIALS(
+      INVALID,
+      "The API would be reachable from other machines without authentication. Require signed"
+          + " requests or client certificates."),
+  INTERNAL(
+      ErrorKind.INTERNAL, "A node failed unexpectedly while it served another node's request."),
+  MEMBER_MESSAGE_DAMAGED(
+      DAMAGED,
+      "A message from another member of the cluster is invalid, or has an unknown format."),
+  MEMBER_NOT_MADE(
+      UNAVAILABLE, "The test kit's request that creates a member did not settle in time."),
+  MEMBER_REFUSED(
+      INVALID,
+      "The test kit cannot create a member, because a participant with its code exists with"
+          + " other values."),
+  NODE_RUNNING(
+      UNPROCESSABLE,
+      "The node appears to be running on another folder, so a recovery could end a running"
+          + " ledger. See [the rules](recovery-rules.md#when-an-epoch-is-refused)."),
+  NODE_SILENT(UNAVAILABLE, "Another node of the cluster did not respond in time."),
+  NOT_A_CLUSTER(
+      UNPROCESSABLE,
+      "The request requires a cluster, but the node was started without `--peers`. See [the"
+          + " cluster](../guides/cluster.md)."),
+  OPERATOR_KEY_MISSING(
+      INVALID,
+      "Requests must be signed, but no operator has a key yet. Set `security.operator-key`. See"
+          + " [security](security.md)."),
+  OPERATOR_NOT_MADE(
+      UNAVAILABLE, "The request that creates the first operator did not settle in time."),
+  OPERATOR_REFUSED(
+      INVALID,
+      "The first operator cannot be created, because a participant with its code exists with"
+          + " other values."),
+  PEER_BUSY(UNAVAILABLE, "The node asked for batches has too many such reads waiting."),
+  PEER_SILENT(
+      UNAVAILABLE, "No other node supplied the batches that this node requires to catch up."),
+  PEER_STARTING(UNAVAILABLE, "The node asked for batches has not opened its history yet."),
+  PEERS_OF_TWO_GROUPS(
+      UNPROCESSABLE,
+      "The nodes in `--peers` belong to different clusters. Correct `--peers` or `--data`."),
+  REMOTING_NOT_BOUND(
+      UNAVAILABLE,
+      "The node's address in `--peers` is in use, or is not this machine's. Check `--node` and"
+          + " `--peers`."),
+  REMOTING_WITHOUT_TLS(
+      INVALID,
+      "Traffic between nodes would be open to other machines without TLS. See"
+          + " [security](security.md)."),
+  SIGNATURES_REQUIRED(
+      INVALID,
+      "An operator has a key, so the node must start with `security.mode = signed`. See"
+          + " [security](security.md)."),
+  STOPPED_AT_START(UNPROCESSABLE, "The node was asked to stop before it had finished starting.");
+
+  private final ErrorKind kind;
+  private final String meaning;
+
+  NodeError(ErrorKind kind, String meaning) {
+    this.kind = kind;
+    this.meaning = meaning;
+  }
+
+  @Override
+  public ErrorKind kind() {
+    return kind;
+  }
+
+  @Override
+  public String meaning() {
+    return meaning;
+  }
+}
