@@ -267,7 +267,7 @@ paths:
       summary: Adds, rotates, revokes or recovers keys.
       description: |
         For administrators of the participant and for operators. A recovery requires the signatures of as many officers
-        as the participant's `recovery_quorum`; docs/reference/security.md describes what they sign.
+        as the participant's `recovery_quorum`; docs/reference/participants.md describes what they sign.
       parameters:
         - $ref: '#/components/parameters/ParticipantCode'
         - $ref: '#/components/parameters/RequestTimeout'
