@@ -36,7 +36,9 @@ public enum CommandError implements ErrorCode {
       "A rolling restart or the demonstration requires a leader and all nodes ready. The"
           + " demonstration also requires at least three nodes."),
   CLUSTER_RUNS(
-      UNPROCESSABLE, "The command requires a stopped cluster, but at least one node is running."),
+      UNPROCESSABLE,
+      "The command requires a stopped cluster, but a node is running, or a Cassandra that the"
+          + " cluster started with other options."),
   CLUSTER_START_TIMEOUT(
       UNAVAILABLE, "The local cluster's nodes did not become ready in time. See their logs."),
   CLUSTER_WITHOUT_MAJORITY(

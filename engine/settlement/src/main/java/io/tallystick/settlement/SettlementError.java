@@ -13,18 +13,21 @@ public enum SettlementError implements ErrorCode {
       INVALID,
       "In a binary body, only names, notes and fulfilments may follow the records, in row order."),
   DEADLINE_PASSED(
-      UNAVAILABLE, "The node is overloaded: the request's deadline passed before it was ordered."),
+      UNAVAILABLE,
+      "The request's deadline passed before it was ordered, because the node is overloaded or"
+          + " the timeout is too short."),
   NO_LEADER(
       UNAVAILABLE,
       "No leader is known, as during an election. This usually lasts seconds; otherwise see the"
           + " process log."),
   NODE_STOPPING(
       UNAVAILABLE,
-      "The node is shutting down. See the last ERROR line and the [exit"
-          + " code](exit-codes.md#nodes)."),
+      "The node is shutting down: retry, or use another node. If the stop was not planned,"
+          + " see the last ERROR line and the [exit code](exit-codes.md#nodes)."),
   VALUES_TOO_LARGE(
       TOO_LARGE,
-      "The names, notes and signatures in the request are too large in total. Split the request.");
+      "The names, notes and signatures of the request are too large in total; a chain that"
+          + " awaits approval has a lower limit. Shorten them, or split the request between chains.");
 
   private final ErrorKind kind;
   private final String meaning;

@@ -20,10 +20,14 @@ public enum LoadError implements ErrorCode {
   HTTP_RESPONSE_MALFORMED(INVALID, "The load driver cannot parse the server's HTTP response."),
   LEDGER_MISSING(UNAVAILABLE, "The server does not list a ledger that the load test requires."),
   LOAD_FAILED(UNAVAILABLE, "The load driver exited with an error."),
-  LOAD_REFUSED(UNAVAILABLE, "Some transfers of the load run were not created."),
+  LOAD_REFUSED(
+      UNAVAILABLE, "The load run settled nothing, or the ledger refused some of its transfers."),
   NO_JOURNAL(
       UNAVAILABLE, "The comparison requires a node with a journal, but this one has no Cassandra."),
-  PATH_TOO_LONG(UNAVAILABLE, "The folder's path is too long for PostgreSQL's Unix socket."),
+  PATH_TOO_LONG(
+      UNAVAILABLE,
+      "The path of the temporary folder (`java.io.tmpdir`) is too long for PostgreSQL's Unix"
+          + " socket."),
   PGBENCH_NOT_UNDERSTOOD(UNAVAILABLE, "The comparison cannot parse the output of `pgbench`."),
   POSTGRESQL_MISSING(UNAVAILABLE, "The comparison requires PostgreSQL, which is not installed."),
   POSTGRESQL_NOT_READY(

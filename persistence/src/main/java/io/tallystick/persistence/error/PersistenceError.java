@@ -14,8 +14,8 @@ import io.tallystick.base.ErrorKind;
 public enum PersistenceError implements ErrorCode {
   ARCHIVE_DAMAGED(
       DAMAGED,
-      "A pack of the archive is missing or damaged, so nothing was restored. Use another source,"
-          + " or `--until`."),
+      "A pack of the archive is missing or damaged, so nothing was restored. Take the pack"
+          + " from another copy; `--until` discards the settled transfers after that point."),
   ARCHIVE_DIFFERS(
       DAMAGED,
       "The archive or its copy belongs to another history, or is not the one that this node had."
@@ -26,8 +26,9 @@ public enum PersistenceError implements ErrorCode {
           + " given. See [backup](../guides/backup.md)."),
   ARCHIVE_UNAVAILABLE(
       UNAVAILABLE,
-      "[Old history](../guides/backup.md) cannot be read while the node's archive fails or is not"
-          + " configured. Ask another node."),
+      "The [archive](../guides/backup.md) or its copy cannot be read or written, lacks packs,"
+          + " or is not configured. Check its disk or S3 access; to read old history, ask another"
+          + " node."),
   BACKGROUND_NOT_ENDED(INTERNAL, "A background thread of the store did not stop in time."),
   BLOB_NOT_FOUND(NOT_FOUND, "A checkpoint file lacks a section that the node requires."),
   CASSANDRA_FOLDER_FOREIGN(
@@ -39,8 +40,9 @@ public enum PersistenceError implements ErrorCode {
       UNAVAILABLE, "The Cassandra child's folder cannot be written, unlocked or removed."),
   CASSANDRA_FOLDER_VERSION(
       UNAVAILABLE,
-      "Another version of Cassandra wrote the folder. Use the release that wrote it. See [run a"
-          + " node](../guides/run-a-node.md)."),
+      "Another version of Cassandra wrote the folder: use the release that wrote it, and see"
+          + " [run a node](../guides/run-a-node.md). `--clean` would delete the node's whole"
+          + " ledger."),
   CASSANDRA_JARS_MISSING(
       UNAVAILABLE,
       "The jars of the Cassandra child were not found. Build them, or run `--without-cassandra`."),
@@ -70,7 +72,8 @@ public enum PersistenceError implements ErrorCode {
   FILE_MISSING(DAMAGED, "A file that the store requires does not exist."),
   FOLDER_READ_ONLY(
       INTERNAL,
-      "The process's user cannot read or write a file or folder. Check its owner and permissions."),
+      "The process's user cannot read or write a file or folder, or the file system is"
+          + " read-only. Check the owner, the permissions and the mount."),
   FORCED_HEIGHT_DAMAGED(
       DAMAGED, "The file that records the last durable height is damaged in both its slots."),
   FORCED_HEIGHT_MISSING(
@@ -81,8 +84,8 @@ public enum PersistenceError implements ErrorCode {
           + " transfers that the later epoch lacks. See [recovery](../guides/recovery.md)."),
   HISTORY_OTHER_GROUP(
       DAMAGED,
-      "The history belongs to another group of the same name. Use another name, keyspace or data"
-          + " folder. See [recovery](../guides/recovery.md)."),
+      "Cassandra has the history of another group with the same name. Keep this node's"
+          + " folder, and check `--data` and the keyspace: see [recovery](../guides/recovery.md)."),
   HISTORY_OTHER_RESTORE(
       DAMAGED,
       "Two recoveries began the same epoch, and only one can continue. Keep this node's folder."

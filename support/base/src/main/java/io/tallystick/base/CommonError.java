@@ -29,11 +29,13 @@ public enum CommonError implements ErrorCode {
   NODE_NUMBER_INVALID(INVALID, "A node number is not a whole number in the allowed range."),
   OUTCOME_UNKNOWN(
       ErrorKind.OUTCOME_UNKNOWN,
-      "Transfers may have settled, or a policy or approval been stored: send the same request"
-          + " again. Clients also use it for a temporary refusal after [a lost"
+      "The request may have taken effect: resend it with the same ids, or read the members"
+          + " after a cluster change. Clients also use it after [a lost"
           + " attempt](../concepts/idempotency.md#a-lost-attempt-can-arrive-late)."),
   PORT_IN_USE(
-      UNAVAILABLE, "A required port is taken by another process, or no free ports were found."),
+      UNAVAILABLE,
+      "A port cannot be bound: another process has it, the host is not this machine's, or"
+          + " permission is missing. It also means that no free ports were found."),
   PROCESS_NOT_STARTED(UNAVAILABLE, "The operating system could not start a child process."),
   RESOURCE_UNREADABLE(
       INTERNAL, "A file that is packaged with Tallystick cannot be read. Check the installation."),

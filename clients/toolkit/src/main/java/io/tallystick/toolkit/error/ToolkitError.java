@@ -32,14 +32,18 @@ public enum ToolkitError implements ErrorCode {
   FILES_OVERLAP(INVALID, "An output file would overwrite another file that the command uses."),
   HOLD_NOT_IN_LOG(
       UNPROCESSABLE, "The receipt does not prove that the payment's hold is in the signed log."),
-  IMPORT_FAILED(INTERNAL, "The import stopped with an unexpected error while it was sending rows."),
+  IMPORT_FAILED(
+      INTERNAL,
+      "The import stopped with an unexpected error, and some rows may have settled. Import"
+          + " the same file again with the same ids."),
   LEDGER_NOT_IN_LOG(
       UNPROCESSABLE, "The receipt does not prove that its ledger is declared in the signed log."),
   LEDGER_NOT_ISSUED(
       UNPROCESSABLE, "The ledger has no issue account, which a supply or register requires."),
   LIST_MALFORMED(
       INVALID,
-      "A watch list is empty, too long, or has an entry that is not an account name or number."),
+      "A watch list is empty or too long, has an entry that is not an account name or number,"
+          + " or names no existing account."),
   LOG_FORKED(
       UNPROCESSABLE,
       "The ledger's history conflicts with a signed checkpoint, so signing has stopped. Transfers"
@@ -65,12 +69,17 @@ public enum ToolkitError implements ErrorCode {
   SERVER_TOO_OLD(
       UNPROCESSABLE, "The server has no `/v1/changes`, which this export requires. Upgrade it."),
   SHARE_MALFORMED(
-      INVALID, "The shares of a split are invalid, for example an account or a weight."),
+      INVALID,
+      "A split's amount is not above 0, or its shares are invalid, for example an account, an"
+          + " owner or a weight."),
   SPLIT_DIFFERS(
       UNPROCESSABLE,
-      "The id belongs to a split with different terms. Repeat the original command, or use a new"
-          + " id."),
-  SPLIT_NOT_BOOKED(UNPROCESSABLE, "The split has moved no money, so there is nothing to return."),
+      "The id belongs to a split with different terms, or to another transfer. Repeat the"
+          + " original command to continue that split; a new id pays a separate one."),
+  SPLIT_NOT_BOOKED(
+      UNPROCESSABLE,
+      "The split has moved no money, so there is nothing to return. If it awaits approval, it"
+          + " can still settle."),
   TIME_INVALID(INVALID, "A time is not an ISO 8601 timestamp, a date, or nanoseconds since 1970."),
   TIME_NOT_FINAL(
       UNPROCESSABLE,

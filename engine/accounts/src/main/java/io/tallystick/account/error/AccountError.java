@@ -26,8 +26,9 @@ public enum AccountError implements ErrorCode {
   ALREADY_APPROVED(FORBIDDEN, "This person's approval already counts. No action is required."),
   APPROVAL_EXPIRED(
       FORBIDDEN,
-      "The request has expired: submit it again. A program's `serve` logs this code and [waits"
-          + " for a person](../guides/approvals.md#request-a-programs-step-again)."),
+      "The request has expired: submit it again with the same ids, so it cannot settle twice."
+          + " A program's `serve` logs this code and [waits for a"
+          + " person](../guides/approvals.md#request-a-programs-step-again)."),
   APPROVAL_NOT_FOUND(
       NOT_FOUND,
       "No request with this id awaits approval, or this key may not read it. It may have settled"
@@ -46,12 +47,15 @@ public enum AccountError implements ErrorCode {
           + " that the policy lists."),
   APPROVERS_GONE(
       UNPROCESSABLE,
-      "Too few approvers still have a valid key, so the policy must be replaced. See [guarded"
-          + " accounts](../guides/approvals.md)."),
+      "Too few approvers have a valid key, not counting a transfer's submitter. Set a policy"
+          + " with other approvers: see [guarded accounts](../guides/approvals.md)."),
   CHAIN_NEEDS_APPROVALS(
       UNPROCESSABLE,
       "The policy of a guarded account requires approvals before the chain can settle."),
-  CHAIN_UNDER_WAY(TOO_MANY, "The same chain is already in progress. Retry to get its outcome."),
+  CHAIN_UNDER_WAY(
+      TOO_MANY,
+      "The same chain is already in progress, and may settle. Retry with the same ids to get"
+          + " its outcome."),
   CHAINS_BUSY(
       TOO_MANY,
       "The node has reached its limit on chains that wait for guarded accounts. Slow down."),
@@ -68,16 +72,17 @@ public enum AccountError implements ErrorCode {
       "The account was claimed with another policy while its actor was starting. Try again."),
   REQUEST_DECLINED(
       UNPROCESSABLE,
-      "An approver declined the request. A new one requires new ids, or a different proposed"
-          + " policy. See [guarded accounts](../guides/approvals.md)."),
+      "An approver declined the request: see [guarded accounts](../guides/approvals.md). A"
+          + " new one requires new ids or a different proposed policy; for a reversal, abandon this"
+          + " attempt."),
   SENT_TO_ACTOR(
       OUTCOME_UNKNOWN,
       "A transfer was passed to its account's actor, and the outcome is unknown. Send the"
           + " same request again."),
   SUBMITTER_NOT_AUTHORISED(
       FORBIDDEN,
-      "The key is missing, no longer valid, or lacks permission. Nothing took effect; use a key"
-          + " that may do this."),
+      "The key is missing, no longer valid, or lacks permission, so nothing took effect. If"
+          + " it is the key that proposed a policy, propose the policy again with another key."),
   VERSION_CONFLICT(
       UNPROCESSABLE,
       "The policy or the cluster's membership has changed since the version in the request. Read"

@@ -26,12 +26,17 @@ public enum ApiError implements ErrorCode {
       "The memory [limit](http.md#limits) for request bodies is reached. Use fewer clients, and"
           + " reuse connections."),
   BODY_EMPTY(INVALID, "The body must contain at least one row."),
-  BODY_INCOMPLETE(INVALID, "The body ended before its declared length or number of rows."),
+  BODY_INCOMPLETE(
+      INVALID,
+      "The body ended before its declared length or number of rows, or an annotated binary"
+          + " body lacks the four zero bytes after that number."),
   BODY_NOT_WHOLE_RECORDS(
       INVALID, "The length of a binary body is not a multiple of the record size."),
   BODY_TIMEOUT(INVALID, "The request's body arrived too slowly. Send the request again."),
   BODY_TOO_LARGE(
-      TOO_LARGE, "The body exceeds the size limit for its content type. Split the request."),
+      TOO_LARGE,
+      "The body exceeds the size limit for its content type. Split the request, but keep each"
+          + " chain in one request."),
   CAPS_MALFORMED(INVALID, "A participant's net debit caps are not in the required form."),
   CHECKPOINT_MISSING(
       NOT_FOUND, "The public log has no signed checkpoint to serve. The message gives its state."),
@@ -44,8 +49,8 @@ public enum ApiError implements ErrorCode {
       "Beyond loopback, the [console](../guides/console.md) requires `security.mode = signed`."),
   CONTENT_ENCODING_UNSUPPORTED(
       UNSUPPORTED,
-      "Compressed bodies are not accepted. Omit `Content-Encoding`, and send `Content-Type:"
-          + " application/json`."),
+      "Compressed bodies are not accepted. Send the body uncompressed, without"
+          + " `Content-Encoding`."),
   CONTENT_TYPE_UNSUPPORTED(
       UNSUPPORTED,
       "The path does not accept this media type. Send the header `Content-Type:"
@@ -78,8 +83,8 @@ public enum ApiError implements ErrorCode {
       "The request uses an HTTP version that the server does not support. Use HTTP/1.1."),
   INTERNAL_ERROR(
       INTERNAL,
-      "The server failed unexpectedly. Damage has its own code instead, such as"
-          + " `segment_damaged`. See the process log and [recovery](../guides/recovery.md)."),
+      "The server failed unexpectedly, and a submission may have settled: resend it only with"
+          + " the same ids. See the process log and [recovery](../guides/recovery.md)."),
   JSON_MALFORMED(INVALID, "The body or file is not valid UTF-8 JSON of the expected shape."),
   JSON_UNREADABLE(
       INTERNAL, "The server failed to read a JSON body that was already in memory. Report it."),
@@ -102,14 +107,19 @@ public enum ApiError implements ErrorCode {
   NUMBER_MALFORMED(INVALID, "A numeric field does not contain a whole number without a sign."),
   OFFICER_SIGNATURE_INVALID(
       FORBIDDEN,
-      "A signature on a key recovery does not match its statement and a key of the participant."
-          + " Nothing took effect; use a key that may do this."),
+      "A signature on a key recovery does not match the recovery's statement, or its key is"
+          + " not the participant's. Nothing took effect; have the officer sign this statement."),
   ORIGIN_REFUSED(
       FORBIDDEN,
       "The request came from a page of another web site, which the server does not accept."),
   PARAMETER_MALFORMED(
-      INVALID, "A query parameter has an invalid value, or conflicts with another."),
-  PARAMETER_MISSING(INVALID, "The request lacks a required query parameter."),
+      INVALID,
+      "A query parameter is empty, invalid or in conflict with another, or the ledger number"
+          + " in the path is invalid."),
+  PARAMETER_MISSING(
+      INVALID,
+      "The request lacks a required query parameter. A path with `-` in place of a name"
+          + " requires that name exactly once in the query."),
   PARAMETER_REPEATED(INVALID, "A query parameter appears more than once."),
   PARAMETER_UNKNOWN(INVALID, "The query has a parameter that this path does not accept."),
   PARTICIPANT_NAME_MALFORMED(
@@ -121,7 +131,10 @@ public enum ApiError implements ErrorCode {
           + " key that may do this."),
   REPLICA_UNREACHABLE(
       UNAVAILABLE, "No ledger node responded to the gateway. See the gateway's process log."),
-  REQUEST_MALFORMED(INVALID, "The request cannot be parsed as HTTP."),
+  REQUEST_MALFORMED(
+      INVALID,
+      "The request is not valid HTTP, has too many headers, or has an invalid target or"
+          + " `Host` header."),
   REQUEST_TIMEOUT_INVALID(
       INVALID, "The timeout header is not a number of milliseconds in the allowed range."),
   REVERSAL_ATTEMPT_INVALID(
@@ -159,7 +172,10 @@ public enum ApiError implements ErrorCode {
   TILE_MALFORMED(NOT_FOUND, "The path is not a valid address of a tile of the public log."),
   TILE_NOT_FOUND(NOT_FOUND, "The newest checkpoint does not cover this tile of the public log."),
   TIME_MALFORMED(INVALID, "A time in the request is not in an accepted format or range."),
-  TRANSFER_NOT_FOUND(NOT_FOUND, "The transfer does not exist, or this key may not read it."),
+  TRANSFER_NOT_FOUND(
+      NOT_FOUND,
+      "The ledger has no such transfer, or this key may not read it. A transfer that is in"
+          + " flight or awaits approval can still settle, so keep its id."),
   URI_TOO_LONG(TOO_LARGE, "The request line is longer than 4 KiB."),
   VALUE_TOO_LONG(
       INVALID, "A number has more than 64 digits, or a string more than 65,536 characters.");

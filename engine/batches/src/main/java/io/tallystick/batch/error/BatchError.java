@@ -10,8 +10,8 @@ public enum BatchError implements ErrorCode {
   CHAIN_STATE_DAMAGED(DAMAGED, "The saved state of the batches' hash chain is invalid."),
   CUT_END(
       DAMAGED,
-      "The stored batches end earlier than a signed checkpoint or the journal shows they"
-          + " should."),
+      "The batches end earlier than they should according to a signed checkpoint, the"
+          + " journal, an expected height or the source's own recorded height."),
   ENTRY_DAMAGED(
       DAMAGED,
       "An entry of the ordering log is damaged, or has an unknown format. See"

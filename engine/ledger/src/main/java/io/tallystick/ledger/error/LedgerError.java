@@ -67,7 +67,8 @@ public enum LedgerError implements ErrorCode {
           + " raise [the limit](settings.md)."),
   PARTICIPANT_SUSPENDED(
       UNAUTHENTICATED,
-      "The key's participant is suspended. Use a valid key of an active participant."),
+      "The key's participant is suspended, so all its keys are refused. Ask an operator to"
+          + " lift the suspension."),
   RECORD_DAMAGED(DAMAGED, "A stored record is invalid, so the ledger cannot replay it."),
   SIGNATURE_COMPONENT_MISSING(
       UNAUTHENTICATED,

@@ -43,11 +43,12 @@ public enum NodeError implements ErrorCode {
       DAMAGED,
       "A message from another member of the cluster is invalid, or has an unknown format."),
   MEMBER_NOT_MADE(
-      UNAVAILABLE, "The test kit's request that creates a member did not settle in time."),
+      UNAVAILABLE,
+      "The test kit's request that creates a member failed or timed out. It may still settle."),
   MEMBER_REFUSED(
       INVALID,
-      "The test kit cannot create a member, because a participant with its code exists with"
-          + " other values."),
+      "The ledger refused the test kit's member or its key, usually because a participant"
+          + " with its code exists with other values."),
   NODE_RUNNING(
       UNPROCESSABLE,
       "The node appears to be running on another folder, so a recovery could end a running"
@@ -62,11 +63,13 @@ public enum NodeError implements ErrorCode {
       "Requests must be signed, but no operator has a key yet. Set `security.operator-key`. See"
           + " [security](security.md)."),
   OPERATOR_NOT_MADE(
-      UNAVAILABLE, "The request that creates the first operator did not settle in time."),
+      UNAVAILABLE,
+      "The request that creates the first operator failed or timed out. It may still settle;"
+          + " starting the node again is safe."),
   OPERATOR_REFUSED(
       INVALID,
-      "The first operator cannot be created, because a participant with its code exists with"
-          + " other values."),
+      "The ledger refused the first operator or its key, usually because a participant with"
+          + " its code exists with other values."),
   PEER_BUSY(UNAVAILABLE, "The node asked for batches has too many such reads waiting."),
   PEER_SILENT(
       UNAVAILABLE, "No other node supplied the batches that this node requires to catch up."),

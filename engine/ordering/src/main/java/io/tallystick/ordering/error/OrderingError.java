@@ -23,8 +23,8 @@ public enum OrderingError implements ErrorCode {
   ENTRY_TOO_LARGE(TOO_LARGE, "A proposed entry exceeds the ordering log's size limit."),
   LOG_ENDS_EARLY(
       DAMAGED,
-      "The ordering log or its end is missing, so settled transfers may be lost. Leave the folder"
-          + " unchanged, and run `recover`."),
+      "The ordering log or its end is missing, so settled transfers may be lost. Delete"
+          + " nothing; restore the missing files, or run `recover` if that is impossible."),
   MEMBERSHIP_CHANGE_NOT_NOW(
       UNAVAILABLE,
       "Another change of nodes is unfinished, or the leader is not ready for one yet."),
@@ -68,7 +68,10 @@ public enum OrderingError implements ErrorCode {
       DAMAGED,
       "The ordering log does not continue from the last applied entry: its files were removed or"
           + " replaced."),
-  ORDERING_LOG_FAILED(INTERNAL, "An I/O error occurred in the ordering log. Check the disk."),
+  ORDERING_LOG_FAILED(
+      INTERNAL,
+      "The ordering log could not be read or written. Check the disk; the message has the"
+          + " cause, which can also be a lack of memory."),
   ORDERING_LOG_OF_ANOTHER(
       UNPROCESSABLE,
       "The folder has the ordering log of another node or group. Check `--node`, `--peers` and"
@@ -81,8 +84,8 @@ public enum OrderingError implements ErrorCode {
           + " seconds; otherwise see the process log."),
   ORDERING_STOPPED(
       UNAVAILABLE,
-      "The node's replica has stopped, so it has no leader. This usually lasts seconds; otherwise"
-          + " see the process log."),
+      "The node's replica has stopped, because the node is shutting down, restarting or has"
+          + " failed. Retry, or use another node; see the process log."),
   PEER_ADDRESS_INVALID(
       INVALID, "A peer's node number is below 1, or its address is not `host:port`."),
   READ_NOT_CONFIRMED(

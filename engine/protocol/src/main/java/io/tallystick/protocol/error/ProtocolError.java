@@ -18,7 +18,10 @@ import io.tallystick.base.ErrorKind;
 public enum ProtocolError implements ErrorCode {
   ACCOUNT_NOT_FOUND(NOT_FOUND, "The account does not exist, or this key may not read it."),
   AMOUNT_INEXACT(INVALID, "An amount has more decimal places than its ledger's scale."),
-  AMOUNT_MALFORMED(INVALID, "An amount is negative, or is not written as a plain number."),
+  AMOUNT_MALFORMED(
+      INVALID,
+      "An amount is negative, is not a plain number, or has a decimal point where whole minor"
+          + " units are required."),
   AMOUNT_TOO_LARGE(INVALID, "An amount is above the maximum of 2^63-1 minor units."),
   ANSWER_NOT_UNDERSTOOD(INTERNAL, "The client cannot parse the server's response."),
   APPROVER_UNKNOWN(
@@ -86,7 +89,8 @@ public enum ProtocolError implements ErrorCode {
   RESULT_UNKNOWN(DAMAGED, "A stored or received result has an unknown number."),
   ROWS_TOO_MANY(
       TOO_LARGE,
-      "The request, chain or split has more rows than allowed. Divide it into smaller ones."),
+      "The request, chain or split has more rows than allowed. Divide it; the parts of a"
+          + " divided chain settle independently of each other."),
   SEALED_BATCH_DAMAGED(DAMAGED, "The bytes fail the checks of a sealed batch."),
   UPGRADE_UNFINISHED(
       UNAVAILABLE,

@@ -22,15 +22,17 @@ public enum RecoveryError implements ErrorCode {
           + " rules](recovery-rules.md#when-an-epoch-is-refused)."),
   HISTORY_DAMAGED(
       DAMAGED,
-      "The history to be recovered cannot be replayed to its end. Try again, or go back with"
-          + " `--until`."),
+      "The history to be recovered cannot be replayed to its end. Try again; going back with"
+          + " `--until` discards the settled transfers after that point."),
   HISTORY_MISSING(NOT_FOUND, "Cassandra has no journal of the group in `group.name`."),
   JOURNAL_CUT(
       DAMAGED,
       "The journal in Cassandra ends earlier than it once did. Restart the node or run `recover`"
           + " to rewrite it."),
   JOURNAL_DAMAGED(
-      DAMAGED, "The journal in Cassandra is damaged, so nothing was rebuilt. Run `recover`."),
+      DAMAGED,
+      "The journal in Cassandra is damaged, or differs from the surviving folder, so nothing"
+          + " was rebuilt. Run `recover`, which compares the sources."),
   JOURNAL_MISSING(NOT_FOUND, "There is no journal in Cassandra to rebuild from."),
   JOURNAL_UNREADABLE(UNAVAILABLE, "A recovery could not read the journal in Cassandra."),
   NO_HISTORY(

@@ -47,8 +47,8 @@ public enum StorageError implements ErrorCode {
       INVALID, "The data folder belongs to a group other than the one in `group.name`."),
   HISTORY_EXISTS(
       UNPROCESSABLE,
-      "The data folder is empty, but Cassandra has a history of this group. Run `recover`, or"
-          + " choose another `group.name`."),
+      "The data folder is empty, but Cassandra has a history of this group. Check `--data`,"
+          + " or run `recover`; another `group.name` starts a separate, empty ledger."),
   JOURNAL_BACKLOG_FULL(
       UNAVAILABLE,
       "[Cassandra is too far behind](../guides/run-a-node.md). This ends once a tenth of the"
@@ -63,8 +63,9 @@ public enum StorageError implements ErrorCode {
           + " `recover`."),
   LOG_KEY_UNUSABLE(
       INVALID,
-      "The public log's signing key cannot be used. Check `log.origin` and `log.keys`. See"
-          + " [public log](public-log.md)."),
+      "The public log's signing keys or folder cannot be read or created, or a key belongs to"
+          + " another origin. Check `log.origin` and `log.keys`, and see [public"
+          + " log](public-log.md)."),
   NODE_NUMBER_DIFFERS(INVALID, "The data folder belongs to a node other than the one in `--node`."),
   PEER_CHAIN_DIFFERS(DAMAGED, "The batches from other nodes do not continue this node's history."),
   REBUILD_INTERRUPTED(
@@ -81,8 +82,14 @@ public enum StorageError implements ErrorCode {
       "The stored batches end before the checkpoint. Restore the segments folder, or run"
           + " `recover`."),
   SEGMENTS_DAMAGED(DAMAGED, "The node's stored batches are damaged. Run `recover`."),
-  START_FAILED(INTERNAL, "A step of the node's start failed. See the process log."),
-  START_TIMEOUT(UNAVAILABLE, "A step of the node's start did not finish in time."),
+  START_FAILED(
+      INTERNAL,
+      "A step of a node's start, stop or recovery failed unexpectedly. The message names the"
+          + " step; see the process log."),
+  START_TIMEOUT(
+      UNAVAILABLE,
+      "A step of a node's start, stop or recovery did not finish in time. The message names"
+          + " the step."),
   WITNESS_DISPUTES(
       UNPROCESSABLE,
       "A witness claims a fork without proof. Signing continues; ask its operator for the"

@@ -3,6 +3,7 @@ package io.tallystick.storage.publiclog;
 import io.tallystick.api.endpoint.batch.PublicLog;
 import io.tallystick.base.TallystickException;
 import io.tallystick.pipeline.leader.Duty;
+import io.tallystick.storage.error.StorageError;
 import io.tallystick.storage.publiclog.ForkGuard.Evidence;
 import io.tallystick.storage.publiclog.StoredTree.Head;
 import io.tallystick.storage.publiclog.WitnessCall.Answer;
@@ -302,7 +303,10 @@ public final class LogPublisher implements PublicLog, Duty, AutoCloseable {
         + former.state()
         + states.stream()
             .filter(WitnessState::disputes)
-            .map(one -> "; witness_disputes: " + one.name() + " claims a fork without proof")
+            .map(
+                one ->
+                    "; %s: %s claims a fork without proof"
+                        .formatted(StorageError.WITNESS_DISPUTES.code(), one.name()))
             .collect(Collectors.joining());
   }
 

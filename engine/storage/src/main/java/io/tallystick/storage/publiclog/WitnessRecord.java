@@ -1,6 +1,7 @@
 package io.tallystick.storage.publiclog;
 
 import io.tallystick.api.endpoint.batch.PublicLog.WitnessState;
+import io.tallystick.storage.error.StorageError;
 import io.tallystick.transparency.note.CheckpointText;
 import io.tallystick.transparency.note.NoteSignature;
 import io.tallystick.transparency.receipt.TrustPolicy.Witness;
@@ -57,7 +58,10 @@ final class WitnessRecord {
     }
     if (isDispute && !disputes) {
       LOG.error(
-          "witness_disputes: witness {} {} (docs/reference/public-log.md)", witness.name(), why);
+          "{}: witness {} {} (docs/reference/public-log.md)",
+          StorageError.WITNESS_DISPUTES.code(),
+          witness.name(),
+          why);
     } else if (!isDispute && !why.equals(problem)) {
       LOG.warn("witness {} {}", witness.name(), why);
     }

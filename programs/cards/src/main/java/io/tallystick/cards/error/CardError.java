@@ -16,7 +16,8 @@ public enum CardError implements ErrorCode {
   ACCEPTOR_STOPPED(
       UNAVAILABLE,
       "The acceptor was stopping, so it did not send a transfer or finish a read. The"
-          + " acquirer gets no response."),
+          + " acquirer gets no response and must send a reversal, since an earlier step may have"
+          + " placed a hold."),
   ACCOUNTS_MISSING(
       UNPROCESSABLE, "A member is in the tables, but its accounts have not been opened."),
   AMOUNT_ABOVE_DEBT(UNPROCESSABLE, "The amount is more than the card member owes."),

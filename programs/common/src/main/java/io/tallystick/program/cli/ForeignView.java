@@ -70,7 +70,7 @@ public final class ForeignView {
                         amount(Turnover.creditRoom(one.balances()), one.ledger()),
                         amount(Turnover.debitRoom(one.balances()), one.ledger()),
                         "Quarantine cannot undo that; move its business to a new account",
-                        "docs/guides/unauthorised-postings.md#full-accounts"))
+                        "docs/reference/card-accounts.md#full-accounts"))
         .toList();
   }
 

@@ -28,6 +28,9 @@ public enum ProgramError implements ErrorCode {
   APPROVERS_UNKNOWN(
       UNPROCESSABLE,
       "The account `control` has no policy, so the program cannot tell who approves its steps."),
+  BANK_SHORT(UNPROCESSABLE, "A bank has a negative balance that it has not paid in on time."),
+  BANK_SUSPENDED(
+      UNPROCESSABLE, "The bank is suspended at the currency desk, so it is paid nothing."),
   BODY_TOO_LARGE(TOO_LARGE, "A request to the console is too large."),
   BOOKED_OUTPUT_LOST(
       OUTCOME_UNKNOWN,
@@ -44,8 +47,8 @@ public enum ProgramError implements ErrorCode {
           + " currency on that day."),
   CANNOT_TAKE_OVER(
       UNAVAILABLE,
-      "This [standby](../guides/standby.md#the-lease) is not ready, because it could not take the"
-          + " lease. Its log has the reason."),
+      "This [standby](leases.md#faults) is not ready, because it could not take the lease."
+          + " Its log has the reason."),
   CONSOLE_EXPOSED(
       INVALID, "The console would be reachable from other machines without TLS or signatures."),
   CONTENT_TYPE_UNSUPPORTED(UNSUPPORTED, "A POST to the console is not `application/json`."),
@@ -61,6 +64,7 @@ public enum ProgramError implements ErrorCode {
   DIGEST_MISSING(INTERNAL, "This Java runtime has no SHA-256."),
   FIELD_INVALID(
       INVALID, "A field in a dialog of the console has an invalid value, or needs a confirmation."),
+  FIELD_MISSING(INVALID, "A required field of a message or scenario is missing."),
   FILE_NOT_FOUND(
       INVALID,
       "No clearing file with this member and sequence number was accepted, or an input file does"
@@ -72,8 +76,7 @@ public enum ProgramError implements ErrorCode {
       "**Transfers are booked**, but the result files could not be written: see [exit code"
           + " 10](exit-codes.md#commands)."),
   FOLDER_DIFFERS(
-      CONFLICT,
-      "A [standby](../guides/standby.md#the-lease) does not see the folder of the active server."),
+      CONFLICT, "A [standby](leases.md#faults) does not see the folder of the active server."),
   FUNDS_MISSING(UNPROCESSABLE, "The pay-out is more than the member may take out."),
   HOST_REFUSED(FORBIDDEN, "The console was opened under a host name that it does not serve."),
   INTERNAL_ERROR(

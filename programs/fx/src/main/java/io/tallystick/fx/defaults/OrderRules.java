@@ -29,7 +29,6 @@ import io.tallystick.program.event.standing.StandingChanged;
 import io.tallystick.program.event.standing.SuspensionOrdered;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.Movement;
-import io.tallystick.queue.error.QueueError;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
@@ -73,7 +72,7 @@ final class OrderRules {
   /** The used part of each short limit becomes a debt, so that the limit can be withdrawn. */
   private Entries suspension(String bank) {
     if (desk.book().isSuspended(bank)) {
-      throw refused(QueueError.BANK_SUSPENDED.code(), bank + " is already suspended");
+      throw refused(ProgramError.BANK_SUSPENDED.code(), bank + " is already suspended");
     }
     Positions positions = desk.balances().posted();
     Entries entries = new Entries().record(StandingChanged.suspended(bank));

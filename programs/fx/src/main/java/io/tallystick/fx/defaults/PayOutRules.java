@@ -14,7 +14,6 @@ import io.tallystick.nostro.error.BankError;
 import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.standing.SuspensionOrdered;
 import io.tallystick.program.ledger.Posting;
-import io.tallystick.queue.error.QueueError;
 import io.tallystick.queue.settle.QueueGate;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -206,18 +205,18 @@ public final class PayOutRules {
   public void requirePayable(String bank, Positions positions) {
     if (isSuspended(bank)) {
       throw refused(
-          QueueError.BANK_SUSPENDED.code(),
+          ProgramError.BANK_SUSPENDED.code(),
           bank + " is suspended: it is paid nothing until reinstated");
     }
     if (!book.shortDays(bank).isEmpty() && desk.isShort(positions, bank)) {
       throw refused(
-          QueueError.BANK_SHORT.code(),
+          ProgramError.BANK_SHORT.code(),
           "%s has been short since the close of %s: it is paid nothing until it has paid in"
               .formatted(bank, book.shortDays(bank).first()));
     }
     if (!new Arrears(desk).among(List.of(bank), positions).isEmpty()) {
       throw refused(
-          QueueError.BANK_SHORT.code(),
+          ProgramError.BANK_SHORT.code(),
           bank
               + " is short, and its pay-in is overdue: it is paid nothing until it has paid in;"
               + " see ./tallystick fx default list");

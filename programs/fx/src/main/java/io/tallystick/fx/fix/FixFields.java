@@ -5,7 +5,6 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.fx.trade.FieldTable;
 import io.tallystick.fx.trade.PlainDates;
 import io.tallystick.program.error.ProgramError;
-import io.tallystick.queue.error.QueueError;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -133,7 +132,7 @@ final class FixFields {
   String required(int tag) {
     String text = text(tag);
     if (text.isEmpty()) {
-      throw refused(QueueError.FIELD_MISSING.code(), tag, "", "this field is required");
+      throw refused(ProgramError.FIELD_MISSING.code(), tag, "", "this field is required");
     }
     return text;
   }

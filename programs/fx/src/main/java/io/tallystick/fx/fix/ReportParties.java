@@ -8,7 +8,6 @@ import io.tallystick.fx.error.TradeError;
 import io.tallystick.fx.load.Bics;
 import io.tallystick.fx.load.FixSession;
 import io.tallystick.program.error.ProgramError;
-import io.tallystick.queue.error.QueueError;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -150,7 +149,7 @@ final class ReportParties {
   private String onlyMember(List<String> names) {
     if (names.isEmpty()) {
       throw refused(
-          QueueError.FIELD_MISSING.code(),
+          ProgramError.FIELD_MISSING.code(),
           PartyID.FIELD,
           "",
           "name the counterparty, with 452=" + contraRole);

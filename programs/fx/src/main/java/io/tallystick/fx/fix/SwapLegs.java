@@ -4,7 +4,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.fx.currency.CurrencyPair;
 import io.tallystick.fx.error.TradeError;
 import io.tallystick.fx.load.FixSession;
-import io.tallystick.queue.error.QueueError;
+import io.tallystick.program.error.ProgramError;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -247,7 +247,7 @@ final class SwapLegs {
     String points = report.text(FAR_POINTS);
     if (!SIGNED.matcher(points).matches()) {
       throw FixFields.refused(
-          QueueError.FIELD_MISSING.code(),
+          ProgramError.FIELD_MISSING.code(),
           FAR_RATE,
           "",
           "state the rate of the far leg, or its forward points in 641 and the spot rate in 194");

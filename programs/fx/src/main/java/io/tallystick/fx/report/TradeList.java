@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.fx.currency.Scales;
-import io.tallystick.fx.error.TradeError;
 import io.tallystick.fx.trade.ChangeRequest;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
@@ -46,7 +45,7 @@ public final class TradeList {
       one.put("receives", cells.receives(view));
     }
     if (!view.ambiguous().isEmpty()) {
-      ArrayNode several = one.putArray(TradeError.AMBIGUOUS_MATCH.code());
+      ArrayNode several = one.putArray("ambiguous_match");
       view.ambiguous().forEach(id -> several.add(id.toString()));
     }
     return one;

@@ -14,7 +14,6 @@ import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeRow;
 import io.tallystick.nostro.error.BankError;
 import io.tallystick.program.error.ProgramError;
-import io.tallystick.queue.error.QueueError;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -211,7 +210,7 @@ final class Mt300 {
     String identifier = first("22N");
     if (namespace.isEmpty() != identifier.isEmpty()) {
       throw refused(
-          QueueError.FIELD_MISSING.code(),
+          ProgramError.FIELD_MISSING.code(),
           namespace.isEmpty() ? "22M" : "22N",
           "",
           "a UTI has both 22M and 22N");
@@ -238,7 +237,7 @@ final class Mt300 {
   private String required(String name) {
     String value = optional(name);
     if (value.isEmpty()) {
-      throw refused(QueueError.FIELD_MISSING.code(), name, "", "this field is required");
+      throw refused(ProgramError.FIELD_MISSING.code(), name, "", "this field is required");
     }
     return value;
   }

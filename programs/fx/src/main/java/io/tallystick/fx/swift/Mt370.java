@@ -7,7 +7,6 @@ import io.tallystick.fx.swift.NetAdvice.Position;
 import io.tallystick.fx.trade.PlainDates;
 import io.tallystick.nostro.error.BankError;
 import io.tallystick.program.error.ProgramError;
-import io.tallystick.queue.error.QueueError;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
@@ -139,7 +138,7 @@ final class Mt370 {
   private String required(String name) {
     String value = optional(name);
     if (value.isEmpty()) {
-      throw Mt300.refused(QueueError.FIELD_MISSING.code(), name, "", "this field is required");
+      throw Mt300.refused(ProgramError.FIELD_MISSING.code(), name, "", "this field is required");
     }
     return value;
   }

@@ -8,7 +8,6 @@ import io.tallystick.fx.currency.Scales;
 import io.tallystick.fx.error.TradeError;
 import io.tallystick.program.currency.MinorUnits;
 import io.tallystick.program.error.ProgramError;
-import io.tallystick.queue.error.QueueError;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -180,7 +179,7 @@ public final class TradeRow {
     String stated = cells.apply("value_date");
     String tenor = cells.apply("tenor");
     if (stated.isEmpty() && tenor.isEmpty()) {
-      throw QueueError.FIELD_MISSING.field("value_date", "", "a value date or a tenor");
+      throw ProgramError.FIELD_MISSING.field("value_date", "", "a value date or a tenor");
     }
     if (stated.isEmpty()) {
       return derived(cells, pair, tradeDate, Tenor.parse(tenor));
@@ -257,7 +256,7 @@ public final class TradeRow {
   private static String required(UnaryOperator<String> cells, String field) {
     String text = cells.apply(field);
     if (text.isEmpty()) {
-      throw QueueError.FIELD_MISSING.field(field, text, "this column is required");
+      throw ProgramError.FIELD_MISSING.field(field, text, "this column is required");
     }
     return text;
   }

@@ -14,12 +14,8 @@ import io.tallystick.base.ErrorKind;
 /** The errors of the payment queue. */
 public enum QueueError implements ErrorCode {
   AMOUNT_NEGATIVE(INVALID, "A balance or payment in a scenario for the queue is below zero."),
-  BANK_SHORT(UNPROCESSABLE, "A bank has a negative balance that it has not paid in on time."),
-  BANK_SUSPENDED(
-      UNPROCESSABLE, "The bank is suspended at the currency desk, so it is paid nothing."),
   CONTROL_WITHOUT_POLICY(
       UNPROCESSABLE, "The account `control` has no policy, so the program books nothing."),
-  FIELD_MISSING(INVALID, "A required field of a message or scenario is missing."),
   FIELD_TYPE(INVALID, "A field of a scenario for the queue has the wrong JSON type."),
   INTERRUPTED(UNAVAILABLE, "The queue's search for payments to settle was interrupted."),
   NO_PAYMENTS(NOT_FOUND, "The queue has no payments for this currency and day."),

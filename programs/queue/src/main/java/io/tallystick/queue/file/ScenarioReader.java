@@ -87,7 +87,7 @@ public final class ScenarioReader {
       }
       for (String member : List.of(BALANCES, PAYMENTS)) {
         if (!found.contains(member)) {
-          throw QueueError.FIELD_MISSING.field(
+          throw ProgramError.FIELD_MISSING.field(
               member, null, TallystickException.NO_ROW, "it is required");
         }
       }
@@ -156,7 +156,7 @@ public final class ScenarioReader {
 
   private static TallystickException wrong(JsonNode value, String field, int row, String rule) {
     return value == null
-        ? QueueError.FIELD_MISSING.field(field, null, row, rule)
+        ? ProgramError.FIELD_MISSING.field(field, null, row, rule)
         : QueueError.FIELD_TYPE.field(field, value.toString(), row, rule);
   }
 }

@@ -16,7 +16,6 @@ import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Feed;
 import io.tallystick.program.projection.KeptTransfers;
-import io.tallystick.queue.error.QueueError;
 import io.tallystick.queue.settle.chain.QueueAccounts;
 import io.tallystick.queue.settle.chain.QueueCode;
 import io.tallystick.queue.settle.payment.Entry;
@@ -45,8 +44,8 @@ public final class QueueGate {
 
   /** Why a bank is stopped, with the code of its refusals. */
   public enum Reason {
-    SUSPENDED(QueueError.BANK_SUSPENDED, "is suspended at the currency desk"),
-    OVERDUE(QueueError.BANK_SHORT, "is short at the currency desk, and its pay-in is overdue"),
+    SUSPENDED(ProgramError.BANK_SUSPENDED, "is suspended at the currency desk"),
+    OVERDUE(ProgramError.BANK_SHORT, "is short at the currency desk, and its pay-in is overdue"),
     OWES(ProgramError.MEMBER_OWES, "has a debt at the currency desk or in the queue");
 
     private final ErrorCode code;

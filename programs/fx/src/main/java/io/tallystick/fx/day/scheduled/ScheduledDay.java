@@ -18,8 +18,8 @@ import io.tallystick.fx.report.DayReading;
 import io.tallystick.nostro.payout.PayOutRunner;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.Failures;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.inbox.MemberFolders;
-import io.tallystick.queue.error.QueueError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -204,7 +204,7 @@ public final class ScheduledDay {
 
   private void alarmShort(LocalDate valueDate, String bank, String currency, long amount) {
     alarm(
-        QueueError.BANK_SHORT,
+        ProgramError.BANK_SHORT,
         "value date %s stays open: %s is short and has to pay in %s; see ./tallystick fx default list"
             .formatted(valueDate, bank, day.balances().text(currency, amount)));
   }
