@@ -64,6 +64,8 @@ final class GatlingArchiveTest {
     ShippedLibraries.assertAllDeclared(home);
   }
 
+  // Runs alone: the acceptor answers 91 after its production deadline of five seconds.
+  @Tag("elections")
   @ParameterizedTest
   @ValueSource(strings = {"-Dcards=20", "-Dcards=10000000 -Dissuer=simulated"})
   void anAcceptorApprovesDeclinesAndReverses(String cards) {
