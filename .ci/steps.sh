@@ -6,6 +6,10 @@ keep_going=false
 logs=target/ci
 began_at=$(date -u +%Y-%m-%dT%H:%M:%SZ)
 
+# Prints nothing if the working tree differs from the commit, or is no git checkout.
+clean_commit() { [ -n "$(git status --porcelain 2>&1)" ] || git rev-parse HEAD; }
+began_on=$(clean_commit)
+
 # Runs all tests of all modules despite failed ones.
 keep_going() {
   keep_going=true
@@ -35,6 +39,11 @@ stop_after_failure() { $keep_going || ! grep -q FAILED $logs/steps || exit 1; }
 
 # A step that was killed has recorded no result, so each log must have one.
 all_steps_passed() { [ "$(grep -c passed $logs/steps)" = "$(find $logs -name '*.log' | wc -l)" ]; }
+
+# Lets dist/release skip a check that has passed on its commit. Arguments: the check, and its seed if it has one.
+record_pass() {
+  [ -z "$began_on" ] || [ "$began_on" != "$(clean_commit)" ] || echo "$began_on $*" >>target/passed-checks
+}
 
 # Starts a command as a process group, so that an early exit can end all of it.
 in_background() {

@@ -55,15 +55,28 @@ final class ReleaseScriptTest {
     }
     List<String> files = new ArrayList<>(versioned);
     files.addAll(
-        List.of("dist/release", "dist/list-releases", "docs/guides/upgrade.md", ".gitignore"));
+        List.of(
+            ".ci/steps.sh",
+            "dist/release",
+            "dist/list-releases",
+            "docs/guides/upgrade.md",
+            ".gitignore"));
     for (String file : files) {
       Files.createDirectories(project.resolve(file).getParent());
       Files.copy(
           Launcher.ROOT.resolve(file), project.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
     }
     Files.writeString(project.resolve("CHANGELOG.md"), "## 99.1.0\nnew\n## 0.5.0\nold\n");
-    stub(".ci/run", "");
-    stub(".ci/release", "");
+    stub(".ci/run", "source .ci/steps.sh; record_pass run");
+    stub(
+        ".ci/release",
+        """
+        source .ci/steps.sh
+        [ "$1" != --list ] || exec printf 'models\\ncluster\\n'
+        for part in "$@"; do
+          [ "$part" != "$FAILING" ] || exit 1
+          record_pass "$part" 4711
+        done""");
     stub(
         "mvnw",
         "mkdir -p dist/target && cd $_ && echo a | tee tallystick{,-gatling}-99.1.0.{tar.gz,deb}"
@@ -85,7 +98,8 @@ final class ReleaseScriptTest {
         .hasContent(
             """
             .ci/run
-            .ci/release
+            .ci/release --list
+            .ci/release models cluster
             ./mvnw -B -ntp -DskipTests package
             ./mvnw -B -ntp -pl system-tests test -Dtest=*BaselineTest -Drewrite
             system-tests/stored/write dist/target/package/bin/tallystick 99.1.0""");
@@ -125,6 +139,34 @@ final class ReleaseScriptTest {
     assertThat(project.resolve("target/steps")).content().doesNotContain("-Drewrite", "stored");
     assertThat(project.resolve("target/release")).doesNotExist();
     assertThat(ok(RELEASE)).contains("git tag");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # after the part cluster has failed       | runs .ci/run | parts that it runs
+          true                                      | false        | cluster
+          git commit -q --allow-empty -m Correction | true         | models cluster
+          """)
+  void aRepeatSkipsOnlyTheChecksThatPassedOnItsCommit(String between, boolean runsCi, String parts)
+      throws Exception {
+    assertThat(run("FAILING=cluster " + RELEASE).exitCode()).isEqualTo(1);
+    ok(between + " && rm target/steps");
+
+    ok(RELEASE);
+
+    List<String> steps = Files.readAllLines(project.resolve("target/steps"));
+    assertThat(steps.contains(".ci/run")).isEqualTo(runsCi);
+    assertThat(steps).contains(".ci/release " + parts);
+  }
+
+  @Test
+  void aCheckOfUncommittedChangesIsNotRecorded() throws Exception {
+    ok("touch notes && .ci/run");
+
+    assertThat(project.resolve("target/passed-checks")).doesNotExist();
   }
 
   private void stub(String name, String line) throws IOException {
