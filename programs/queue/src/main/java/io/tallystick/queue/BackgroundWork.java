@@ -1,5 +1,6 @@
 package io.tallystick.queue;
 
+import io.tallystick.base.CommonError;
 import io.tallystick.queue.error.QueueError;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -48,7 +49,7 @@ final class BackgroundWork<T> {
       return task.get();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw QueueError.INTERRUPTED.error("the search was interrupted", e);
+      throw CommonError.INTERRUPTED.error("the search was interrupted", e);
     } catch (ExecutionException e) {
       throw QueueError.SOLVER_FAILED.error("the solver failed: " + e.getCause(), e.getCause());
     }

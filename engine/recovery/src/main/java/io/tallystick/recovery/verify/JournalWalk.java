@@ -32,7 +32,6 @@ import java.util.Optional;
 
 /** Verifies the history in Cassandra against the local one, which has been verified before. */
 final class JournalWalk {
-  private static final String DIFFERS = PersistenceError.JOURNAL_DIFFERS.code();
 
   private final NodeFolder folder;
   private final OldHistory history;
@@ -125,7 +124,7 @@ final class JournalWalk {
             new BatchFault(
                 0,
                 0,
-                DIFFERS,
+                PersistenceError.JOURNAL_DIFFERS.code(),
                 "the local store's hash " + here,
                 "hash " + batch.hash() + " in Cassandra"));
   }
@@ -133,7 +132,9 @@ final class JournalWalk {
   private VerifyReport.Damage damage(BatchFailure failure) {
     VerifyReport.Damage found = OfflineVerify.damage(failure);
     String section =
-        found.code().equals(DIFFERS) ? "Two nodes on one journal" : "Repair the journal";
+        found.code().equals(PersistenceError.JOURNAL_DIFFERS.code())
+            ? "Two nodes on one journal"
+            : "Repair the journal";
     return failure.height() > localHeight
         ? found
         : new VerifyReport.Damage(

@@ -17,6 +17,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.tallystick.base.Checks;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.DaemonThreads;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
@@ -27,7 +28,6 @@ import io.tallystick.cards.route.CardNumberStore;
 import io.tallystick.cards.route.OwedLimits;
 import io.tallystick.cards.token.CardKeys;
 import io.tallystick.iso8583.FrameDecoder;
-import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ledger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -162,7 +162,7 @@ public final class Acceptor implements AutoCloseable {
     listener = bound.channel();
     if (!bound.isSuccess()) {
       close();
-      throw ProgramError.PORT_IN_USE
+      throw CommonError.PORT_IN_USE
           .as(ErrorKind.INVALID)
           .error(
               "cannot listen on port %d (%s): choose another with --port"

@@ -275,7 +275,7 @@ final class ServeCommand extends LedgerCommand {
     log.log(
         alarm.toString(),
         log.event("alarm")
-            .put("code", alarm.code().code())
+            .put("code", alarm.error().code())
             .put("member", alarm.cap().member())
             .put("currency", alarm.cap().currency())
             .put("percent", alarm.percent())

@@ -29,7 +29,7 @@ public final class CapAlarms {
    * @param position minor units, negative
    */
   public record Alarm(Cap cap, int percent, long position) {
-    public ErrorCode code() {
+    public ErrorCode error() {
       return switch (percent) {
         case 50 -> CardError.CAP_50;
         case 80 -> CardError.CAP_80;

@@ -27,7 +27,7 @@ public final class ProgramFailures implements FailureReport {
   /** Their messages say as much as the code. */
   private static final Set<ErrorCode> FILE_CODES =
       Set.of(
-          ProgramError.FILE_NOT_FOUND,
+          CommandLineError.FILE_NOT_FOUND,
           CommandLineError.FILE_NOT_ACCESSIBLE,
           CommandLineError.IO_FAILED);
 

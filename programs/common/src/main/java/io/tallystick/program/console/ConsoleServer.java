@@ -7,6 +7,7 @@ import static io.tallystick.program.console.Exchanges.send;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.ConsoleFiles;
 import io.tallystick.base.ConsoleFiles.PageFile;
 import io.tallystick.base.DaemonThreads;
@@ -116,7 +117,7 @@ public final class ConsoleServer implements Closeable {
     try {
       return new BoundedServer(address.socket(), address.tls());
     } catch (IOException e) {
-      throw ProgramError.PORT_IN_USE.error(
+      throw CommonError.PORT_IN_USE.error(
           "cannot listen on " + address.url(address.socket().getPort()).getAuthority(), e);
     }
   }

@@ -3,9 +3,9 @@ package io.tallystick.program.health;
 import static io.tallystick.program.http.BoundedServer.send;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.tallystick.base.CommonError;
 import io.tallystick.base.DaemonThreads;
 import io.tallystick.base.TallystickException;
-import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.http.BoundedServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -38,7 +38,7 @@ public final class HealthPort implements AutoCloseable {
     try {
       server = new BoundedServer(address, Optional.empty());
     } catch (IOException e) {
-      throw ProgramError.PORT_IN_USE.error(
+      throw CommonError.PORT_IN_USE.error(
           "cannot listen on %s:%d (%s): change --health-port or --health-host"
               .formatted(address.getHostString(), address.getPort(), e.getMessage()),
           e);

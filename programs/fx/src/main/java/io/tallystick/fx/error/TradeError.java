@@ -86,7 +86,7 @@ public enum TradeError implements ErrorCode {
   STATUS_UNSUPPORTED(
       INVALID,
       "A FIX report is an advisory, an error or a restatement, and not a trade to settle."),
-  STOPPING(UNAVAILABLE, "The FX service is shutting down, and accepts no more work."),
+  STOPPING(UNAVAILABLE, "The FX service is shutting down, and refuses new requests."),
   TENOR_DIFFERS(INVALID, "A trade has both a tenor and a value date, and they disagree."),
   TENOR_UNKNOWN(INVALID, "The tenor is not one that the desk knows."),
   TRADE_CHANGED(CONFLICT, "Another process changed the trade while the command ran."),

@@ -1,7 +1,7 @@
 package io.tallystick.fx.load;
 
+import io.tallystick.base.CommonError;
 import io.tallystick.base.tls.PemFiles;
-import io.tallystick.fx.error.DeskError;
 import io.tallystick.program.calendar.TimeText;
 import io.tallystick.protocol.hash.Sha256;
 import io.tallystick.tables.Row;
@@ -264,7 +264,7 @@ public final class FixSessionTable {
       byte[] bytes = certificate.getEncoded();
       return PREFIX + HexFormat.of().formatHex(Sha256.of(bytes, 0, bytes.length).toBytes());
     } catch (CertificateEncodingException e) {
-      throw DeskError.TLS_FILE_MALFORMED.error("the certificate cannot be encoded", e);
+      throw CommonError.TLS_FILE_MALFORMED.error("the certificate cannot be encoded", e);
     }
   }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** What an operator can do next about a bank in default. */
+/** An operator's next steps for a bank in default. */
 public final class NextSteps {
   /**
    * @param label when or why to run it

@@ -4,7 +4,6 @@ import static io.tallystick.base.ErrorKind.CONFLICT;
 import static io.tallystick.base.ErrorKind.INTERNAL;
 import static io.tallystick.base.ErrorKind.INVALID;
 import static io.tallystick.base.ErrorKind.NOT_FOUND;
-import static io.tallystick.base.ErrorKind.UNAVAILABLE;
 import static io.tallystick.base.ErrorKind.UNPROCESSABLE;
 import static io.tallystick.base.ErrorKind.UNSUPPORTED;
 
@@ -17,7 +16,7 @@ public enum QueueError implements ErrorCode {
   CONTROL_WITHOUT_POLICY(
       UNPROCESSABLE, "The account `control` has no policy, so the program books nothing."),
   FIELD_TYPE(INVALID, "A field of a scenario for the queue has the wrong JSON type."),
-  INTERRUPTED(UNAVAILABLE, "The queue's search for payments to settle was interrupted."),
+
   NO_PAYMENTS(NOT_FOUND, "The queue has no payments for this currency and day."),
   PAYEE_IS_PAYER(UNPROCESSABLE, "A payment names the same bank as payer and payee."),
   PAYMENT_CHANGING(CONFLICT, "Other processes kept changing the queued payment."),

@@ -12,9 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Resubmits a body whose rows were not found, as clients are told to do, since the leader or a
- * guarded account's actor may just have moved to another node. A refusal of this second attempt
- * says nothing about the first, which can still settle unless the refusal has used up the id.
+ * Resubmits a body whose rows were not found, as a client would, since the leader or a guarded
+ * account's actor may just have moved to another node. A refusal of this second attempt says
+ * nothing about the first, which can still settle unless the refusal has used up the id.
  */
 final class Resubmission {
   /** A chain fails with its deciding row, so {@code linked_event_failed} adds no doubt. */

@@ -1,6 +1,5 @@
 package io.tallystick.fx.bilateral.tasks;
 
-import io.tallystick.fx.error.DeskError;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +20,6 @@ public record BilateralTask(
     String text,
     Optional<Instant> deadline,
     List<Remedy> remedies) {
-  public static final String NET_DIFFERS = DeskError.NET_DIFFERS.code();
 
   /**
    * @param when the condition under which the command is right

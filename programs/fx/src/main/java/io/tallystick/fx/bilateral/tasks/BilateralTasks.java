@@ -99,7 +99,7 @@ public final class BilateralTasks {
             .map(leg -> timetable.deadline(net, leg.currency()))
             .min(Comparator.naturalOrder());
     String code =
-        differences.isEmpty() ? Wait.Reason.FIXING_UNAGREED.code() : BilateralTask.NET_DIFFERS;
+        differences.isEmpty() ? Wait.Reason.FIXING_UNAGREED.code() : DeskError.NET_DIFFERS.code();
     tasks.add(
         new BilateralTask(code, name.counterparty(), name.toString(), text, deadline, remedies));
   }
