@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * 127.0.0.2N, and its own host name, users and mounts. Its services start from the package's units.
  */
 @Tag("packages")
+@Tag("elections")
 final class SchemeGuideTest {
   static final String TRANSCRIPT = "scheme";
 

@@ -67,7 +67,7 @@ final class SecureClusterSession implements AutoCloseable {
             .toList();
     List<String> lines = Files.readAllLines(Transcript.FOLDER.resolve(guide + ".txt"));
     Transcript transcript = Transcript.parse(guide, local(lines, localised), blocks);
-    Path file = Files.createDirectories(TranscriptsTest.LOGS).resolve(guide + ".log");
+    Path file = Files.createDirectories(TranscriptRuns.LOGS).resolve(guide + ".log");
     try (Writer log = Files.newBufferedWriter(file)) {
       return new Outcome(Replay.differences(transcript, shell, log), file);
     }

@@ -1,81 +1,19 @@
 package io.tallystick.commands;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.io.IOException;
-import java.io.Writer;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Runs the engine's transcripts, or some: {@code -Dtranscripts=api,ledger}. Logs go to
- * target/transcripts.
- */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+/** Runs every transcript that no other class runs. */
 @Tag("ci")
-public class TranscriptsTest {
-  protected static final Set<String> OF_PROGRAMS =
+final class TranscriptsTest extends TranscriptRuns {
+  private static final Set<String> OF_CLUSTERS =
       Set.of(
-          "authorisation",
-          "banks",
-          "bilateral-day",
-          "card-day",
-          "cards",
-          "disputes",
-          "fx",
-          "fx-day",
-          "fx-default",
-          "queue",
-          "routing");
+          ClusterTranscriptTest.TRANSCRIPT,
+          SecureClusterSession.TRANSCRIPT,
+          SchemeGuideTest.TRANSCRIPT);
 
-  static final Path LOGS = Path.of("target", "transcripts");
-
-  private Workplace workplace;
-
-  @BeforeAll
-  protected void open(@TempDir Path folder) throws IOException {
-    workplace = new Workplace(folder);
-  }
-
-  @AfterAll
-  protected void close() throws IOException {
-    workplace.close();
-  }
-
+  @Override
   protected boolean runs(String transcript) {
-    return !OF_PROGRAMS.contains(transcript)
-        && !transcript.equals(SecureClusterSession.TRANSCRIPT)
-        && !transcript.equals(SchemeGuideTest.TRANSCRIPT);
-  }
-
-  protected Stream<Named<Transcript>> transcripts() throws IOException {
-    String names = System.getProperty("transcripts", ".*").replace(',', '|');
-    return Transcript.all().stream()
-        .filter(one -> runs(one.name()) && one.name().matches(names))
-        .map(one -> Named.of(one.name(), one));
-  }
-
-  @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
-  @MethodSource("transcripts")
-  protected void runsAsWritten(Transcript transcript) throws IOException {
-    Path file = Files.createDirectories(LOGS).resolve(transcript.name() + ".log");
-    try (Writer log = Files.newBufferedWriter(file);
-        Shell shell = workplace.newShell()) {
-      List<String> differences = Replay.differences(transcript, shell, log);
-      assertThat(differences)
-          .withFailMessage("%s%nThe whole session: %s", String.join("\n", differences), file)
-          .isEmpty();
-    }
+    return !OF_PROGRAMS.contains(transcript) && !OF_CLUSTERS.contains(transcript);
   }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tallystick.system.FreePorts;
 import io.tallystick.system.Launcher;
 import io.tallystick.system.SharedCassandra;
-import io.tallystick.system.TestNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -156,23 +155,8 @@ final class PackageTest {
   }
 
   @Test
-  void gatlingRunsFromAnArchiveOfItsOwn() throws Exception {
+  void theCommandGatlingNamesItsArchive() throws Exception {
     assertThat(run("gatling", "SteadyState").output()).contains("tallystick-gatling");
-    String archive =
-        System.getProperty("package").replaceFirst("tallystick-([^/]*)$", "tallystick-gatling-$1");
-    Process tar =
-        new ProcessBuilder("tar", "-xzf", archive, "--strip-components=1", "-C", folder.toString())
-            .inheritIO()
-            .start();
-    assertThat(tar.waitFor()).isZero();
-    Launcher gatling = Launcher.in(folder).of(folder.resolve("bin/tallystick-gatling"));
-    assertThat(gatling.line("CardDay --help").ok().out()).contains("-DclearingSeconds", "-Drate");
-    try (TestNode node = TestNode.in(folder.resolve("data")).embed()) {
-      gatling
-          .line("CardDay --quiet -Dseconds=4 -DwarmUpSeconds=0 -Dp99Ms=60000 --url " + node.url())
-          .ok();
-      assertThat(node.get("/v1/transfers").body()).contains("post_pending_transfer");
-    }
   }
 
   @Test

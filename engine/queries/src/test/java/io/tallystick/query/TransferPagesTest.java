@@ -16,6 +16,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 import net.jqwik.api.lifecycle.AfterTry;
@@ -143,6 +144,7 @@ class TransferPagesTest {
   }
 
   @Property(tries = 12, seed = "1")
+  @Tag("ci")
   void pagesStayTheSameAfterARestartWithMissingDamagedAndShortColumns(
       @ForAll @LongRange(min = 0, max = 1L << 40) long seed) throws IOException {
     SplittableRandom random = new SplittableRandom(seed);

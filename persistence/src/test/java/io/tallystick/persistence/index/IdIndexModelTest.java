@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 import net.jqwik.api.constraints.Size;
@@ -105,6 +106,7 @@ class IdIndexModelTest {
   }
 
   @Property(tries = 40, seed = "1")
+  @Tag("ci")
   void aCrashBetweenAnyTwoChangesOfTheDiskLosesNothingThatTheRecordsHave(
       @ForAll @IntRange(min = 0, max = 90) int changes,
       @ForAll @LongRange(min = 0, max = 1_000_000) long seed) {
@@ -128,6 +130,7 @@ class IdIndexModelTest {
   }
 
   @Property(tries = 40, seed = "1")
+  @Tag("ci")
   void aFlippedBitInAnyFileIsNoticedAndTheIndexRebuiltFromTheRecords(
       @ForAll @LongRange(min = 0, max = 1L << 40) long place,
       @ForAll @LongRange(min = 0, max = 1_000_000) long seed) {

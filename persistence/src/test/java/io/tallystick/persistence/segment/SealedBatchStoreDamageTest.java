@@ -19,10 +19,10 @@ import java.util.List;
 import java.util.Optional;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -67,6 +67,7 @@ class SealedBatchStoreDamageTest {
   }
 
   @Property(tries = 250, seed = "1")
+  @Tag("ci")
   void aFlippedBitAnywhereIsRefusedOrCutAwayButNeverRead(
       @ForAll @LongRange(min = 0, max = 1L << 40) long place) {
     try (TemporaryFolder folder = new TemporaryFolder()) {
@@ -79,6 +80,7 @@ class SealedBatchStoreDamageTest {
   }
 
   @Property(tries = 120, seed = "1")
+  @Tag("ci")
   void aFileCutAnywhereIsRefusedOrCutAwayButNeverRead(
       @ForAll @LongRange(min = 0, max = 1L << 40) long place) {
     try (TemporaryFolder folder = new TemporaryFolder()) {
@@ -104,7 +106,7 @@ class SealedBatchStoreDamageTest {
     }
   }
 
-  @Tag("ci")
+  @org.junit.jupiter.api.Tag("ci")
   @ParameterizedTest
   @ValueSource(strings = {"headers", "records", "sides", "roots", "entries"})
   void theLastBatchCutAtAnyByteOfAnyFamilyIsTornAboveTheForcedHeightAndDamageBelow(String family) {
@@ -137,6 +139,7 @@ class SealedBatchStoreDamageTest {
   }
 
   @Property(tries = 60, seed = "1")
+  @Tag("ci")
   void damageBelowTheCheckedHeightsIsFoundWhenTheBatchIsRead(
       @ForAll @IntRange(min = 0, max = 200_000) int place) {
     try (TemporaryFolder folder = new TemporaryFolder()) {

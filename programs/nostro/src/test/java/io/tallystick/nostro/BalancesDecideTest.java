@@ -26,6 +26,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -176,6 +177,7 @@ final class BalancesDecideTest {
   }
 
   @ParameterizedTest(name = "{0}")
+  @Tag("ci")
   @MethodSource
   void inAnyOrder(String name, long north, long south, List<String> files) throws IOException {
     for (List<String> order : RepeatedReportsTest.orders(files)) {
@@ -289,6 +291,7 @@ final class BalancesDecideTest {
   }
 
   @ParameterizedTest
+  @Tag("ci")
   @CsvSource({"0, true", "1, true", "0, false", "1, false"})
   void anInterruptedLoadIsAnAlarmUntilEitherFormatCompletesIt(int requests, boolean isIso)
       throws IOException {

@@ -15,6 +15,7 @@ class RehearsalTest {
   }
 
   @ParameterizedTest
+  @Tag("ci")
   @MethodSource("seeds")
   void everyAccountGoesBackToZero(int seed) throws IOException {
     Run.of(seed).requireAllChecks();
@@ -23,20 +24,22 @@ class RehearsalTest {
   /**
    * These found faults of release 0.6: in seeds 17 and 226 a card pay-out is killed before its
    * advice, in seed 165 an unapproved request withholds the next close's pay-out, in seed 340 a
-   * card net stays unpaid, and in seed 496 a waiting order takes a trade's funding. The others have
-   * found earlier faults, but any change of a party or a program changes what a seed plays.
+   * card net stays unpaid, and in seed 496 a waiting order takes a trade's funding.
    */
   @ParameterizedTest
   @Tag("ci")
+  @ValueSource(ints = {17, 165, 226, 340, 496})
+  void seedsThatFoundAReleasedFaultHold(int seed) throws IOException {
+    Run.of(seed).requireAllChecks();
+  }
+
+  /** Any change of a party or a program changes what a seed plays. */
+  @ParameterizedTest
+  @Tag("rehearsal")
   @ValueSource(
       ints = {
         7,
-        17,
         136,
-        165,
-        226,
-        340,
-        496,
         10_520,
         107_380_178,
         266_860_000,

@@ -1,6 +1,6 @@
 package io.tallystick.e2e.transcripts;
 
-import io.tallystick.commands.TranscriptsTest;
+import io.tallystick.commands.TranscriptRuns;
 import org.junit.jupiter.api.Tag;
 
 /**
@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
  * timeouts.
  */
 @Tag("ci")
-final class ProgramTranscriptsTest extends TranscriptsTest {
+final class ProgramTranscriptsTest extends TranscriptRuns {
   @Override
   protected boolean runs(String transcript) {
     return OF_PROGRAMS.contains(transcript);

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("packages")
+@Tag("elections")
 class ProductionScenarioTest {
   /** A run fails if nothing settles, so it must outlast a stall of a busy machine. */
   private static final String SHORT =
