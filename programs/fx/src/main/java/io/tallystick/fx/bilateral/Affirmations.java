@@ -13,6 +13,7 @@ import io.tallystick.fx.trade.AwaitedConfirmations;
 import io.tallystick.fx.trade.Change;
 import io.tallystick.fx.trade.ChangeRules;
 import io.tallystick.fx.trade.ChangeState;
+import io.tallystick.fx.trade.NearMiss;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeState;
@@ -53,7 +54,11 @@ public final class Affirmations {
     }
     TradeView ours = standing(named);
     if (ours.state() == TradeState.ALLEGED) {
-      return request(ours.trade(), /* isCancellation= */ false, confirmation(ours.trade()));
+      return request(
+          ours.trade(),
+          /* isCancellation= */ false,
+          confirmation(ours.trade()),
+          contradictions(ours.trade()));
     }
     Optional<TradeView> theirs = ours.match().map(desk::trade);
     if (ours.state() != TradeState.MATCHED
@@ -75,7 +80,7 @@ public final class Affirmations {
                 chain.addAll(
                     rows.endedAlone(
                         confirmation, TradeState.CANCELLED, List.of(change.reported()))));
-    return request(wanted, isCancellation, chain);
+    return request(wanted, isCancellation, chain, Evidence.NONE);
   }
 
   public AwaitedConfirmations awaited() {
@@ -101,6 +106,18 @@ public final class Affirmations {
     return chain;
   }
 
+  /** Warns the approver of the counterparty's confirmations that differ from our trade. */
+  private Evidence contradictions(Trade ours) {
+    TradeDifferences differences = new TradeDifferences(desk);
+    Evidence evidence = Evidence.NONE;
+    for (NearMiss miss : desk.history().book().nearMisses(ours.party())) {
+      if (miss.ours().equals(ours.id()) && miss.theirs().bank().equals(ours.counterparty())) {
+        evidence = evidence.and("Warning: " + differences.describe(ours, miss) + '.');
+      }
+    }
+    return evidence;
+  }
+
   /** Equal trades may be affirmed at the same time. */
   private boolean isRequestedForAnother(Trade ours, int number) {
     TradeId side = AffirmedSides.side(ours, number).id();
@@ -111,7 +128,8 @@ public final class Affirmations {
             match -> match.trade().equals(side) && !match.match().equals(Optional.of(ours.id())));
   }
 
-  private PaymentOutcome request(Trade ours, boolean isCancellation, List<Posting> message) {
+  private PaymentOutcome request(
+      Trade ours, boolean isCancellation, List<Posting> message, Evidence evidence) {
     List<Amount> amounts = new Draft.Line(ours, 1).amounts(desk.scales());
     TradeAffirmed event =
         new TradeAffirmed(
@@ -125,7 +143,7 @@ public final class Affirmations {
     return desk.decisions()
         .request(
             "affirmation",
-            Evidence.NONE,
+            evidence,
             key ->
                 Stream.concat(Stream.of(event.posting(key + version)), message.stream()).toList());
   }

@@ -2,6 +2,7 @@ package io.tallystick.fx.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.program.ledger.WaitingRow;
 import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -198,6 +199,34 @@ class BilateralConfirmationTest extends OwnDesk {
     ours("C", "T2", 1000, ",");
     fromC("2 1250 amend 1 + 3 1250");
     assertThat(tradeTasks()).isEmpty();
+  }
+
+  @Test
+  void theApproverOfAnAffirmationSeesTheDifferingConfirmation() throws IOException {
+    ours("C", "T1", 1000, ",");
+    fromC("1 1257");
+
+    request("trade affirm A/T1");
+
+    assertThat(ledger.awaitingApproval())
+        .map(WaitingRow::note)
+        .anyMatch(
+            note ->
+                note.contains(
+                    "Warning: the confirmation C/1 differs from A/T1 in quote_amount: ours USD 1,250.00, theirs USD 1,257.00."));
+  }
+
+  @Test
+  void anAffirmationThatIsRepeatedAfterADifferingConfirmationTakesEffectOnce() throws IOException {
+    ours("C", "T1", 1000, ",");
+    request("trade affirm A/T1");
+    fromC("1 1257");
+
+    assertThat(ok("trade affirm A/T1")).contains("waits for a second person");
+
+    assertThat(ledger.approveAll()).containsOnlyOnce("created");
+    assertThat(ok("trade affirm A/T1")).doesNotContain("waits for a second");
+    assertThat(tradeTasks()).containsExactly("confirmation_differs A/T1");
   }
 
   @Test

@@ -2,13 +2,13 @@ package io.tallystick.fx.bilateral.tasks;
 
 import io.tallystick.base.ErrorCode;
 import io.tallystick.fx.bilateral.BilateralDesk;
+import io.tallystick.fx.bilateral.TradeDifferences;
 import io.tallystick.fx.bilateral.rules.Draft;
 import io.tallystick.fx.bilateral.rules.Timetable;
 import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.bilateral.Amount;
 import io.tallystick.fx.trade.AwaitedConfirmations;
 import io.tallystick.fx.trade.ChangeState;
-import io.tallystick.fx.trade.Difference;
 import io.tallystick.fx.trade.NearMiss;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeBook;
@@ -29,11 +29,13 @@ final class TradeTasks {
   private final BilateralDesk desk;
   private final TradeBook book;
   private final Timetable timetable;
+  private final TradeDifferences differences;
   private final List<BilateralTask> tasks = new ArrayList<>();
 
   private TradeTasks(BilateralDesk desk) {
     this.desk = desk;
     this.book = desk.history().book();
+    this.differences = new TradeDifferences(desk);
     this.timetable = desk.timetable();
   }
 
@@ -84,8 +86,7 @@ final class TradeTasks {
     add(
         DeskError.CONFIRMATION_DIFFERS,
         ours,
-        "the confirmation %s differs from %s in %s"
-            .formatted(theirs.label(), ours.label(), fields(ours, miss)),
+        differences.describe(ours, miss),
         amend(ours, theirs),
         affirm(ours, "it has agreed to our terms by telephone"));
   }
@@ -101,36 +102,15 @@ final class TradeTasks {
         DeskError.CONFIRMATION_DIFFERS,
         ours,
         "the confirmation %s differs from the affirmed trade %s in %s. The trade settles as affirmed: ask %s to correct its confirmation"
-            .formatted(theirs.label(), ours.label(), fields(ours, miss), theirs.party()),
+            .formatted(
+                theirs.label(), ours.label(), differences.fields(ours, miss), theirs.party()),
         amend(ours, theirs),
         cancel(theirs, "it has agreed to our terms, and sends no correction"));
-  }
-
-  private String fields(Trade ours, NearMiss miss) {
-    return miss.differences().stream()
-        .map(one -> describe(one, ours))
-        .collect(Collectors.joining("; "));
   }
 
   private static BilateralTask.Remedy amend(Trade ours, Trade theirs) {
     return BilateralTask.Remedy.of(
         "its terms are right", "trade", "amend", ours.label(), "--like", theirs.label());
-  }
-
-  private String describe(Difference difference, Trade ours) {
-    if (!difference.field().endsWith("_amount")) {
-      return difference.toString();
-    }
-    String currency =
-        difference.field().equals("base_amount")
-            ? ours.terms().pair().base()
-            : ours.terms().pair().quote();
-    Amount unit = new Amount(currency, 0, desk.scales().of(currency));
-    return new Difference(
-            difference.field(),
-            unit.with(Long.parseLong(difference.ours())).text(),
-            unit.with(Long.parseLong(difference.theirs())).text())
-        .toString();
   }
 
   private void unknown(Trade theirs, List<Trade> affirmed) {
