@@ -188,6 +188,8 @@ public final class Acceptor implements AutoCloseable {
     Runnable poll =
         () -> {
           try {
+            links.forEach(
+                link -> link.pipeline().fireUserEventTriggered(Link.Reminder.READ_TABLES));
             started.poll();
           } catch (RuntimeException e) {
             if (!polls.isShutdown()) {

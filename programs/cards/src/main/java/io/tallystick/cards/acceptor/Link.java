@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The connection of an acquirer, an issuer or both. Runs on its channel's thread. */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write or close ends in channelInactive.
@@ -65,10 +66,21 @@ final class Link extends ChannelInboundHandlerAdapter {
   /** Fixed when the peer is admitted, since frames may be in transit when the table changes. */
   private Dialect dialect = Dialect.DEFAULT;
 
+  /** The digits of element 32 in the last sign-on. */
+  private String signOnBin = "";
+
+  /** Once those digits have named an issuer, the link takes on no other. */
+  private boolean hasNamedIssuer;
+
   private boolean isSignedOn;
   private int unansweredEchoes;
   private long echoes;
   private String endedBy = "closed by the peer";
+
+  /** The acceptor sends this user event to each link, as often as the tables are refreshed. */
+  enum Reminder {
+    READ_TABLES
+  }
 
   Link(
       CardDirectory directory,
@@ -173,15 +185,11 @@ final class Link extends ChannelInboundHandlerAdapter {
     return ResponseCode.APPROVED;
   }
 
-  /** All plain links share one certificate, so there only element 32 shows who is an issuer. */
   private void signOnIssuers(ChannelHandlerContext context, ReceivedMessage signOn) {
+    signOnBin = RequestRules.acquirerDigits(signOn);
     Tables tables = directory.tables();
-    List<LinkRow> rows = tables.links(certificate).stream().filter(LinkRow::isIssuer).toList();
-    Optional<LinkRow> named = RequestReader.owner(signOn, rows, tables.bins());
-    List<IssuerLink> next =
-        named.map(List::of).orElse(certificate.isEmpty() ? List.of() : rows).stream()
-            .map(row -> new IssuerLink(context.channel(), dialect, row, directory))
-            .toList();
+    hasNamedIssuer = namedIssuer(tables).isPresent();
+    List<IssuerLink> next = issuersToServe(context, tables);
     for (IssuerLink link : next) {
       router.issuers().signOn(link.issuer(), link);
       if (issuers.isEmpty()) {
@@ -190,6 +198,38 @@ final class Link extends ChannelInboundHandlerAdapter {
     }
     signOffIssuers();
     issuers = next;
+  }
+
+  /** A host signs on once, which may be before the tables have its issuer. */
+  private void signOnNewIssuers(ChannelHandlerContext context) {
+    if (!isSignedOn || hasNamedIssuer || !context.channel().isActive()) {
+      return;
+    }
+    Tables tables = directory.tables();
+    hasNamedIssuer = namedIssuer(tables).isPresent();
+    for (IssuerLink link : issuersToServe(context, tables)) {
+      if (issuers.stream().noneMatch(served -> served.issuer().equals(link.issuer()))) {
+        issuers = Stream.concat(issuers.stream(), Stream.of(link)).toList();
+        router.issuers().signOn(link.issuer(), link);
+        events.link(peer, "serves the issuer " + link.issuer());
+      }
+    }
+  }
+
+  /** All plain links share one certificate, so there only element 32 shows who is an issuer. */
+  private List<IssuerLink> issuersToServe(ChannelHandlerContext context, Tables tables) {
+    List<LinkRow> unnamed = certificate.isEmpty() ? List.of() : issuerRows(tables);
+    return namedIssuer(tables).map(List::of).orElse(unnamed).stream()
+        .map(row -> new IssuerLink(context.channel(), dialect, row, directory))
+        .toList();
+  }
+
+  private Optional<LinkRow> namedIssuer(Tables tables) {
+    return RequestReader.named(signOnBin, issuerRows(tables), tables.bins());
+  }
+
+  private List<LinkRow> issuerRows(Tables tables) {
+    return tables.links(certificate).stream().filter(LinkRow::isIssuer).toList();
   }
 
   /** They get no further messages, but may still answer those that they have. */
@@ -278,6 +318,8 @@ final class Link extends ChannelInboundHandlerAdapter {
         send(
             context, Management.request(Management.ECHO, ++echoes, clock.instant()).frame(dialect));
       }
+    } else if (event == Reminder.READ_TABLES) {
+      signOnNewIssuers(context);
     } else if (event instanceof SslHandshakeCompletionEvent handshake) {
       if (!handshake.isSuccess()) {
         // Netty closes the channel itself.

@@ -50,20 +50,22 @@ final class RequestReader {
 
   /** The acquirer's row of {@code links} whose member has the BIN in element 32. */
   static Optional<LinkRow> acquirer(ReceivedMessage message, List<LinkRow> links, Bins bins) {
-    return owner(message, links.stream().filter(LinkRow::isAcquirer).toList(), bins);
+    return named(
+        RequestRules.acquirerDigits(message),
+        links.stream().filter(LinkRow::isAcquirer).toList(),
+        bins);
   }
 
-  /** The row, of any role, whose member has the BIN in element 32. */
-  static Optional<LinkRow> owner(ReceivedMessage message, List<LinkRow> links, Bins bins) {
-    return bin(message, links, bins).flatMap(bin -> owner(bin, links, bins));
+  /** The row, of any role, whose member has the BIN in these digits of element 32. */
+  static Optional<LinkRow> named(String digits, List<LinkRow> links, Bins bins) {
+    return bin(digits, links, bins).flatMap(bin -> owner(bin, links, bins));
   }
 
   /**
    * Element 32 without its padding; empty unless exactly one BIN fits. A BIN may itself begin with
    * zeros, so digits that name a member of the link as they are keep their zeros.
    */
-  static Optional<String> bin(ReceivedMessage message, List<LinkRow> links, Bins bins) {
-    String digits = RequestRules.acquirerDigits(message);
+  private static Optional<String> bin(String digits, List<LinkRow> links, Bins bins) {
     if (owner(digits, links, bins).isPresent()) {
       return Optional.of(digits);
     }
@@ -98,7 +100,7 @@ final class RequestReader {
     MessageKey key =
         new MessageKey(
             card.token(),
-            bin(message, List.of(link), tables.bins()).orElseThrow(),
+            bin(RequestRules.acquirerDigits(message), List.of(link), tables.bins()).orElseThrow(),
             printable(message, Elements.RRN),
             printable(message, Elements.TERMINAL),
             message.text(Elements.STAN),
