@@ -340,6 +340,18 @@ final class OpenItemsTest {
   }
 
   @Test
+  void theOpeningBalanceAndTheMatchesAddUpAfterAGapWasBooked() throws IOException {
+    bank.load(statement("1", 150, 160, "1 C10 SOUTH"));
+    bank.approve(bank.decisions().assign(bank.item(ItemKind.GAP).name(), "NORTH"));
+
+    Reconciliation day = bank.reconcile();
+
+    assertThat(day.opening()).isEqualTo(150_00);
+    assertThat(day.matched()).map(Reconciliation.Line::amount).containsExactly(10_00L);
+    assertThat(day.closing()).isEqualTo(160_00);
+  }
+
+  @Test
   void aGapThatWasBookedIsNotCreditedAgainByItsStatement() throws IOException {
     bank.load(statement("1", 150, 150));
     bank.approve(bank.decisions().assign(bank.item(ItemKind.GAP).name(), "NORTH"));

@@ -87,6 +87,7 @@ public final class Reconciler {
       }
     }
     onlyLedger.addAll(unreported(standing, day));
+    List<BankPayment> inOpeningBalance = ofDay.get(0).gapBookings();
     long closing = ofDay.get(ofDay.size() - 1).closing();
     long explained = Reconciliation.sum(onlyBank) - Reconciliation.sum(onlyLedger);
     return new Reconciliation(
@@ -96,8 +97,7 @@ public final class Reconciler {
         ofDay.get(0).head().opening(),
         closing,
         closing - explained - standing.difference(),
-        lines(
-            standing, one -> one.place().isAttributed() && one.statedOn().equals(Optional.of(day))),
+        lines(standing, one -> isMatchedOn(one, day) && !inOpeningBalance.contains(one)),
         onlyBank,
         onlyLedger,
         inDoubt,
@@ -135,6 +135,10 @@ public final class Reconciler {
     if (condition) {
       lines.add(line);
     }
+  }
+
+  private static boolean isMatchedOn(BankPayment payment, LocalDate day) {
+    return payment.place().isAttributed() && payment.statedOn().equals(Optional.of(day));
   }
 
   private static boolean isStatedBy(BankPayment payment, LocalDate day) {
