@@ -56,7 +56,7 @@ public record OrderLine(
   private static OrderLine line(Unpaid unpaid) {
     String remark =
         unpaid.stage() == Stage.NOT_APPROVED
-            ? "declined or expired: bank order withdraw ends it"
+            ? "declined, expired or refused: repeat the pay-out with --again, or end it with bank order withdraw"
             : "";
     if (unpaid.stage() == Stage.APPROVED) {
       remark = unpaid.isDue() ? "not paid yet" : "not paid in seven days: repeat the command";

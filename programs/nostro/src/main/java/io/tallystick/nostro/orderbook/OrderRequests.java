@@ -72,7 +72,7 @@ public final class OrderRequests {
 
   public enum Stage {
     AWAITING_APPROVAL,
-    /** Its request was declined or has expired. Only {@link #standing} reports it. */
+    /** Its request was declined or refused, or has expired. Only {@link #standing} reports it. */
     NOT_APPROVED,
     APPROVED,
     WITHDRAWN;
