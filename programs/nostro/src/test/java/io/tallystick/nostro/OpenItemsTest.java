@@ -339,10 +339,16 @@ final class OpenItemsTest {
     bank.assertReconciled(30_00, 20_00);
   }
 
-  @Test
-  void theOpeningBalanceAndTheMatchesAddUpAfterAGapWasBooked() throws IOException {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void theOpeningBalanceAndTheMatchesAddUpAfterAGapWasBooked(int parts) throws IOException {
     bank.load(statement("1", 150, 160, "1 C10 SOUTH"));
-    bank.approve(bank.decisions().assign(bank.item(ItemKind.GAP).name(), "NORTH"));
+    long rest = 50_00;
+    for (int part = 1; part < parts; part++) {
+      bank.approve(bank.decisions().assign(bank.item(rest).name(), "SOUTH", 20_00));
+      rest -= 20_00;
+    }
+    bank.approve(bank.decisions().assign(bank.item(rest).name(), "NORTH"));
 
     Reconciliation day = bank.reconcile();
 

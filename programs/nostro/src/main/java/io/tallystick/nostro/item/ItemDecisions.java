@@ -20,6 +20,7 @@ import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.match.Place;
 import io.tallystick.nostro.match.Placement;
+import io.tallystick.nostro.match.SplitKeys;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.money.MemberMoney.Typed;
@@ -114,10 +115,10 @@ public final class ItemDecisions {
           rows.sameAs(payIn -> !isFurther);
           rows.move(rows.payment(finding), Placement.closed("split"));
           Placement rest = Placement.SUSPENSE.because("rest of " + item.name());
-          String key = bank.nostro().name() + "/split/" + item.name();
+          SplitKeys keys = SplitKeys.of(bank.nostro().name(), item.name());
           Optional<LocalDate> valueDate = finding.payment().flatMap(rows::forwardTo);
-          rows.internal(key + "/part", signed, to.from(valueDate), item.day());
-          rows.internal(key + "/rest", item.amount() - signed, rest.from(valueDate), item.day());
+          rows.internal(keys.part(), signed, to.from(valueDate), item.day());
+          rows.internal(keys.rest(), item.amount() - signed, rest.from(valueDate), item.day());
         });
   }
 

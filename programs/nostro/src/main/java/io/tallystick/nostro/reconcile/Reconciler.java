@@ -6,6 +6,7 @@ import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.Finding;
 import io.tallystick.nostro.match.Findings;
 import io.tallystick.nostro.match.OpenItem;
+import io.tallystick.nostro.match.SplitKeys;
 import io.tallystick.nostro.match.Statement;
 import io.tallystick.nostro.match.StatementChain;
 import io.tallystick.nostro.money.MemberMoney.Typed;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reconciles one nostro account on the day of a statement. Decisions and statements that came later
@@ -87,7 +89,8 @@ public final class Reconciler {
       }
     }
     onlyLedger.addAll(unreported(standing, day));
-    List<BankPayment> inOpeningBalance = ofDay.get(0).gapBookings();
+    List<BankPayment> inOpeningBalance =
+        ofDay.get(0).gapBookings().stream().flatMap(gap -> withParts(standing, gap)).toList();
     long closing = ofDay.get(ofDay.size() - 1).closing();
     long explained = Reconciliation.sum(onlyBank) - Reconciliation.sum(onlyLedger);
     return new Reconciliation(
@@ -135,6 +138,16 @@ public final class Reconciler {
     if (condition) {
       lines.add(line);
     }
+  }
+
+  /** A payment, and those into which operators have split it. */
+  private Stream<BankPayment> withParts(Standing standing, BankPayment payment) {
+    SplitKeys keys = SplitKeys.of(bank.nostro().name(), bank.name(payment));
+    Stream<BankPayment> parts =
+        Stream.of(keys.part(), keys.rest())
+            .flatMap(key -> standing.books().payment(key).stream())
+            .flatMap(part -> withParts(standing, part));
+    return Stream.concat(Stream.of(payment), parts);
   }
 
   private static boolean isMatchedOn(BankPayment payment, LocalDate day) {
