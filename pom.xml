@@ -106,8 +106,7 @@
     <test.tags>none() | verify</test.tags>
     <test.heap>2g</test.heap>
     <test.heap.initial>256m</test.heap.initial>
-    <!-- JVMs that take a module's test classes in turn. Each pays for loading and compiling, so one is the rule. The longest
-         modules of the chain that the end of the build waits for take two. -->
+    <!-- JVMs that take a module's test classes in turn. Each pays for loading and compiling, so only the system tests have several. -->
     <test.jvms>1</test.jvms>
     <!-- Maven builds a module with those it needs (.mvn/maven.config), which do not have the class that -Dtest names. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>

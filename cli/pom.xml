@@ -4,7 +4,6 @@
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick</artifactId><version>0.6.0</version></parent>
   <artifactId>tallystick-cli</artifactId>
   <name>Tallystick: the command line</name>
-  <properties><test.jvms>2</test.jvms></properties>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-client</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-toolkit</artifactId></dependency>

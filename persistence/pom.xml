@@ -4,7 +4,6 @@
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick</artifactId><version>0.6.0</version></parent>
   <artifactId>tallystick-persistence</artifactId>
   <name>Tallystick: durable stores</name>
-  <properties><test.jvms>2</test.jvms></properties>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-base</artifactId></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-actor-typed_${scala.binary}</artifactId></dependency>

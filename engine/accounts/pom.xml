@@ -4,7 +4,6 @@
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick-engine</artifactId><version>0.6.0</version></parent>
   <artifactId>tallystick-accounts</artifactId>
   <name>Tallystick: the sharded actors of accounts, with policies and approvals</name>
-  <properties><test.jvms>2</test.jvms></properties>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-rings</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-queries</artifactId></dependency>

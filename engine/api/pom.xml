@@ -4,7 +4,6 @@
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick-engine</artifactId><version>0.6.0</version></parent>
   <artifactId>tallystick-api</artifactId>
   <name>Tallystick: the HTTP API</name>
-  <properties><test.jvms>2</test.jvms></properties>
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-accounts</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-transparency</artifactId></dependency>
