@@ -144,10 +144,14 @@ final class CallWatch {
       limits.exceeded(phase, nowMs - sinceMs, call.quietMs()).ifPresent(this::abort);
     }
 
-    /** A firewall that has forgotten this connection may have forgotten the idle ones too. */
+    /**
+     * A firewall that has forgotten this connection may have forgotten the idle ones too. Those of
+     * the probes stay: a new one would wait behind the handshakes of the calls that move, so their
+     * next node would fail its probe, and they would move again.
+     */
     void abort(IOException reason) {
       if (!isProbe()) {
-        call.pool().clear();
+        call.pool().clear(url -> !url.getPath().endsWith(READY_PATH));
       }
       call.abort(reason);
     }

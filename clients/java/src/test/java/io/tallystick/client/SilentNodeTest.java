@@ -95,6 +95,31 @@ class SilentNodeTest {
   }
 
   @Test
+  void theProbesOfTheNextNodeKeepTheirConnectionWhenCallsMoveThere() throws IOException {
+    List<Thread> probes = new CopyOnWriteArrayList<>();
+    AtomicBoolean hasMoved = new AtomicBoolean();
+    CompletableFuture<String> response = new CompletableFuture<>();
+    Supplier<String> probe =
+        () -> {
+          probes.add(Thread.currentThread());
+          if (hasMoved.get()) {
+            response.complete(OK);
+          }
+          return OK;
+        };
+    Supplier<String> slow =
+        () -> {
+          hasMoved.set(true);
+          return response.join();
+        };
+    try (ScriptedServer silent = node(() -> NOT_READY, () -> stall(SILENCE, 20));
+        ScriptedServer next = node(probe, slow)) {
+      submit(client(silent.url(), next.url()));
+      assertThat(probes).hasSizeGreaterThan(1).containsOnly(probes.get(0));
+    }
+  }
+
+  @Test
   void aNodeThatIsSilentInTheHandshakeIsLeftWithoutDoubt() throws IOException {
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         ScriptedServer other = node(() -> OK, () -> OK)) {

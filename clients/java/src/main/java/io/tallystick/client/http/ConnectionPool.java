@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
 
 /** Idle connections, at most as many as there were concurrent calls. Thread-safe. */
@@ -53,16 +54,17 @@ public final class ConnectionPool {
     return new HttpCall(this, server, new Connection(new TcpWire(clockMs)));
   }
 
-  /** Closes the idle connections. The pool remains usable. */
-  public synchronized void clear() {
-    idle.values().forEach(queue -> queue.forEach(one -> one.connection.socket().close()));
-    idle.clear();
+  /** Closes the idle connections to these servers. The pool remains usable. */
+  public synchronized void clear(Predicate<URI> servers) {
+    for (URI server : idle.keySet().stream().filter(servers).toList()) {
+      idle.remove(server).forEach(one -> one.connection.socket().close());
+    }
   }
 
   /** Closes the idle connections, and from now on each connection after its call. */
   public synchronized void close() {
     isClosed = true;
-    clear();
+    clear(server -> true);
   }
 
   Optional<SSLContext> tls() {

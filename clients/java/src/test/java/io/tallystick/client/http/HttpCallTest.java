@@ -52,7 +52,7 @@ class HttpCallTest {
         assertThat(Optional.ofNullable(catchThrowable(() -> get(server))).stream())
             .as(next.get())
             .allMatch(IOException.class::isInstance);
-        pool.clear();
+        pool.clear(server.url()::equals);
       }
     }
   }
