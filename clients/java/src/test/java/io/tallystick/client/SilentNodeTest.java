@@ -105,7 +105,7 @@ class SilentNodeTest {
           if (hasMoved.get()) {
             response.complete(OK);
           }
-          return OK;
+          return ScriptedServer.empty("200 OK");
         };
     Supplier<String> slow =
         () -> {
