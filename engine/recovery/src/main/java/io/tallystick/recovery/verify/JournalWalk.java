@@ -32,7 +32,6 @@ import java.util.Optional;
 
 /** Verifies the history in Cassandra against the local one, which has been verified before. */
 final class JournalWalk {
-
   private final NodeFolder folder;
   private final OldHistory history;
   private final GroupIdentity identity;

@@ -125,7 +125,6 @@ public enum ProgramError implements ErrorCode {
       CONFLICT,
       "Pay-outs are stopped since [a recovery](../guides/payment-orders.md#after-a-recovery) of"
           + " the ledger."),
-
   READ_TIMED_OUT(UNAVAILABLE, "A console page could not be read from the ledger in time."),
   REFERENCE_USED(CONFLICT, "The reference already belongs to a payment with other values."),
   REFUSED_TOO_OFTEN(UNPROCESSABLE, "The step has used up all its attempts."),

@@ -126,7 +126,6 @@ public enum DeskError implements ErrorCode {
   TABLE_MISSING(INVALID, "The folder lacks a required table."),
   TABLE_TWICE(INVALID, "The folder has two files for the same table."),
   TABLES_CHANGED(CONFLICT, "Other tables were loaded while the command ran."),
-
   TRADE_NOT_ALLEGED(
       UNPROCESSABLE,
       "The named trade is not an unmatched trade that the counterparty has alleged to this bank."),

@@ -16,7 +16,6 @@ public enum QueueError implements ErrorCode {
   CONTROL_WITHOUT_POLICY(
       UNPROCESSABLE, "The account `control` has no policy, so the program books nothing."),
   FIELD_TYPE(INVALID, "A field of a scenario for the queue has the wrong JSON type."),
-
   NO_PAYMENTS(NOT_FOUND, "The queue has no payments for this currency and day."),
   PAYEE_IS_PAYER(UNPROCESSABLE, "A payment names the same bank as payer and payee."),
   PAYMENT_CHANGING(CONFLICT, "Other processes kept changing the queued payment."),
