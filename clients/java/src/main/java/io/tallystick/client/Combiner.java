@@ -186,7 +186,6 @@ final class Combiner {
   private synchronized void finished(int calls) {
     unfinished -= calls;
     if (closed && unfinished == 0) {
-
       notifyAll();
     }
   }

@@ -27,6 +27,7 @@ public final class ConnectionPool {
 
   // Guarded by this. The most recently used connection is the last.
   private final Map<URI, Deque<Idle>> idle = new HashMap<>();
+  private final Map<URI, ConnectionQueue> queues = new HashMap<>();
   private boolean isSweeping;
   private boolean isClosed;
 
@@ -39,7 +40,7 @@ public final class ConnectionPool {
     this.clockMs = clockMs;
   }
 
-  /** Prepares a call on an idle connection, or else on a new one. */
+  /** Prepares a call on an idle connection, or else as {@link #callOnNewConnection}. */
   public HttpCall call(URI server) throws IOException {
     for (Idle next = take(server); next != null; next = take(server)) {
       if (!isExpired(next) && next.connection.isReusable()) {
@@ -50,6 +51,7 @@ public final class ConnectionPool {
     return callOnNewConnection(server);
   }
 
+  /** A call that must wait for its turn to connect may get the connection of one that ends. */
   public HttpCall callOnNewConnection(URI server) throws IOException {
     return new HttpCall(this, server, new Connection(new TcpWire(clockMs)));
   }
@@ -71,7 +73,26 @@ public final class ConnectionPool {
     return tls;
   }
 
+  long nowMs() {
+    return clockMs.getAsLong();
+  }
+
+  /** See {@link ConnectionQueue#add}. */
+  synchronized void enqueue(URI server, CompletableFuture<Optional<Connection>> turn) {
+    queues.computeIfAbsent(server, first -> new ConnectionQueue()).add(turn);
+    queues.values().removeIf(ConnectionQueue::isEmpty);
+  }
+
+  synchronized void endConnecting(URI server) {
+    queues.get(server).endConnecting();
+    queues.values().removeIf(ConnectionQueue::isEmpty);
+  }
+
   synchronized void release(URI server, Connection connection) {
+    ConnectionQueue queue = queues.get(server);
+    if (queue != null && connection.isReusable() && queue.handOver(connection)) {
+      return;
+    }
     if (isClosed) {
       connection.socket().close();
       return;

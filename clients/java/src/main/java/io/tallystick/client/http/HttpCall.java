@@ -5,6 +5,11 @@ import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.ByteBuffer;
+import java.nio.channels.AsynchronousCloseException;
+import java.nio.channels.ClosedByInterruptException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -14,7 +19,7 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class HttpCall extends InputStream {
   /** How far a call has come. */
   public enum Phase {
-    /** Includes the TLS handshake. No byte of the request has been sent. */
+    /** Includes the wait for a turn and the TLS handshake. No byte of the request has been sent. */
     CONNECTING,
     /** The request is being written, or the response's head is awaited. */
     HEADERS,
@@ -23,12 +28,14 @@ public final class HttpCall extends InputStream {
 
   private final ConnectionPool pool;
   private final URI server;
-  private final Connection connection;
-  private final boolean isReused;
+  private final long createdMs;
+  private final CompletableFuture<Optional<Connection>> turn = new CompletableFuture<>();
 
   /** Null once the call has ended, so that a late abort cannot hit the connection's next call. */
   private final AtomicReference<Connection> owned;
 
+  private volatile Connection connection;
+  private volatile boolean isReused;
   private volatile Phase phase = Phase.CONNECTING;
   private volatile IOException abortReason;
   private ResponseHead head;
@@ -37,6 +44,7 @@ public final class HttpCall extends InputStream {
   HttpCall(ConnectionPool pool, URI server, Connection connection) {
     this.pool = pool;
     this.server = server;
+    this.createdMs = pool.nowMs();
     this.connection = connection;
     this.isReused = connection.isOpen();
     this.owned = new AtomicReference<>(connection);
@@ -46,7 +54,7 @@ public final class HttpCall extends InputStream {
   public ResponseHead send(HttpRequest request, ByteBuffer content) throws IOException {
     try {
       if (!isReused) {
-        connection.open(server, pool.tls());
+        connect();
       }
       phase = Phase.HEADERS;
       connection.write(request, content.duplicate());
@@ -57,6 +65,46 @@ public final class HttpCall extends InputStream {
     } catch (IOException failure) {
       throw abortReason == null ? failure : abortReason;
     }
+  }
+
+  private void connect() throws IOException {
+    pool.enqueue(server, turn);
+    Optional<Connection> free = awaitTurn();
+    if (free.isPresent()) {
+      takeOver(free.get());
+      return;
+    }
+    try {
+      connection.open(server, pool.tls());
+    } finally {
+      pool.endConnecting(server);
+    }
+  }
+
+  private Optional<Connection> awaitTurn() throws IOException {
+    try {
+      return turn.get();
+    } catch (ExecutionException ended) {
+      throw new AsynchronousCloseException();
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      if (turn.completeExceptionally(interrupted) || turn.isCompletedExceptionally()) {
+        throw new ClosedByInterruptException();
+      }
+      // The turn came first, and must be used up. The socket then reports the interrupt.
+      return turn.join();
+    }
+  }
+
+  private void takeOver(Connection free) throws IOException {
+    Connection unopened = connection;
+    unopened.socket().close();
+    if (!owned.compareAndSet(unopened, free)) {
+      free.socket().close();
+      throw new AsynchronousCloseException();
+    }
+    connection = free;
+    isReused = true;
   }
 
   /** The connection returns to the pool when the end of the body is reported. */
@@ -102,22 +150,24 @@ public final class HttpCall extends InputStream {
 
   /** How long the caller has been blocked without progress; 0 while it is not waiting. */
   public long quietMs() {
-    return connection.socket().quietMs();
+    return isReused || turn.isDone() ? connection.socket().quietMs() : pool.nowMs() - createdMs;
   }
 
   /** Makes the caller's current or next wait fail for this reason. Any thread may call it. */
   public void abort(IOException reason) {
-    if (owned.getAndSet(null) != null) {
+    Connection ended = owned.getAndSet(null);
+    if (ended != null) {
       abortReason = reason;
-      connection.socket().close();
+      turn.completeExceptionally(reason);
+      ended.socket().close();
     }
   }
 
   /** Closes the connection unless it has returned to the pool. Any thread may call it. */
   @Override
   public void close() {
-    if (owned.getAndSet(null) != null) {
-      connection.socket().close();
+    if (!hasEnded()) {
+      abort(new AsynchronousCloseException());
     }
   }
 }
