@@ -2,6 +2,7 @@ package io.tallystick.campaign.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.tallystick.account.error.AccountError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Waiting;
 import io.tallystick.campaign.error.CampaignError;
@@ -9,6 +10,7 @@ import io.tallystick.client.AccountFlag;
 import io.tallystick.client.Balances;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.NewAccount;
+import io.tallystick.client.Retries;
 import io.tallystick.client.RowResult;
 import io.tallystick.client.Transfer;
 import io.tallystick.client.TransferState;
@@ -31,6 +33,7 @@ final class Book {
   private static final int AMOUNT_MAX = 1_000_000;
   private static final int STATES_MAX = 500;
   private static final long RETRY_MS = 100;
+  private static final long POLICY_MS_MAX = 30_000;
 
   /** Twice the number of shards. */
   private static final List<String> ORDINARY = names("payer:", 240);
@@ -61,10 +64,18 @@ final class Book {
     GUARDED.forEach(id -> accounts.add(NewAccount.of(id, LEDGER, 1).with(AccountFlag.GUARDED)));
     ledger.createAccounts(accounts);
     JsonNode policy = new ObjectMapper().readTree(POLICY);
-    for (String account : GUARDED) {
-      // A read can be repeated until the account's actor has started.
-      ledger.api().get(policyPath(account));
-      ledger.api().post(policyPath(account), policy);
+    GUARDED.forEach(account -> setPolicy(ledger, account, policy));
+  }
+
+  /** Repeats the request as the manual requires: the accounts of a new cluster are still moving. */
+  private static void setPolicy(LedgerClient ledger, String account, JsonNode policy) {
+    try {
+      Retries.of(POLICY_MS_MAX).run(() -> ledger.api().post(policyPath(account), policy));
+    } catch (TallystickException refused) {
+      // An attempt without a response has set it.
+      if (!refused.is(AccountError.VERSION_CONFLICT)) {
+        throw refused;
+      }
     }
   }
 
