@@ -23,19 +23,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class TranscriptRuns {
-  protected static final Set<String> OF_PROGRAMS =
-      Set.of(
-          "authorisation",
-          "banks",
-          "bilateral-day",
-          "card-day",
-          "cards",
-          "disputes",
-          "fx",
-          "fx-day",
-          "fx-default",
-          "queue",
-          "routing");
+  protected static final Set<String> PROGRAM_TUTORIALS =
+      Set.of("bilateral-day", "card-day", "fx-day");
+  static final Set<String> PROGRAM_GUIDES =
+      Set.of("authorisation", "banks", "cards", "disputes", "fx", "fx-default", "queue", "routing");
 
   static final Path LOGS = Path.of("target", "transcripts");
 

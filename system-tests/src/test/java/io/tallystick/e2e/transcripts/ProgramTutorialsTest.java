@@ -4,14 +4,14 @@ import io.tallystick.commands.TranscriptRuns;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Runs the programs' transcripts in another JVM than those of the engine. Classes start in the
+ * Runs the programs' tutorials in another JVM than the engine's transcripts. Classes start in the
  * order of their names: in this package it keeps a core busy while the tests of nodes wait for
  * timeouts.
  */
 @Tag("ci")
-final class ProgramTranscriptsTest extends TranscriptRuns {
+final class ProgramTutorialsTest extends TranscriptRuns {
   @Override
   protected boolean runs(String transcript) {
-    return OF_PROGRAMS.contains(transcript);
+    return PROGRAM_TUTORIALS.contains(transcript);
   }
 }
