@@ -77,6 +77,7 @@ final class BankModelTest {
   @Test
   void seedsThatFoundSomethingHold() {
     runSeeds(new int[] {467_473_807}, ModelRun::new);
+    runSeeds(new int[] {264_300_082}, ModelRun::withIntradayReports);
   }
 
   private void runSeeds(int[] seeds, BiFunction<Integer, Path, Run> runs) {

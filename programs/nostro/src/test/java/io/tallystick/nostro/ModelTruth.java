@@ -33,6 +33,8 @@ final class ModelTruth {
   /** Pages that have arrived, by statement and format. */
   private final Map<String, Map<Integer, BankReport>> pages = new HashMap<>();
 
+  private final Set<LocalDate> statementDays = new HashSet<>();
+
   /** By pay-out, the most that any message so far gives back. */
   private final Map<String, Long> refundable = new HashMap<>();
 
@@ -93,6 +95,7 @@ final class ModelTruth {
       known.put(report.page(), report);
       if (known.size() == report.pages()) {
         known.values().stream().flatMap(ModelTruth::numbers).forEach(stated::add);
+        statementDays.add(report.day());
       }
     }
     numbers(report)
@@ -123,19 +126,41 @@ final class ModelTruth {
 
   /**
    * Amounts that need not be booked yet: the lines of a statement that lacks pages or is an open
-   * item, and notices that may pass for a repeat of an equal payment. A complete statement leaves
-   * no such excuse.
+   * item, and notices that may pass for a repeat of another payment. A complete statement that has
+   * them leaves no such excuse.
    */
   List<Long> excusable() {
     return reported()
         .filter(one -> !stated.contains(one.payment().number()))
-        .filter(one -> !noticed.contains(one.payment().number()) || hasTwin(one))
+        .filter(
+            one ->
+                !noticed.contains(one.payment().number())
+                    || hasTwin(one)
+                    || mayPassForRestatement(one))
         .map(one -> one.payment().signed())
         .toList();
   }
 
   boolean hasTwin(Fact fact) {
     return facts().filter(other -> other.payment().signed() == fact.payment().signed()).count() > 1;
+  }
+
+  /**
+   * The bank gave the reference of this credit to another one of that member and day. Its notice is
+   * then held, and is an open item only until a statement of that day or a later one lacks it.
+   */
+  private boolean mayPassForRestatement(Fact fact) {
+    BankBooking credit = fact.payment();
+    return credit.signed() > 0
+        && statementDays.stream().anyMatch(day -> !day.isBefore(credit.day()))
+        && reported()
+            .filter(other -> other.owner().equals(fact.owner()))
+            .map(Fact::payment)
+            .filter(other -> other.number() != credit.number() && other.signed() > 0)
+            .anyMatch(
+                other ->
+                    other.reference().equals(credit.reference())
+                        && other.day().equals(credit.day()));
   }
 
   long refundable(Placed order) {
