@@ -77,7 +77,9 @@ final class BankModelTest {
   @Test
   void seedsThatFoundSomethingHold() {
     runSeeds(new int[] {467_473_807}, ModelRun::new);
-    runSeeds(new int[] {264_300_082}, ModelRun::withIntradayReports);
+    runSeeds(
+        new int[] {500_115, 500_157, 500_447, 264_300_082, 264_300_111},
+        ModelRun::withIntradayReports);
   }
 
   private void runSeeds(int[] seeds, BiFunction<Integer, Path, Run> runs) {

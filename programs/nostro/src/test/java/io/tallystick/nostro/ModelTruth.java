@@ -8,6 +8,7 @@ import io.tallystick.nostro.simulator.BankPost.Letter;
 import io.tallystick.nostro.simulator.BankReport;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -90,12 +91,12 @@ final class ModelTruth {
   private void arrived(BankReport report, boolean isIso, boolean isDisputed) {
     numbers(report).forEach((report.isStatement() ? paged : noticed)::add);
     if (report.isStatement() && !isDisputed) {
+      statementDays.add(report.day());
       Map<Integer, BankReport> known =
           pages.computeIfAbsent(report.number() + "/" + isIso, key -> new HashMap<>());
       known.put(report.page(), report);
       if (known.size() == report.pages()) {
         known.values().stream().flatMap(ModelTruth::numbers).forEach(stated::add);
-        statementDays.add(report.day());
       }
     }
     numbers(report)
@@ -146,8 +147,9 @@ final class ModelTruth {
   }
 
   /**
-   * The bank gave the reference of this credit to another one of that member and day. Its notice is
-   * then held, and is an open item only until a statement of that day or a later one lacks it.
+   * The bank gave the reference of this credit to another one of that member with the same booking
+   * or value date. Its notice is then held, and is an open item only until a statement or a page of
+   * that day or later lacks it.
    */
   private boolean mayPassForRestatement(Fact fact) {
     BankBooking credit = fact.payment();
@@ -160,7 +162,11 @@ final class ModelTruth {
             .anyMatch(
                 other ->
                     other.reference().equals(credit.reference())
-                        && other.day().equals(credit.day()));
+                        && !Collections.disjoint(days(other), days(credit)));
+  }
+
+  private static List<LocalDate> days(BankBooking payment) {
+    return List.of(payment.day(), payment.valueDay());
   }
 
   long refundable(Placed order) {

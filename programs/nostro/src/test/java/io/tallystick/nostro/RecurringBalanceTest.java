@@ -47,7 +47,14 @@ final class RecurringBalanceTest {
         Arguments.of(
             "a statement passes through the one before it",
             57,
-            List.of(IN, statement("0", 150, 157, "0 RC50 NORTH", "0 C50 NORTH", "0 C7 NORTH"))));
+            List.of(IN, statement("0", 150, 157, "0 RC50 NORTH", "0 C50 NORTH", "0 C7 NORTH"))),
+        Arguments.of(
+            "a late statement leaves the balance as it was",
+            57,
+            List.of(
+                IN,
+                statement("0", 150, 157, "0 C7 NORTH"),
+                statement("0", 150, 150, "0 C50 NORTH", "0 RC50 NORTH"))));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -66,6 +73,17 @@ final class RecurringBalanceTest {
     assertThat(bank.load(last).entries()).isEmpty();
 
     bank.assertReconciled(north * 100, 0);
+  }
+
+  @Test
+  void equalLinesOfOverlappingStatementsKeepTheBanksOrder() throws IOException {
+    TestBank bank = new TestBank(folder);
+    bank.load(statement("0", 108, 120, "0 C5 NORTH", "0 C7 NORTH"));
+    bank.load(statement("0", 101, 108, "0 C2 NORTH", "0 C5 NORTH"));
+    bank.load(statement("0", 103, 113, "0 C5 NORTH", "0 C5 NORTH"));
+    bank.load(statement("0", 100, 103, "0 C1 NORTH", "0 C2 NORTH"));
+
+    bank.assertReconciled(20 * 100, 0);
   }
 
   @Test

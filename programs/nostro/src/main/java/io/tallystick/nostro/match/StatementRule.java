@@ -1,5 +1,6 @@
 package io.tallystick.nostro.match;
 
+import io.tallystick.base.Checks;
 import io.tallystick.base.Lazy;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -172,8 +173,9 @@ public final class StatementRule {
     }
     rivals.removeIf(one -> isRepeated(one, shared) || isBeforeExtended(one, shared));
     Pairing pairs = new Pairing(lines).resuming(resumed);
-    pairs.withLines(shared);
-    if (mayFollow && resumed.isEmpty() && pairs.partner(0).isEmpty()) {
+    pairs.withLines(inBanksOrder(shared));
+    if (resumed.isEmpty()
+        && ((mayFollow && pairs.partner(0).isEmpty()) || mayFollowUnchanged(pairs))) {
       // The chain has no room for new lines before the shared ones.
       return StatementPlan.DOUBTFUL;
     }
@@ -183,6 +185,36 @@ public final class StatementRule {
           .forEach(rivals::add);
     }
     return rivals.isEmpty() ? book(pairs, List.of(), resumed) : StatementPlan.conflict(rivals);
+  }
+
+  /** Equal lines are paired in turn, and statements may have been loaded in any order. */
+  private List<BankPayment> inBanksOrder(Set<BankPayment> shared) {
+    if (shared.isEmpty()) {
+      return List.of();
+    }
+    List<BankPayment> ordered =
+        chain().links().stream()
+            .flatMap(link -> link.statement().lines().stream())
+            .filter(shared::contains)
+            .distinct()
+            .toList();
+    Checks.that(ordered.size() == shared.size(), "every loaded line is in the chain");
+    return ordered;
+  }
+
+  /**
+   * Whether a statement leaves a loaded closing balance and returns to it, while the lines that it
+   * seems to share do not cancel out. It then overlaps only if its new lines come first.
+   */
+  private boolean mayFollowUnchanged(Pairing pairs) {
+    return head.opening() == head.closing()
+        && pairs.partners().stream().mapToLong(BankPayment::amount).sum() != 0
+        && chain().links().stream()
+            .anyMatch(
+                link ->
+                    link.gap() == 0
+                        && link.statement().closing() == head.closing()
+                        && link.statement().lines().stream().anyMatch(pairs::isTaken));
   }
 
   private boolean differsInBankReference(List<BankPayment> common) {
