@@ -114,6 +114,19 @@ final class ForwardDatedCreditsTest {
   }
 
   @Test
+  void aLineDoesNotReleaseAnEqualCreditWithALaterValueDate() throws IOException {
+    String valued = "<ValDt><Dt>";
+    String booked = "<BookgDt><Dt>" + DAY + "</Dt></BookgDt>";
+    String today = entry("50", "CRDT", booked, detail("50", "NORTH", ""));
+    bank.load(camt054(today.replace(valued + DAY, valued + DAY.plusDays(2)), today));
+
+    bank.load(camt053("100", "150", today));
+
+    assertThat(eurosByDay(1)).containsExactly(50L);
+    assertThat(bank.forward()).isEqualTo(50_00);
+  }
+
+  @Test
   void theReconciliationShowsItAndAgrees() throws IOException {
     bank.load(statement(2, NORTH));
 

@@ -90,8 +90,10 @@ final class ModelTruth {
 
   private void arrived(BankReport report, boolean isIso, boolean isDisputed) {
     numbers(report).forEach((report.isStatement() ? paged : noticed)::add);
-    if (report.isStatement() && !isDisputed) {
+    if (report.isStatement()) {
       statementDays.add(report.day());
+    }
+    if (report.isStatement() && !isDisputed) {
       Map<Integer, BankReport> known =
           pages.computeIfAbsent(report.number() + "/" + isIso, key -> new HashMap<>());
       known.put(report.page(), report);

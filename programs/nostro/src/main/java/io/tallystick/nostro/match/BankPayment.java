@@ -295,6 +295,14 @@ public final class BankPayment {
     return any(report::sharesDay);
   }
 
+  boolean sharesValueDate(Report report) {
+    return any(own -> own.valueDay() == report.valueDay());
+  }
+
+  boolean isStatedWithOtherValueDate(Report line) {
+    return any(own -> own.source() == Source.STATEMENT && own.valueDay() != line.valueDay());
+  }
+
   /** Whether the report quotes one of its references. */
   public boolean sharesReference(Report report) {
     return any(own -> own.references().sharesAny(report.references()));

@@ -35,7 +35,10 @@ final class Pairing {
     this.unpaired = reports.size();
   }
 
-  /** Pairs what shares a key and fits. Returns the positions of the reports that it has paired. */
+  /**
+   * Pairs what shares a key and fits, with the same value date if possible. Returns the positions
+   * of the reports that it has paired.
+   */
   BitSet pass(
       Collection<BankPayment> candidates,
       Function<Report, LongStream> keys,
@@ -50,7 +53,11 @@ final class Pairing {
       if (partners[at] == null) {
         Predicate<BankPayment> isPartner =
             one -> one.amount() == report.amount() && fits.test(one, report);
-        Optional<BankPayment> partner = index.first(report, this::isTaken, isPartner);
+        Predicate<BankPayment> isOfValueDate = one -> one.sharesValueDate(report);
+        Optional<BankPayment> partner =
+            index
+                .first(report, this::isTaken, isOfValueDate.and(isPartner))
+                .or(() -> index.first(report, this::isTaken, isPartner));
         if (partner.isPresent()) {
           pair(at, partner.get());
           paired.set(at);

@@ -174,8 +174,7 @@ public final class StatementRule {
     rivals.removeIf(one -> isRepeated(one, shared) || isBeforeExtended(one, shared));
     Pairing pairs = new Pairing(lines).resuming(resumed);
     pairs.withLines(inBanksOrder(shared));
-    if (resumed.isEmpty()
-        && ((mayFollow && pairs.partner(0).isEmpty()) || mayFollowUnchanged(pairs))) {
+    if (resumed.isEmpty() && ((mayFollow && pairs.partner(0).isEmpty()) || mayFitBetween(pairs))) {
       // The chain has no room for new lines before the shared ones.
       return StatementPlan.DOUBTFUL;
     }
@@ -203,18 +202,19 @@ public final class StatementRule {
   }
 
   /**
-   * Whether a statement leaves a loaded closing balance and returns to it, while the lines that it
-   * seems to share do not cancel out. It then overlaps only if its new lines come first.
+   * A statement that leaves the balance as it was fits between any two that meet at that balance.
+   * If the lines that it seems to share do not cancel out, they may be new: their value dates
+   * differ, or the chain has no room before them for the lines that offset them.
    */
-  private boolean mayFollowUnchanged(Pairing pairs) {
-    return head.opening() == head.closing()
-        && pairs.partners().stream().mapToLong(BankPayment::amount).sum() != 0
-        && chain().links().stream()
-            .anyMatch(
-                link ->
-                    link.gap() == 0
-                        && link.statement().closing() == head.closing()
-                        && link.statement().lines().stream().anyMatch(pairs::isTaken));
+  private boolean mayFitBetween(Pairing pairs) {
+    if (head.opening() != head.closing()
+        || pairs.partners().stream().mapToLong(BankPayment::amount).sum() == 0) {
+      return false;
+    }
+    return pairs.anyPair(BankPayment::isStatedWithOtherValueDate)
+        || chain().links().stream()
+            .filter(link -> link.gap() == 0 && link.statement().closing() == head.closing())
+            .anyMatch(link -> link.statement().lines().stream().anyMatch(pairs::isTaken));
   }
 
   private boolean differsInBankReference(List<BankPayment> common) {
