@@ -24,7 +24,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -143,9 +145,13 @@ public final class Settlement {
 
     /** Goes through the open value dates once. Returns false if another pass is required. */
     boolean pass() {
-      List<LocalDate> dates = List.copyOf(history.turns().open());
+      NavigableSet<LocalDate> open = new TreeSet<>(history.turns().open());
       Map<Position, Long> earlier = new HashMap<>();
-      for (LocalDate date : dates) {
+      for (LocalDate date : withMissed(open)) {
+        if (!open.contains(date)) {
+          reserve(date, earlier);
+          continue;
+        }
         Effort effort = efforts.apply(date);
         Selection.Result selected = select(date, effort == Effort.LAST ? Map.of() : earlier);
         for (List<MatchedTrade> chain : selected.chains()) {
@@ -160,11 +166,28 @@ public final class Settlement {
           return false;
         }
         waiting.addAll(selected.waiting());
-        if (!selected.waiting().isEmpty() && !date.equals(dates.get(dates.size() - 1))) {
-          earlier.putAll(Headroom.of(history.book(), trades(date), less(earlier)).lows(date));
+        if (!selected.waiting().isEmpty() && !date.equals(open.last())) {
+          reserve(date, earlier);
         }
       }
       return true;
+    }
+
+    /** Adds the earlier dates that have trades but are not open, since their funding must stay. */
+    NavigableSet<LocalDate> withMissed(NavigableSet<LocalDate> open) {
+      NavigableSet<LocalDate> dates = new TreeSet<>(open);
+      if (!open.isEmpty()) {
+        candidates
+            .get()
+            .map(MatchedTrade::valueDate)
+            .filter(open.last()::isAfter)
+            .forEach(dates::add);
+      }
+      return dates;
+    }
+
+    void reserve(LocalDate date, Map<Position, Long> earlier) {
+      earlier.putAll(Headroom.of(history.book(), trades(date), less(earlier)).lows(date));
     }
 
     Selection.Result select(LocalDate date, Map<Position, Long> earlier) {

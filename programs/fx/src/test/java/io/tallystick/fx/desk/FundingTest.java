@@ -10,10 +10,12 @@ import io.tallystick.fx.net.Due;
 import io.tallystick.fx.net.ScheduleJson;
 import io.tallystick.fx.settle.SettlementRun;
 import io.tallystick.fx.settle.Waiting;
+import io.tallystick.fx.trade.MatchedTrade;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.memory.InMemoryLedger;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -138,6 +140,26 @@ class FundingTest extends DeskCase {
     desk.openDay(later.terms().valueDate());
     assertThat(desk.settle().waiting()).extracting(Waiting::bank).containsExactly("B", "A");
     assertThat(desk.closeDay(later.terms().valueDate()).failed()).isEmpty();
+  }
+
+  @Test
+  void aValueDateThatWasNeverOpenedKeepsItsFundsToo() {
+    open("A: all 0", "B: all 0", "C: all 0");
+    Trade later = Samples.later(Samples.trade("A/2 buys EUR 100000 from C for USD 110000"), 1);
+    desk.capture(List.of(later, Samples.mirrored(later)));
+    capture("A/1" + BUY);
+    payIn("A", "USD", 110_000);
+    payIn("B", "EUR", 100_000);
+    payIn("C", "EUR", 100_000);
+    now = later.terms().valueDate().atTime(8, 0).toInstant(ZoneOffset.UTC);
+    desk.openDay(later.terms().valueDate());
+    assertThat(desk.settle().waiting()).extracting(Waiting::bank).containsExactly("A");
+
+    desk.openDay(Samples.VALUE_DATE);
+
+    assertThat(desk.settle().settled())
+        .extracting(MatchedTrade::valueDate)
+        .containsExactly(Samples.VALUE_DATE);
   }
 
   @ParameterizedTest
