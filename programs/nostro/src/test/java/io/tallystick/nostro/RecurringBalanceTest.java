@@ -87,6 +87,18 @@ final class RecurringBalanceTest {
   }
 
   @Test
+  void aLateStatementThatLeavesTheBalanceAsItWasContradictsNoEarlierOne() throws IOException {
+    TestBank bank = new TestBank(folder);
+    bank.load(statement("0", 100, 154, "0 C4 NORTH B-1", "0 C50 NORTH"));
+    bank.load(statement("0", 154, 164, "0 C10 NORTH"));
+    bank.load(statement("0-1", 164, 164));
+
+    bank.load(statement("0", 164, 164, "0 C4 NORTH B-1", "0 RC4 NORTH"));
+
+    bank.assertReconciled(64 * 100, 0);
+  }
+
+  @Test
   void aDismissedCopyBooksNothing() throws IOException {
     TestBank bank = new TestBank(folder);
     bank.load(numbered(1, IN) + numbered(2, OUT));

@@ -86,12 +86,15 @@ public final class StatementChain {
         .orElseThrow();
   }
 
-  /** The last position of a loose end that a new statement continues; -1 if there is none. */
+  /**
+   * The last position that a new statement continues; -1 if there is none. That must be a loose
+   * end, unless the statement leaves the balance as it was.
+   */
   int continuedBy(StatementHead head) {
     for (int at = links.size() - 1; at >= 0; at--) {
       Statement one = links.get(at).statement();
       boolean isLoose = at == links.size() - 1 || links.get(at + 1).gap() != 0;
-      if (isLoose
+      if ((isLoose || head.opening() == head.closing())
           && one.isComplete()
           && one.closing() == head.opening()
           && !one.head().closed().isAfter(head.opened())) {
