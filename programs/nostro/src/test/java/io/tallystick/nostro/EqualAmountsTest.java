@@ -1,21 +1,26 @@
 package io.tallystick.nostro;
 
+import static io.tallystick.nostro.TestBank.DAY;
 import static io.tallystick.nostro.TestBank.camt053;
 import static io.tallystick.nostro.TestBank.detail;
 import static io.tallystick.nostro.TestBank.entry;
+import static io.tallystick.nostro.TestBank.mt940;
+import static io.tallystick.nostro.TestBank.notice;
 import static io.tallystick.nostro.TestBank.statement;
+import static io.tallystick.nostro.TestBank.swift;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Payments that differ only in their page, or in the payer's reference within a batch. */
+/** Payments that differ only in their page, their value date, or a reference within a batch. */
 final class EqualAmountsTest {
   @TempDir Path folder;
 
@@ -70,6 +75,35 @@ final class EqualAmountsTest {
     }
 
     bank.assertReconciled(north, south);
+  }
+
+  /** The bank numbers debits and credits alike, so each debit has the other credit's reference. */
+  @Test
+  void reversalsThatQuoteEachOthersReferenceConfirmTheNoticesOfTheirValueDates()
+      throws IOException {
+    TestBank bank = new TestBank(folder);
+    String later = swift(DAY.plusDays(2));
+    String dates = later + swift(DAY).substring(2);
+    bank.load(
+        mt940(
+            "1",
+            "100,",
+            "200,",
+            ":61:%sC50,NTRFNORTH/funding".formatted(dates),
+            ":61:DAYC50,NTRFSOUTH/funding"));
+    bank.passTo(2);
+    bank.load(notice("900", "B2", "50,").replace("NONREF", "B1").replace(swift(DAY), later));
+    bank.load(notice("900", "B1", "50,").replace("NONREF", "B2"));
+
+    bank.load(
+        mt940(
+            "2",
+            "200,",
+            "100,",
+            ":61:%sRC50,NTRFB1\n:86:NORTH/funding".formatted(dates),
+            ":61:DAYRC50,NTRFB2\n:86:SOUTH/funding"));
+
+    bank.assertReconciled(0, 0);
   }
 
   private static String endToEnd(String id) {

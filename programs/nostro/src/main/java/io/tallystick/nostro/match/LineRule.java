@@ -161,9 +161,10 @@ public final class LineRule {
         (one, line) -> one.admits(line) && one.sharesDay(line);
     lines.pass(notices, PaymentIndex.by(line -> line.references().uetr()), BankPayment::admits);
     lines.pass(notices, LineRule::referenceAndPayer, sameDay.and(BankPayment::sharesBankReference));
-    BitSet guessed = new BitSet();
-    lines.pass(notices, PaymentIndex::references, sameDay.and(BankPayment::sharesBankReference));
-    guessed.or(lines.pass(notices, PaymentIndex::references, sameDay));
+    // A reversal quotes another payment's reference, so the value date comes before the kind of
+    // the common reference.
+    BitSet guessed = confirmByReference(lines, notices, sameDay.and(LineRule::agreesInValueDate));
+    guessed.or(confirmByReference(lines, notices, sameDay));
     lines.pass(notices, PaymentIndex::payerAndDay, sameDay);
     lines.pass(
         notices,
@@ -176,6 +177,18 @@ public final class LineRule {
         PaymentIndex.by(line -> line.references().bank()),
         (one, line) -> one.admits(line) && one.any(notice -> isOfStatement(notice, line)));
     return guessed;
+  }
+
+  /** Returns the lines that a reference other than the bank's has paired. */
+  private static BitSet confirmByReference(
+      Pairing lines, List<BankPayment> notices, BiPredicate<BankPayment, Report> fits) {
+    lines.pass(notices, PaymentIndex::references, fits.and(BankPayment::sharesBankReference));
+    return lines.pass(notices, PaymentIndex::references, fits);
+  }
+
+  /** The value date does not outweigh a reference of the bank that differs. */
+  private static boolean agreesInValueDate(BankPayment notice, Report line) {
+    return notice.sharesValueDate(line) && !notice.differsInBankReference(line);
   }
 
   /** Whether a notice is dated a day after a line, but not after that line's statement. */
