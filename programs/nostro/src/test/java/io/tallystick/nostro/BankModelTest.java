@@ -100,7 +100,8 @@ final class BankModelTest {
           264_300_111,
           453_425_975,
           621_000_045,
-          624_000_070
+          624_000_070,
+          661_000_026
         },
         ModelRun::withIntradayReports);
   }

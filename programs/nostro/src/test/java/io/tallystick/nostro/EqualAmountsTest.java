@@ -8,7 +8,10 @@ import static io.tallystick.nostro.TestBank.mt940;
 import static io.tallystick.nostro.TestBank.notice;
 import static io.tallystick.nostro.TestBank.statement;
 import static io.tallystick.nostro.TestBank.swift;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.nostro.order.OrderState;
+import io.tallystick.nostro.order.PayOut;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Payments that differ only in their page, their value date, or a reference within a batch. */
+/** Payments that differ only in their page, their value date, their order or a reference. */
 final class EqualAmountsTest {
   @TempDir Path folder;
 
@@ -104,6 +107,26 @@ final class EqualAmountsTest {
             ":61:DAYRC50,NTRFB2\n:86:SOUTH/funding"));
 
     bank.assertReconciled(0, 0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theLineOfOneOrderDoesNotConfirmTheNoticeOfAnother(boolean isLineNamed) throws IOException {
+    TestBank bank = new TestBank(folder);
+    PayingBank program = new PayingBank(bank, folder);
+    bank.load(statement("0", 100, 200, "0 C50 NORTH", "0 C50 SOUTH"));
+    PayOut north = new PayOut("NORTH", "EUR", 40_00, "out-1");
+    PayOut south = new PayOut("SOUTH", "EUR", 40_00, "out-2");
+    String name = program.payApproved(north).name().instruction();
+    program.payApproved(south);
+    bank.load(notice("900", "N2", "40,").replace("NONREF", "out-2"));
+
+    bank.load(mt940("2", "200,", "160,", ":61:DAYD40,NTRF" + (isLineNamed ? name : "out-1")));
+    bank.load(mt940("3", "160,", "120,", ":61:DAYD40,NTRFout-2"));
+
+    assertThat(program.find(north).state()).isEqualTo(OrderState.EXECUTED);
+    assertThat(program.find(south).state()).isEqualTo(OrderState.EXECUTED);
+    bank.assertReconciled(10_00, 10_00);
   }
 
   private static String endToEnd(String id) {

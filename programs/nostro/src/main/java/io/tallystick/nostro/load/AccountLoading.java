@@ -146,8 +146,9 @@ final class AccountLoading {
         result.addEarly();
       } else {
         ReportedEntry line = statement.entry(position, entry, 0);
-        lines.add(
-            new Numbered(new StatementLine(line.report(), line.details()), packed, position++));
+        StatementLine stated =
+            new StatementLine(line.report(), line.details(), orders.debitedBy(nostro, entry));
+        lines.add(new Numbered(stated, packed, position++));
         payments += 1 + line.details().size();
       }
     }

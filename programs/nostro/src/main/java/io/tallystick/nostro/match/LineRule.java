@@ -37,7 +37,10 @@ public final class LineRule {
     int[] fresh =
         IntStream.range(0, lines.size()).filter(at -> verdicts[at].payment().isEmpty()).toArray();
     Pairing whole =
-        new Pairing(Arrays.stream(fresh).mapToObj(at -> lines.get(at).report()).toList(), taken);
+        new Pairing(
+            Arrays.stream(fresh).mapToObj(at -> lines.get(at).report()).toList(),
+            taken,
+            (at, notice) -> lines.get(fresh[at]).namesOtherOrder(notice));
     BitSet ambiguous = confirm(whole);
     for (int at = 0; at < fresh.length; at++) {
       verdicts[fresh[at]] = whole.verdict(at, verdicts[fresh[at]]);
@@ -84,7 +87,7 @@ public final class LineRule {
         reports.addAll(lines.get(line).details());
       }
     }
-    Pairing parts = new Pairing(reports, taken);
+    Pairing parts = new Pairing(reports, taken, Pairing.Exclusion.NONE);
     BitSet doubtful = confirm(parts);
     doubtful.or(doubt(parts));
     IntFunction<Verdict> verdict =

@@ -20,17 +20,26 @@ final class Pairing {
   private final List<Report> reports;
   private final BankPayment[] partners;
   private final Set<BankPayment> taken;
+  private final Exclusion exclusion;
   private int unpaired;
 
+  /** Rules out pairs in every pass, by what a report alone does not show. */
+  interface Exclusion {
+    Exclusion NONE = (at, payment) -> false;
+
+    boolean excludes(int at, BankPayment payment);
+  }
+
   Pairing(List<Report> reports) {
-    this(reports, new HashSet<>());
+    this(reports, new HashSet<>(), Exclusion.NONE);
   }
 
   /** A pairing that leaves the payments in {@code taken} alone, and adds its own to them. */
-  Pairing(List<Report> reports, Set<BankPayment> taken) {
+  Pairing(List<Report> reports, Set<BankPayment> taken, Exclusion exclusion) {
     this.reports = reports;
     this.partners = new BankPayment[reports.size()];
     this.taken = taken;
+    this.exclusion = exclusion;
     this.unpaired = reports.size();
   }
 
@@ -57,13 +66,8 @@ final class Pairing {
   private BitSet sweep(PaymentIndex index, BiPredicate<BankPayment, Report> fits) {
     BitSet paired = new BitSet();
     for (int at = 0; at < partners.length; at++) {
-      Report report = reports.get(at);
       if (partners[at] == null) {
-        Optional<BankPayment> partner =
-            index.first(
-                report,
-                this::isTaken,
-                one -> one.amount() == report.amount() && fits.test(one, report));
+        Optional<BankPayment> partner = find(at, index, fits);
         if (partner.isPresent()) {
           pair(at, partner.get());
           paired.set(at);
@@ -71,6 +75,18 @@ final class Pairing {
       }
     }
     return paired;
+  }
+
+  private Optional<BankPayment> find(
+      int at, PaymentIndex index, BiPredicate<BankPayment, Report> fits) {
+    Report report = reports.get(at);
+    return index.first(
+        report,
+        this::isTaken,
+        one ->
+            one.amount() == report.amount()
+                && !exclusion.excludes(at, one)
+                && fits.test(one, report));
   }
 
   /** Pairs lines with those of another statement that have their amount, day and payer. */

@@ -298,6 +298,13 @@ public final class OrderBook {
     return !search.ofEntry(nostro, entry).orders().isEmpty();
   }
 
+  /** The pay-outs whose orders a debit names; empty for a credit. */
+  public List<String> debitedBy(Nostro nostro, BankEntry entry) {
+    return entry.signed() < 0
+        ? search.ofEntry(nostro, entry).orders().stream().map(Placed::payOut).toList()
+        : List.of();
+  }
+
   /**
    * The entry with the UETR of the order that it names. MT messages lack it, and it distinguishes
    * the notices and lines of two orders with equal amounts.
