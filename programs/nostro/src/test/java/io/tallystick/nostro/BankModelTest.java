@@ -86,7 +86,8 @@ final class BankModelTest {
           615_000_294,
           622_000_124,
           624_000_006,
-          635_000_068
+          635_000_068,
+          664_000_149
         },
         ModelRun::new);
     runSeeds(

@@ -118,4 +118,16 @@ final class RecurringBalanceTest {
 
     bank.assertReconciled(0, 0);
   }
+
+  @Test
+  void anOverlapWhoseNewLinesCancelOutComesBeforeTheDaysNextStatement() throws IOException {
+    TestBank bank = new TestBank(folder);
+    bank.passTo(1);
+
+    bank.load(statement("0", 100, 150, "0 C10 NORTH", "0 C40 NORTH"));
+    bank.load(statement("0-1", 110, 150, "0 C40 NORTH", "1 C20 SOUTH", "1 RC20 SOUTH"));
+    bank.load(statement("1", 150, 180, "1 C30 NORTH"));
+
+    bank.assertReconciled(80_00, 0);
+  }
 }

@@ -191,7 +191,7 @@ public final class StatementChain {
 
   /** Statements of one day arrive in any order, and their balances may recur. */
   private Statement next(List<Statement> day) {
-    List<Statement> fitting = day.stream().filter(one -> one.head().opening() == balance).toList();
+    List<Statement> fitting = day.stream().filter(this::mayComeNext).toList();
     if (fitting.size() == 1 && gap(fitting.get(0)) == 0) {
       return fitting.get(0);
     }
@@ -202,6 +202,12 @@ public final class StatementChain {
         .or(() -> fitting.stream().findFirst())
         .or(() -> day.stream().filter(one -> !hasPredecessor(one, day)).findFirst())
         .orElse(day.get(0));
+  }
+
+  /** One that overlaps the chain opens earlier, and its new lines may cancel out. */
+  private boolean mayComeNext(Statement statement) {
+    return statement.head().opening() == balance
+        || (statement.closing() == balance && gap(statement) == 0);
   }
 
   private static boolean hasPredecessor(Statement statement, List<Statement> day) {
