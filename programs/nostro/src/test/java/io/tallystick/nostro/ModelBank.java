@@ -230,9 +230,10 @@ final class ModelBank {
     };
   }
 
-  /** The credit may be less than the pacs.004 says. */
+  /** The credit may be less than the pacs.004 says, but charges never take all of it. */
   private void giveBack(Placed order) {
-    long charges = random.nextBoolean() ? 0 : unusual(3_00);
+    long fee = random.nextBoolean() ? 0 : unusual(3_00);
+    long charges = fee < order.order().amount() ? fee : 0;
     if (random.nextInt(4) > 0) {
       answers.add(
           new BankAnswer(
