@@ -129,6 +129,21 @@ final class EqualAmountsTest {
     bank.assertReconciled(10_00, 10_00);
   }
 
+  @Test
+  void aLineToOneMemberDoesNotConfirmTheNoticeOfAnothersOrder() throws IOException {
+    TestBank bank = new TestBank(folder);
+    PayingBank program = new PayingBank(bank, folder);
+    bank.load(statement("0", 100, 200, "0 C50 NORTH", "0 C50 SOUTH"));
+    program.payApproved(new PayOut("NORTH", "EUR", 40_00, "out-1"));
+    program.payApproved(new PayOut("SOUTH", "EUR", 40_00, "out-2"));
+    bank.load(notice("900", "N2", "40,").replace("NONREF", "out-2"));
+
+    bank.load(mt940("2", "200,", "160,", ":61:DAYD40,NTRFNONREF\n:86:/CNTP/AT-NORTH/////"));
+    bank.load(mt940("3", "160,", "120,", ":61:DAYD40,NTRFout-2"));
+
+    assertThat(bank.item(-40_00).what()).isEqualTo("debit without an order");
+  }
+
   private static String endToEnd(String id) {
     return "<EndToEndId>" + id + "</EndToEndId>";
   }

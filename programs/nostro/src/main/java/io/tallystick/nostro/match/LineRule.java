@@ -40,7 +40,7 @@ public final class LineRule {
         new Pairing(
             Arrays.stream(fresh).mapToObj(at -> lines.get(at).report()).toList(),
             taken,
-            (at, notice) -> lines.get(fresh[at]).namesOtherOrder(notice));
+            (at, notice) -> lines.get(fresh[at]).contradictsOrderOf(notice));
     BitSet ambiguous = confirm(whole);
     for (int at = 0; at < fresh.length; at++) {
       verdicts[fresh[at]] = whole.verdict(at, verdicts[fresh[at]]);

@@ -86,6 +86,11 @@ public record Payer(long account, long bank, String name, String member) {
     return account != 0 ? account : bank;
   }
 
+  /** Whether it is exactly one member. */
+  boolean isMember() {
+    return !member.isEmpty() && !isSeveral();
+  }
+
   private boolean isSeveral() {
     return member.equals(SEVERAL.member);
   }

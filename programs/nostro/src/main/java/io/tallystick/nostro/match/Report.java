@@ -108,7 +108,7 @@ public record Report(
 
   /** Whether it is a credit that names one member. */
   boolean isPayIn() {
-    return amount > 0 && !isReversal && !payer.member().isEmpty() && !payer.equals(Payer.SEVERAL);
+    return amount > 0 && !isReversal && payer.isMember();
   }
 
   /** Whether these are certainly two payments. */

@@ -77,6 +77,11 @@ public record PaymentOrder(
     return member + '/' + currency + '/' + reference;
   }
 
+  /** Whether the key of a pay-out names a member other than this one. */
+  public static boolean isToOtherMember(String payOut, String member) {
+    return !payOut.startsWith(member + '/') && !payOut.startsWith(PAYER + '/');
+  }
+
   /** Whether the party of a bank's entry is neither the payee nor ourselves. */
   public boolean isContradictedBy(Counterparty party) {
     if (!party.account().isEmpty()) {
