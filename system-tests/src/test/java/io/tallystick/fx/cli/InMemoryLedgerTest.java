@@ -73,7 +73,9 @@ class InMemoryLedgerTest {
           new AccountDraft("tok:1", "EUR", CardholderAccounts.CODE, LIMITED),
           new AccountDraft("iss:A:EUR", "EUR", CardholderAccounts.CODE, Set.of()));
 
-  private final Random random = new Random(Seeds.or(1));
+  /** With this seed, the ledger refuses a row of a declined chain. */
+  private final Random random = new Random(Seeds.or(228_795_413));
+
   private final InMemoryLedger memory = InMemoryLedger.signed(IS_OURS);
   private final SigningKey maker = SigningKey.generate();
   private final SigningKey approver = SigningKey.generate();

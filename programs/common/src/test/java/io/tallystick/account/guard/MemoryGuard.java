@@ -227,6 +227,11 @@ public final class MemoryGuard {
     Id transfer = RequestStates.firstId(debits(body.records()));
     Id what = requireWaiting(body).what();
     state.on(new GuardEvent.Declined(what, transfer, APPROVER, engine.nowNs(), NO_SIGNATURE, ""));
+    if (body.rows() > 1) {
+      // The actor submits a declined chain once more, to end its wait at the other accounts. The
+      // ledger may refuse a row before the guarded one, which uses up that row's id.
+      engine.submit(body, false);
+    }
   }
 
   private Approval requireWaiting(Body body) {
