@@ -38,7 +38,7 @@ step() {
 stop_after_failure() { $keep_going || ! grep -q FAILED $logs/steps || exit 1; }
 
 # A step that was killed has recorded no result, so each log must have one.
-all_steps_passed() { [ "$(grep -c passed $logs/steps)" = "$(find $logs -name '*.log' | wc -l)" ]; }
+all_steps_passed() { [ "$(grep -c passed $logs/steps)" = "$(find $logs -maxdepth 1 -name '*.log' | wc -l)" ]; }
 
 # Lets dist/release skip a check that has passed on its commit. Arguments: the check, and its seed if it has one.
 record_pass() {
