@@ -38,6 +38,8 @@ final class DeclaredErrorsTest {
       try (Stream<Path> files = Files.walk(Path.of("..", folder))) {
         files
             .filter(file -> file.toString().matches(".*src.main.java.*\\.java"))
+            // The tests of upgrades check out earlier releases there.
+            .filter(file -> !file.startsWith(Path.of("..", folder, "target")))
             .forEach(sources::add);
       }
     }
