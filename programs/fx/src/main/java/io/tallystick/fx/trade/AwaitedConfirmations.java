@@ -141,7 +141,20 @@ public final class AwaitedConfirmations {
   public boolean concerns(TradeMessage message) {
     return message.objection().isEmpty()
         && message.delivery().isEmpty()
-        && message.stated().map(MatchKey::of).filter(terms::contains).isPresent();
+        && (isCopy(message)
+            || message.stated().map(MatchKey::of).filter(terms::contains).isPresent());
+  }
+
+  /** Whether a confirmation is already a reference of a side, which may since have ended. */
+  private boolean isCopy(TradeMessage message) {
+    return message.isNew()
+        && !message.bank().equals(ownBank)
+        && book.amendments()
+            .reference(message.id())
+            .filter(earlier -> earlier.action() != Action.CANCEL)
+            .flatMap(earlier -> book.find(earlier.trade()))
+            .filter(side -> MatchKey.areEqual(side, message.trade()))
+            .isPresent();
   }
 
   /** Turns a late confirmation into a message on its affirmed side. Returns any other as it is. */
@@ -151,7 +164,7 @@ public final class AwaitedConfirmations {
     }
     Trade stated = message.trade();
     String reference = message.reference();
-    if (book.amendments().reference(message.id()).isPresent()) {
+    if (isCopy(message)) {
       return TradeMessage.of(Action.DUPLICATE, reference, "", stated);
     }
     Optional<Affirmed> awaited = awaiting(stated).findFirst();

@@ -188,6 +188,21 @@ class BilateralConfirmationTest extends OwnDesk {
   }
 
   @Test
+  void aCopyOfALateConfirmationChangesNothingAfterBothBanksHaveAmendedDifferently()
+      throws IOException {
+    ours("C", "T1", 1000, ",");
+    approved("trade affirm A/T1");
+    fromC("1 1250");
+    ours("C", "T2", 2000, "amend,T1");
+    fromC("2 1260 amend 1");
+    List<String> before = tradeTasks();
+
+    fromC("1 1250");
+
+    assertThat(tradeTasks()).isEqualTo(before).contains("confirmation_unmatched C/2");
+  }
+
+  @Test
   void theirSecondTradeConfirmsOurSecond() throws IOException {
     ours("C", "T1", 1000, ",");
     fromC("1 1257");

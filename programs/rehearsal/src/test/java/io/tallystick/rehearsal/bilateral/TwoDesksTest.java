@@ -9,12 +9,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("ci")
 class TwoDesksTest {
   /**
-   * With {@code -Drehearsal.seed=N}, only that one. All but the first have found a stuck payable,
-   * but any change of a party or the desk changes what a seed plays.
+   * With {@code -Drehearsal.seed=N}, only that one. All but the first have found a fault, but any
+   * change of a party or the desk changes what a seed plays.
    */
   static IntStream seeds() {
     Integer given = Integer.getInteger(Run.SEED);
-    return given == null ? IntStream.of(1, 15, 27, 43, 58) : IntStream.of(given);
+    return given == null ? IntStream.of(1, 15, 27, 43, 58, 657366314) : IntStream.of(given);
   }
 
   @ParameterizedTest
