@@ -89,6 +89,7 @@ final class Bank {
         ordersOf(order.payer).filter(one -> one.payOut().equals(order.payOut())).toList();
     if (order.isPossibleDuplicate && same.stream().anyMatch(one -> one.names.equals(order.names))) {
       world.log("bank ignores a copy of %s", order);
+      same.forEach(one -> one.copiedNs = sites.get(order.payer).ledger.newestNs());
       return;
     }
     world.log("bank receives %s", order);
@@ -297,6 +298,18 @@ final class Bank {
 
   Stream<Order> ordersOf(String desk) {
     return orders.stream().filter(order -> order.payer.equals(desk));
+  }
+
+  /** A desk's pay-outs that it has rejected, and whose copy it has ignored. */
+  List<Order> ignoredAfterRejection(String desk) {
+    return ordersOf(desk)
+        .filter(order -> order.copiedNs > 0)
+        .filter(
+            order ->
+                ordersOf(desk)
+                    .filter(one -> one.payOut().equals(order.payOut()))
+                    .allMatch(one -> one.state == Order.State.REJECTED))
+        .toList();
   }
 
   /** Whether it has decided all orders of a desk, and has sent a report of every entry. */

@@ -12,6 +12,9 @@ import io.tallystick.nostro.item.ItemDecisions;
 import io.tallystick.nostro.item.OpenItems;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
+import io.tallystick.nostro.order.OrderProgress;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.orderbook.OrderDecisions;
 import io.tallystick.nostro.payout.PayOutFolders;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.rehearsal.bilateral.Market.Currency;
@@ -234,6 +237,28 @@ final class Clerk {
     }
     site.mayHaveItems = !all.isEmpty();
     return all;
+  }
+
+  /**
+   * Ends the orders that get no answer, because the bank has rejected them in a history that a
+   * recovery has lost. Returns those that it has found.
+   */
+  List<String> rejectUnanswered() {
+    List<String> unanswered = new ArrayList<>();
+    for (Order order : bank.ignoredAfterRejection(site.name)) {
+      OrderBook.of(site.machine.server().money)
+          .find(order.payOut())
+          .filter(placed -> placed.progress().equals(OrderProgress.NEW))
+          .filter(placed -> site.hasReadAll() && placed.orderedNs() <= order.copiedNs)
+          .ifPresent(
+              placed -> {
+                unanswered.add(placed.payOut());
+                site.machine.perform(
+                    "bank order reject " + placed.payOut(),
+                    life -> new OrderDecisions(life.money).reject(placed, "clerk"));
+              });
+    }
+    return unanswered;
   }
 
   private void assign(String item, String owner) {

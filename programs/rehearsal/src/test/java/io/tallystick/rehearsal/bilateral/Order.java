@@ -26,6 +26,9 @@ final class Order {
   final boolean isPossibleDuplicate;
   State state = State.RECEIVED;
 
+  /** The time of the payer's ledger at which the bank last ignored a copy; 0 if it never has. */
+  long copiedNs;
+
   Order(String xml) {
     payer = World.find(xml, "(?s)<Dbtr>.*?<BICFI>(.)");
     payee = World.find(xml, "(?s)<Cdtr>.*?<BICFI>(.)");

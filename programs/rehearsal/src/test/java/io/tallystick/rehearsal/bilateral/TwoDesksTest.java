@@ -14,7 +14,9 @@ class TwoDesksTest {
    */
   static IntStream seeds() {
     Integer given = Integer.getInteger(Run.SEED);
-    return given == null ? IntStream.of(1, 15, 27, 43, 58, 657366314) : IntStream.of(given);
+    return given == null
+        ? IntStream.of(1, 15, 27, 43, 58, 657366314, 925453159)
+        : IntStream.of(given);
   }
 
   @ParameterizedTest
