@@ -18,6 +18,7 @@ import io.tallystick.persistence.journal.JournalConfig;
 import io.tallystick.persistence.journal.JournalSchema;
 import io.tallystick.persistence.journal.JournalSessions;
 import io.tallystick.persistence.journal.JournalSettings;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -40,7 +42,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Entities in Cassandra, accessed through the {@code entity-journal} plugin. It runs in its own
  * actor system, which is replaced after a failed read or write: a plugin may stay broken until its
- * system ends, and its session cannot find a Cassandra whose addresses have all changed.
+ * system ends, and its session cannot find a Cassandra whose addresses have all changed. All
+ * handles and queries of a system fail when it is stopped; their entities must be opened again.
  */
 public final class EntityHost implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EntityHost.class);
@@ -58,6 +61,10 @@ public final class EntityHost implements AutoCloseable {
           new LinkedBlockingQueue<>(WAITING_MAX),
           new DaemonThreads("entity-journal"));
   private volatile ActorSystem<Open> system;
+
+  // What depends on the current system. Added only on the thread, so never to a stopped system.
+  private final Set<Handle> handles = ConcurrentHashMap.newKeySet();
+  private final List<CompletableFuture<?>> queries = new ArrayList<>();
 
   /**
    * Connects when the first entity is opened.
@@ -126,6 +133,7 @@ public final class EntityHost implements AutoCloseable {
     }
 
     private void end(Throwable cause) {
+      host.handles.remove(this);
       ended = ended == null ? cause : ended;
       recovered.completeExceptionally(unavailable(cause));
       writing.completeExceptionally(unavailable(cause));
@@ -151,6 +159,7 @@ public final class EntityHost implements AutoCloseable {
         handle,
         () -> {
           handle.home = running();
+          handles.add(handle);
           opening.accept(handle);
         });
     return handle.recovered.handle(
@@ -171,20 +180,12 @@ public final class EntityHost implements AutoCloseable {
         .thenApply(
             earlier ->
                 new Open(id, Optional.of(new EntityPersister.Lease(writer, earlier)), handle))
-        .thenAccept(command -> onThread(handle, () -> recover(command)))
+        .thenAccept(handle.home::tell)
         .exceptionally(
             problem -> {
               handle.end(causeOf(problem));
               return null;
             });
-  }
-
-  private void recover(Open command) {
-    if (command.handle.home == system) {
-      system.tell(command);
-    } else {
-      command.handle.end(new IllegalStateException("its connection was replaced"));
-    }
   }
 
   /** Runs a step of opening an entity; any failure ends the handle. */
@@ -241,12 +242,15 @@ public final class EntityHost implements AutoCloseable {
 
   private <T> CompletionStage<T> withNotes(Function<WaitingEntities, CompletionStage<T>> work) {
     CompletableFuture<CompletionStage<T>> begun = new CompletableFuture<>();
+    CompletableFuture<T> query = begun.thenCompose(stage -> stage);
     AtomicReference<ActorSystem<Open>> asked = new AtomicReference<>();
     try {
       thread.execute(
           () -> {
             try {
               asked.set(running());
+              queries.removeIf(CompletableFuture::isDone);
+              queries.add(query);
               begun.complete(
                   work.apply(
                       new WaitingEntities(session(asked.get()), where.get().entityKeyspace())));
@@ -257,13 +261,11 @@ public final class EntityHost implements AutoCloseable {
     } catch (RejectedExecutionException full) {
       begun.completeExceptionally(full);
     }
-    return begun
-        .thenCompose(stage -> stage)
-        .exceptionallyCompose(
-            problem -> {
-              replace(asked.get());
-              return CompletableFuture.failedStage(unavailable(causeOf(problem)));
-            });
+    return query.exceptionallyCompose(
+        problem -> {
+          replace(asked.get());
+          return CompletableFuture.failedStage(unavailable(causeOf(problem)));
+        });
   }
 
   /** Stops a failed system, unless it has already been replaced. */
@@ -286,6 +288,10 @@ public final class EntityHost implements AutoCloseable {
     if (old == null) {
       return;
     }
+    // A terminating system drops messages, and its guardian is not notified of its children's end.
+    Throwable closed = new IllegalStateException("its connection was closed");
+    handles.forEach(handle -> handle.end(closed));
+    queries.forEach(query -> query.completeExceptionally(closed));
     old.terminate();
     try {
       old.getWhenTerminated().toCompletableFuture().get(TERMINATE_S, TimeUnit.SECONDS);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.persistence.childprocess.CassandraChild;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.journal.JournalSettings;
 import io.tallystick.system.FreePorts;
 import io.tallystick.system.SharedCassandra;
@@ -16,7 +17,10 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -152,6 +156,65 @@ class EntityHostTest {
   }
 
   @Test
+  void anEntityOpenedBeforeAnOutageRefusesToAppendUntilItIsOpenedAgain() throws Exception {
+    String group = "main|" + UUID.randomUUID();
+    String id = group + "|account-0x0b";
+    try (TcpProxy before = new TcpProxy(SharedCassandra.contactPoint());
+        TcpProxy after = new TcpProxy(SharedCassandra.contactPoint())) {
+      AtomicReference<TcpProxy> link = new AtomicReference<>(before);
+      try (EntityHost host =
+          new EntityHost(
+              () -> JournalSettings.at(link.get().address(), CassandraChild.DATACENTER))) {
+        before.listen();
+        EntityHost.Handle entity = get(host.open(id));
+        get(entity.append(new byte[] {1}, Optional.empty()));
+
+        before.close();
+        assertUnavailable(host.waiting(group));
+        after.listen();
+        link.set(after);
+        assertThat(get(host.waiting(group))).isEmpty();
+
+        assertUnavailable(entity.append(new byte[] {9}, Optional.empty()));
+        get(get(host.open(id)).append(new byte[] {2}, Optional.empty()));
+        assertThat(get(host.read(id)).events()).containsExactly(new byte[] {1}, new byte[] {2});
+      }
+    }
+  }
+
+  @Test
+  void operationsInProgressFailWhenAnotherFailureReplacesTheConnection() throws Exception {
+    String group = "main|" + UUID.randomUUID();
+    AtomicBoolean addressKnown = new AtomicBoolean(true);
+    CountDownLatch resume = new CountDownLatch(1);
+    try (TcpProxy link = new TcpProxy(SharedCassandra.contactPoint());
+        EntityHost host =
+            new EntityHost(
+                () -> {
+                  if (!addressKnown.get()) {
+                    throw PersistenceError.CASSANDRA_UNREACHABLE.error("its address is unknown");
+                  }
+                  return JournalSettings.at(link.address(), CassandraChild.DATACENTER);
+                })) {
+      link.listen();
+      EntityHost.Handle entity = get(host.open(group + "|account-0x0c"));
+      byte[] policy = "a held policy".getBytes(StandardCharsets.US_ASCII);
+      CompletableFuture<Void> held = link.holdRequestWith(policy, 1, resume);
+      CompletionStage<Void> append = entity.append(policy, Optional.empty());
+      get(held);
+      CompletionStage<EntityHost.Handle> read = host.read(group + "|account-0x0d");
+
+      addressKnown.set(false);
+      assertUnavailable(host.waiting(group));
+
+      assertUnavailable(append);
+      assertUnavailable(read);
+    } finally {
+      resume.countDown();
+    }
+  }
+
+  @Test
   void whereSomethingWaitsIsKnownUntilItsTimeIsOver() throws Exception {
     String group = "main|" + UUID.randomUUID();
     long now = System.currentTimeMillis();
@@ -177,12 +240,17 @@ class EntityHostTest {
                 JournalSettings.at(List.of("127.0.0.1:" + FreePorts.next()))
                     .withPositionFile(null))) {
       for (CompletionStage<?> asked : List.of(host.open("a"), host.waiting("main"))) {
-        assertThatThrownBy(() -> get(asked))
-            .cause()
-            .isInstanceOfSatisfying(
-                TallystickException.class,
-                problem -> assertThat(problem.code()).isEqualTo("policy_unavailable"));
+        assertUnavailable(asked);
       }
     }
+  }
+
+  private static void assertUnavailable(CompletionStage<?> asked) {
+    assertThatThrownBy(() -> get(asked))
+        .isInstanceOf(ExecutionException.class)
+        .cause()
+        .isInstanceOfSatisfying(
+            TallystickException.class,
+            problem -> assertThat(problem.code()).isEqualTo("policy_unavailable"));
   }
 }
