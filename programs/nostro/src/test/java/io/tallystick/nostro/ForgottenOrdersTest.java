@@ -3,11 +3,16 @@ package io.tallystick.nostro;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.orderbook.ForgottenDecisions;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
+import io.tallystick.nostro.orderbook.OrderDecisions;
 import io.tallystick.nostro.orderbook.OrderRequests;
+import io.tallystick.nostro.simulator.BankAnswer;
+import io.tallystick.nostro.simulator.PacsFile;
 import io.tallystick.program.forgotten.Due;
 import io.tallystick.program.forgotten.ForgottenPayOuts;
 import io.tallystick.program.forgotten.Undecided;
@@ -246,6 +251,50 @@ final class ForgottenOrdersTest {
     assertThat(MemberFolders.visible(program.out)).isEmpty();
     assertThat(new OrderRequests(bank.money).unpaid()).isEmpty();
     bank.assertReconciled(60_00, 100_00);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "LIST, pays,   60",
+    "FILE, pays,   60",
+    "NONE, pays,   60",
+    "LIST, denies, 100",
+  })
+  void theRejectionOfAReleasedOrderRefundsNothingSinceItMayAnswerTheLostOne(
+      Evidence evidence, String theBank, long north) throws IOException {
+    forget(AUTOMATIC, evidence);
+    automatic();
+    bank.approve(decisions().release(undecided()));
+    Placed released = program.payApproved(AUTOMATIC);
+    assertThat(released.name().instruction()).isEqualTo(name);
+
+    reject(released);
+
+    assertThat(bank.has("NORTH")).isEqualTo(60_00);
+    assertThat(bank.items()).extracting(OpenItem::kind).containsExactly(ItemKind.ORDER);
+    if (theBank.equals("pays")) {
+      state("D40 NAME");
+    } else {
+      bank.approve(new OrderDecisions(bank.money).reject(program.find(AUTOMATIC), "anna"));
+    }
+    assertThat(bank.has("NORTH")).isEqualTo(north * 100);
+    assertThat(bank.items()).isEmpty();
+  }
+
+  @Test
+  void theRejectionOfAnOrderThatIsNewAfterTheRecoveryRefundsAtOnce() throws IOException {
+    forget(AUTOMATIC, Evidence.LIST);
+
+    reject(program.payApproved(new PayOut("SOUTH", "EUR", 40_00, "rent")));
+
+    assertThat(bank.has("SOUTH")).isEqualTo(100_00);
+    assertThat(bank.items()).isEmpty();
+  }
+
+  private void reject(Placed order) throws IOException {
+    Path file = folder.resolve("rejection.xml");
+    PacsFile.write(file, new BankAnswer(order.order(), order.name(), "RJCT", "MS03", 0));
+    bank.load(file);
   }
 
   @Test

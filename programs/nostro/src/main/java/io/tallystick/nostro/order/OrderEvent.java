@@ -26,6 +26,9 @@ public record OrderEvent(Kind kind, long amount) {
     /** A rejection because the bank has the order already. */
     DUPLICATE,
 
+    /** A rejection that may answer an order of the same name, which a recovery has lost. */
+    AMBIGUOUS_REJECTION,
+
     /** A pacs.004. Its amount is 0 if it is in another currency. */
     RETURN,
 

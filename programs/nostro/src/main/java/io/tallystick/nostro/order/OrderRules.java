@@ -7,6 +7,7 @@ import static io.tallystick.nostro.order.OrderState.REJECTED;
 import static io.tallystick.nostro.order.OrderState.RETURNED;
 
 import io.tallystick.nostro.order.OrderProgress.Fact;
+import java.util.Optional;
 
 /**
  * The state machine of an order. For events in any order, repeated or not:
@@ -42,8 +43,12 @@ public final class OrderRules {
     return switch (event.kind()) {
       case ACCEPTANCE -> routine(rules.accepted());
       case SETTLEMENT -> rules.settlement();
-      case REJECTION -> rules.rejection(/* isDuplicate= */ false);
-      case DUPLICATE -> rules.rejection(/* isDuplicate= */ true);
+      case REJECTION ->
+          rules.rejection(
+              now.isSettled() ? Optional.of("rejected after its settlement") : Optional.empty());
+      case DUPLICATE -> rules.rejection(Optional.of("rejected as a duplicate"));
+      case AMBIGUOUS_REJECTION ->
+          rules.rejection(Optional.of("the rejection may be from before the recovery"));
       case RETURN -> rules.returned(event.amount());
       case DEBIT -> rules.debit(event.amount(), /* isMatched= */ false);
       case MATCH -> rules.debit(event.amount(), /* isMatched= */ true);
@@ -66,16 +71,19 @@ public final class OrderRules {
     return routine(now.awaitsDebit() ? accepted().with(Fact.SETTLED) : now);
   }
 
-  private Effect rejection(boolean isDuplicate) {
+  /**
+   * @param doubt why the bank may pay the order nevertheless
+   */
+  private Effect rejection(Optional<String> doubt) {
     if (now.state().isMoneyBack()) {
       return routine(now);
     }
     if (now.isDebited()) {
       return alarm(now, "the bank rejects it after its debit; it stays executed");
     }
-    if (isDuplicate || now.isSettled()) {
-      String why = isDuplicate ? "rejected as a duplicate" : "rejected after its settlement";
-      return new Effect(now.with(Fact.IN_DOUBT), true, 0, why + "; nothing is refunded", false);
+    if (doubt.isPresent()) {
+      String remark = doubt.get() + "; nothing is refunded";
+      return new Effect(now.with(Fact.IN_DOUBT), true, 0, remark, false);
     }
     return routine(now.ended(REJECTED, amount));
   }

@@ -67,6 +67,12 @@ public final class ForgottenOrders {
         List.of(name.instruction(), name.uetr()));
   }
 
+  /** Whether the bank may have received the order before, in a history that a recovery has lost. */
+  boolean mayRepeatLostOrder(PaymentOrder order) {
+    payOuts.read();
+    return payOuts.wasInDoubt(terms(order));
+  }
+
   private List<PayOutTerms> among(List<Settled> discarded) {
     Map<String, PayOutTerms> found = new LinkedHashMap<>();
     Map<Id, Settled> approved = new HashMap<>();

@@ -48,7 +48,11 @@ public final class OrderAnswers {
       return unrecorded(orders, status.status());
     }
     String why = (status.status() + ' ' + String.join(" ", status.reasons())).strip();
-    return record(orders.get(0), event.get(), why);
+    Placed order = orders.get(0);
+    boolean isAmbiguous =
+        event.get().kind() == Kind.REJECTION
+            && search.book().forgotten().mayRepeatLostOrder(order.order());
+    return record(order, isAmbiguous ? OrderEvent.of(Kind.AMBIGUOUS_REJECTION) : event.get(), why);
   }
 
   /** Records a bank's pacs.004. */

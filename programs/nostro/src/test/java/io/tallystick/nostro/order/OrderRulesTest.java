@@ -44,6 +44,9 @@ final class OrderRulesTest {
           DUPLICATE REJECTION                 | REJECTED | 400 |       | false |    0
           DUPLICATE REJECT                    | REJECTED | 400 |       | false |    0
           DUPLICATE RETURN:400                | RETURNED | 400 |       | false |    0
+          AMBIGUOUS_REJECTION                 | ORDERED  |   0 | order | false | -400
+          AMBIGUOUS_REJECTION DEBIT:400       | EXECUTED |   0 |       | false |    0
+          AMBIGUOUS_REJECTION REJECT          | REJECTED | 400 |       | false |    0
           DEBIT:400 REJECTION                 | EXECUTED |   0 |       | true  |    0
           DEBIT:400 DUPLICATE                 | EXECUTED |   0 |       | true  |    0
           DEBIT:400 REJECT                    | EXECUTED |   0 |       | false |    0

@@ -303,13 +303,15 @@ final class Bank {
   /** A desk's pay-outs that it has rejected, and whose copy it has ignored. */
   List<Order> ignoredAfterRejection(String desk) {
     return ordersOf(desk)
-        .filter(order -> order.copiedNs > 0)
-        .filter(
-            order ->
-                ordersOf(desk)
-                    .filter(one -> one.payOut().equals(order.payOut()))
-                    .allMatch(one -> one.state == Order.State.REJECTED))
+        .filter(order -> order.copiedNs > 0 && hasRejectedAll(desk, order.payOut()))
         .toList();
+  }
+
+  /** Whether it has rejected every order that it has received for a pay-out. */
+  boolean hasRejectedAll(String desk, String payOut) {
+    return ordersOf(desk)
+        .filter(order -> order.payOut().equals(payOut))
+        .allMatch(order -> order.state == Order.State.REJECTED);
   }
 
   /** Whether it has decided all orders of a desk, and has sent a report of every entry. */

@@ -253,12 +253,28 @@ final class Clerk {
           .ifPresent(
               placed -> {
                 unanswered.add(placed.payOut());
-                site.machine.perform(
-                    "bank order reject " + placed.payOut(),
-                    life -> new OrderDecisions(life.money).reject(placed, "clerk"));
+                reject(placed);
               });
     }
     return unanswered;
+  }
+
+  /** Asks the bank about each order in doubt, once its file has gone out. */
+  void rejectInDoubt(List<OpenItem> items) {
+    for (OpenItem item : items) {
+      if (item.kind() == ItemKind.ORDER && !site.hasUnsentOrder(item.name())) {
+        OrderBook.of(site.machine.server().money)
+            .called(item.name())
+            .filter(placed -> bank.hasRejectedAll(site.name, placed.payOut()))
+            .ifPresent(this::reject);
+      }
+    }
+  }
+
+  private void reject(OrderBook.Placed placed) {
+    site.machine.perform(
+        "bank order reject " + placed.payOut(),
+        life -> new OrderDecisions(life.money).reject(placed, "clerk"));
   }
 
   private void assign(String item, String owner) {

@@ -26,6 +26,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A bank with its own desk: its ledger, its machine, and the files that it receives and sends. */
 final class Site {
@@ -257,6 +258,11 @@ final class Site {
               bank.take(order);
               sentOrders.put(file, xml);
             });
+  }
+
+  boolean hasUnsentOrder(String orderName) {
+    String[] files = machine.folder.resolve("bank/out").toFile().list();
+    return files != null && Stream.of(files).anyMatch(file -> file.contains(orderName));
   }
 
   /** Scripted banks read no messages. Those for the other desk travel together or one by one. */

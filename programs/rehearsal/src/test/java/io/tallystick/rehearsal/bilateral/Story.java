@@ -179,6 +179,7 @@ final class Story {
     items.stream()
         .filter(item -> item.kind() != ItemKind.DIFFERENCE)
         .forEach(item -> open.add(site.name + ' ' + item));
+    staff.clerk.rejectInDoubt(items);
     staff.clerk.rejectUnanswered().forEach(one -> open.add(site.name + " has no answer to " + one));
     if (staff.recovery.proceed(items) > 0) {
       open.add(site.name + " has undecided pay-outs");
