@@ -77,7 +77,7 @@
         </configuration>
         <executions>
           <execution>
-            <!-- Tests with the real election timers run alone, before the others. -->
+            <!-- Tests with production's timeouts run alone, before the others. -->
             <id>default-test</id>
             <configuration><skip>${elections.skip}</skip><groups>(${test.tags}) &amp; elections</groups><forkCount>1</forkCount></configuration>
           </execution>

@@ -41,33 +41,36 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Two nodes with real remoting: an account has one actor, which both nodes can reach and which can
- * move.
+ * move. The nodes must join within production's timeouts.
  */
+@Tag("elections")
 @Tag("cluster")
 class ShardedAccountsTest {
+  /**
+   * Avoids handoffs, since a command that meets one has no known outcome. Not for a cluster that
+   * shrinks: a new coordinator assigns no shard while it has fewer nodes (Akka's issue 25119).
+   */
+  private static final String SHARED_FROM_THE_START =
+      "akka.cluster.role.ledger.min-nr-of-members = 2";
+
   private final TestLedger ledger = new TestLedger();
   private final MemoryJournal journal = new MemoryJournal();
   private final List<ActorSystem<Void>> systems = new ArrayList<>();
   private final List<Accounts> nodes = new ArrayList<>();
   private final List<AccountActorStats> stats = new ArrayList<>();
 
-  /** Sent before the nodes know each other. */
-  private CompletionStage<AccountAnswer> early;
-
-  @BeforeEach
-  void start() {
+  private void create(String settings) {
     for (int i = 0; i < 2; i++) {
-      ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "tallystick", config());
-      systems.add(system);
+      systems.add(ActorSystem.create(Behaviors.empty(), "tallystick", config(settings)));
       stats.add(new AccountActorStats());
     }
-    List<akka.actor.Address> seeds = systems.stream().map(OwnAddress::of).toList();
     for (int i = 0; i < 2; i++) {
       nodes.add(
           new ShardedAccounts(
@@ -81,43 +84,45 @@ class ShardedAccountsTest {
                   stats.get(i))
               .accounts());
     }
-    early = nodes.get(1).show(TestLedger.VAULT);
-    systems.forEach(system -> Cluster.get(system).manager().tell(new JoinSeedNodes(seeds)));
-    for (ActorSystem<Void> system : systems) {
-      Awaitility.await()
-          .atMost(Duration.ofSeconds(30))
-          .until(
-              () -> {
-                var members = Cluster.get(system).state().getMembers();
-                int up = 0;
-                for (var member : members) {
-                  up += member.status().equals(MemberStatus.up()) ? 1 : 0;
-                }
-                return up == 2;
-              });
+  }
+
+  /** Returns once each of these nodes is a member and reaches an account. */
+  private void join(int... joining) {
+    List<akka.actor.Address> seeds = systems.stream().map(OwnAddress::of).toList();
+    for (int node : joining) {
+      Cluster.get(systems.get(node)).manager().tell(new JoinSeedNodes(seeds));
     }
-    // Every shard can be located once both nodes know the coordinator.
-    for (Accounts node : nodes) {
+    for (int node : joining) {
+      Cluster cluster = Cluster.get(systems.get(node));
       Awaitility.await()
           .atMost(Duration.ofSeconds(30))
-          .until(() -> words(node.show(TestLedger.VAULT)).contains("account"));
+          .until(() -> cluster.selfMember().status().equals(MemberStatus.up()));
+    }
+    for (int node : joining) {
+      Awaitility.await()
+          .atMost(Duration.ofSeconds(30))
+          .until(() -> words(nodes.get(node).show(TestLedger.VAULT)).contains("account"));
     }
   }
 
-  private static com.typesafe.config.Config config() {
+  private void start() {
+    create(SHARED_FROM_THE_START);
+    join(0, 1);
+  }
+
+  private static com.typesafe.config.Config config(String settings) {
     return ConfigFactory.load(
         ConfigFactory.parseString(
                 """
                 akka.loglevel = WARNING
                 akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                 akka.cluster.roles = [ledger]
-                # Shards are then shared from the start. A command that meets a handoff has no known outcome.
-                akka.cluster.role.ledger.min-nr-of-members = 2
                 akka.cluster.seed-node-timeout = 500ms
                 akka.coordinated-shutdown.run-by-jvm-shutdown-hook = off
                 akka.coordinated-shutdown.exit-jvm = off
                 tallystick.group.name = main
                 """)
+            .withFallback(ConfigFactory.parseString(settings))
             .withFallback(ConfigFactory.parseResources("tallystick-cluster.conf")));
   }
 
@@ -167,11 +172,15 @@ class ShardedAccountsTest {
 
   @Test
   void aCommandThatArrivesBeforeTheNodesHaveFoundEachOtherWaits() {
+    create(SHARED_FROM_THE_START);
+    CompletionStage<AccountAnswer> early = nodes.get(1).show(TestLedger.VAULT);
+    join(0, 1);
     assertThat(words(early)).contains("account");
   }
 
   @Test
   void bothNodesReachTheOneActorOfEachAccount() {
+    start();
     for (Id account : List.of(TestLedger.VAULT, new Id(0, 9))) {
       assertThat(words(nodes.get(0).setPolicy(account, aDay(100), 0, Id.ZERO)))
           .contains("\"version\":1");
@@ -201,6 +210,7 @@ class ShardedAccountsTest {
 
   @Test
   void aChainCollectsItsGrantsWhereverTheActorsOfItsAccountsAre() {
+    start();
     assertThat(words(nodes.get(0).setPolicy(TestLedger.VAULT, aDay(100), 0, Id.ZERO)))
         .contains("\"version\":1");
     assertThat(words(nodes.get(1).setPolicy(TestLedger.RESERVE, aDay(50), 0, Id.ZERO)))
@@ -225,6 +235,7 @@ class ShardedAccountsTest {
 
   @Test
   void theLongestChainWaitsWhereverItsAccountsAreAndSettlesByTheLastApproval() throws Exception {
+    start();
     SigningKey alice = SigningKey.generate();
     ledger
         .members()
@@ -270,8 +281,18 @@ class ShardedAccountsTest {
     return words(nodes.get(node).approve(account, what, key.id(), key.sign(statement)));
   }
 
-  @Test
-  void anAccountMovesWhenItsNodeLeavesAndItsWindowMovesAlong() throws Exception {
+  /** The first node has the account and the coordinator. It may stop without a handoff. */
+  @ParameterizedTest(name = "handoff {0}")
+  @ValueSource(strings = {"on", "off"})
+  void anAccountMovesWhenItsNodeLeavesAndItsWindowMovesAlong(String handoff) throws Exception {
+    create(
+        """
+        akka.cluster.sharding.rebalance-interval = 1h
+        akka.coordinated-shutdown.phases.cluster-sharding-shutdown-region.enabled = %s
+        """
+            .formatted(handoff));
+    join(0);
+    join(1);
     assertThat(words(nodes.get(0).setPolicy(TestLedger.VAULT, aDay(100), 0, Id.ZERO)))
         .contains("\"version\":1");
     assertThat(submit(0, 1, 60)).isEqualTo("created");
