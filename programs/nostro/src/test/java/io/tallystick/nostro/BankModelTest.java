@@ -87,7 +87,9 @@ final class BankModelTest {
           622_000_124,
           624_000_006,
           635_000_068,
-          664_000_149
+          643_000_207,
+          664_000_149,
+          1_004_052_727
         },
         ModelRun::new);
     runSeeds(
@@ -102,6 +104,7 @@ final class BankModelTest {
           453_425_975,
           621_000_045,
           624_000_070,
+          642_000_141,
           661_000_026
         },
         ModelRun::withIntradayReports);

@@ -10,6 +10,9 @@ import static io.tallystick.nostro.TestBank.statement;
 import static io.tallystick.nostro.TestBank.swift;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.nostro.load.LoadedFile;
+import io.tallystick.nostro.match.ItemKind;
+import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.order.OrderState;
 import io.tallystick.nostro.order.PayOut;
 import java.io.IOException;
@@ -25,6 +28,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Payments that differ only in their page, their value date, their order or a reference. */
 final class EqualAmountsTest {
+  private static final PayOut TO_NORTH = new PayOut("NORTH", "EUR", 40_00, "out-1");
+  private static final PayOut TO_SOUTH = new PayOut("SOUTH", "EUR", 40_00, "out-2");
+
   @TempDir Path folder;
 
   @ParameterizedTest
@@ -113,35 +119,93 @@ final class EqualAmountsTest {
   @ValueSource(booleans = {false, true})
   void theLineOfOneOrderDoesNotConfirmTheNoticeOfAnother(boolean isLineNamed) throws IOException {
     TestBank bank = new TestBank(folder);
-    PayingBank program = new PayingBank(bank, folder);
-    bank.load(statement("0", 100, 200, "0 C50 NORTH", "0 C50 SOUTH"));
-    PayOut north = new PayOut("NORTH", "EUR", 40_00, "out-1");
-    PayOut south = new PayOut("SOUTH", "EUR", 40_00, "out-2");
-    String name = program.payApproved(north).name().instruction();
-    program.payApproved(south);
+    PayingBank program = payEachMember(bank);
+    String name = program.find(TO_NORTH).name().instruction();
     bank.load(notice("900", "N2", "40,").replace("NONREF", "out-2"));
 
     bank.load(mt940("2", "200,", "160,", ":61:DAYD40,NTRF" + (isLineNamed ? name : "out-1")));
     bank.load(mt940("3", "160,", "120,", ":61:DAYD40,NTRFout-2"));
 
-    assertThat(program.find(north).state()).isEqualTo(OrderState.EXECUTED);
-    assertThat(program.find(south).state()).isEqualTo(OrderState.EXECUTED);
+    assertThat(program.find(TO_NORTH).state()).isEqualTo(OrderState.EXECUTED);
+    assertThat(program.find(TO_SOUTH).state()).isEqualTo(OrderState.EXECUTED);
     bank.assertReconciled(10_00, 10_00);
   }
 
   @Test
   void aLineToOneMemberDoesNotConfirmTheNoticeOfAnothersOrder() throws IOException {
     TestBank bank = new TestBank(folder);
-    PayingBank program = new PayingBank(bank, folder);
-    bank.load(statement("0", 100, 200, "0 C50 NORTH", "0 C50 SOUTH"));
-    program.payApproved(new PayOut("NORTH", "EUR", 40_00, "out-1"));
-    program.payApproved(new PayOut("SOUTH", "EUR", 40_00, "out-2"));
+    payEachMember(bank);
     bank.load(notice("900", "N2", "40,").replace("NONREF", "out-2"));
 
     bank.load(mt940("2", "200,", "160,", ":61:DAYD40,NTRFNONREF\n:86:/CNTP/AT-NORTH/////"));
     bank.load(mt940("3", "160,", "120,", ":61:DAYD40,NTRFout-2"));
 
     assertThat(bank.item(-40_00).what()).isEqualTo("debit without an order");
+  }
+
+  @Test
+  void noticesWithOneReferenceExecuteTheOrdersThatTheyName() throws IOException {
+    TestBank bank = new TestBank(folder);
+    PayingBank program = payEachMember(bank);
+    bank.load(notice("900", "N1", "40,").replace("NONREF", "out-1"));
+    bank.load(notice("900", "N1", "40,").replace("NONREF", "out-2"));
+    assertThat(bank.items()).extracting(OpenItem::kind).containsExactly(ItemKind.HELD_NOTICE);
+
+    bank.load(mt940("2", "200,", "120,", ":61:DAYD40,NTRFout-2//N1", ":61:DAYD40,NTRFout-1//N1"));
+
+    assertThat(program.find(TO_NORTH).state()).isEqualTo(OrderState.EXECUTED);
+    assertThat(program.find(TO_SOUTH).state()).isEqualTo(OrderState.EXECUTED);
+    bank.assertReconciled(10_00, 10_00);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aDebitToOneMembersAccountDoesNotExecuteAnothersOrderWithItsReference(boolean isNoticeFirst)
+      throws IOException {
+    TestBank bank = new TestBank(folder);
+    PayingBank program = payEachMember(bank);
+    String notice = notice("900", "N1", "40,").replace("NONREF", "out-2");
+    String line = mt940("2", "200,", "160,", ":61:DAYD40,NTRFNONREF//N1\n:86:/CNTP/AT-NORTH/////");
+    bank.load(isNoticeFirst ? notice : line);
+    bank.load(isNoticeFirst ? line : notice);
+
+    bank.load(mt940("3", "160,", "120,", ":61:DAYD40,NTRFout-2//N1"));
+
+    assertThat(program.find(TO_SOUTH).state()).isEqualTo(OrderState.EXECUTED);
+    assertThat(bank.items()).extracting(OpenItem::what).containsExactly("debit without an order");
+  }
+
+  @Test
+  void aLineThatNamesOnlyACorrespondentConfirmsTheNoticeWithItsReference() throws IOException {
+    TestBank bank = new TestBank(folder);
+    payEachMember(bank);
+    bank.load(notice("900", "N1", "40,").replace("NONREF", "out-2"));
+
+    bank.load(mt940("2", "200,", "160,", ":61:DAYD40,NTRFNONREF//N1\n:86:/BENM//BIC/NORTATWW"));
+
+    assertThat(bank.items()).isEmpty();
+  }
+
+  @Test
+  void aNoticeRepeatsTheLineOfItsOrderEvenIfTheBankPaidAnotherMember() throws IOException {
+    TestBank bank = new TestBank(folder);
+    String name = payEachMember(bank).find(TO_SOUTH).name().instruction();
+    bank.load(mt940("2", "200,", "160,", ":61:DAYD40,NTRF" + name + "\n:86:/CNTP/AT-NORTH/////"));
+    List<OpenItem> before = bank.items();
+
+    LoadedFile loaded = bank.load(notice("900", "N1", "40,").replace("NONREF", name));
+
+    assertThat(loaded.repeated()).isOne();
+    assertThat(bank.items()).hasSize(1).isEqualTo(before);
+  }
+
+  /** Each member pays in 50.00, and has an order of 40.00. */
+  private PayingBank payEachMember(TestBank bank) throws IOException {
+    PayingBank program = new PayingBank(bank, folder);
+    bank.load(statement("0", 100, 200, "0 C50 NORTH", "0 C50 SOUTH"));
+    program.payApproved(TO_NORTH);
+    program.payApproved(TO_SOUTH);
+    return program;
   }
 
   private static String endToEnd(String id) {

@@ -61,7 +61,7 @@ final class FormerPayments {
   private static boolean mayHave(Former books, Report report) {
     // FormerNames refuses the statements that were booked.
     return report.source().isNotice()
-        ? books.notices().decide(report).kind() != Verdict.Kind.NEW
+        ? books.notices().decide(report, List::of).kind() != Verdict.Kind.NEW
         : books.unconfirmed().stream().anyMatch(notice -> LineRule.mayConfirm(notice, report));
   }
 

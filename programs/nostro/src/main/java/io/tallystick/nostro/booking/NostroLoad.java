@@ -170,8 +170,8 @@ public final class NostroLoad {
   }
 
   private void notice(NoticeRule rule, ReportedEntry entry) {
-    Verdict verdict = rule.decide(entry.report());
-    IntFunction<Verdict> details = at -> rule.decide(entry.details().get(at));
+    Verdict verdict = decide(rule, entry);
+    IntFunction<Verdict> details = at -> decide(rule, entry.detail(at));
     Optional<BankPayment> same =
         verdict.payment().filter(one -> NoticeRule.isRecorded(one, entry.report()));
     if (same.isPresent()) {
@@ -182,6 +182,11 @@ public final class NostroLoad {
       entries().book(entry, verdict, EntryBook.Position.NONE, details);
     }
     batch().flushIfFull();
+  }
+
+  private Verdict decide(NoticeRule rule, ReportedEntry notice) {
+    OrderBook orders = OrderBook.of(account.money());
+    return rule.decide(notice.report(), () -> orders.debitedBy(account.nostro(), notice.entry()));
   }
 
   /** Books the forward-dated credits whose value date has begun, and returns them. */

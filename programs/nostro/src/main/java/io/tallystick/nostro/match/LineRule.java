@@ -40,7 +40,7 @@ public final class LineRule {
         new Pairing(
             Arrays.stream(fresh).mapToObj(at -> lines.get(at).report()).toList(),
             taken,
-            (at, notice) -> lines.get(fresh[at]).contradictsOrderOf(notice));
+            (at, notice) -> paysOtherOrder(lines.get(fresh[at]), notice));
     BitSet ambiguous = confirm(whole);
     for (int at = 0; at < fresh.length; at++) {
       verdicts[fresh[at]] = whole.verdict(at, verdicts[fresh[at]]);
@@ -67,6 +67,10 @@ public final class LineRule {
     return notice.any(line::restates)
         || (notice.resembles(line)
             && notice.any(one -> one.sharesDay(line) || mayBeBookedAs(one, line)));
+  }
+
+  private static boolean paysOtherOrder(StatementLine line, BankPayment notice) {
+    return PayeeRule.differ(line.report(), line.payOuts(), notice);
   }
 
   private static boolean mayBeBookedAs(Report notice, Report line) {

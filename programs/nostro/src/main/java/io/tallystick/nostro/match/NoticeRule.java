@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Decides whether a notice reports a new payment. A notice taken for a repeat by mistake is booked
@@ -90,11 +91,20 @@ public final class NoticeRule {
     return payment.any(known -> known.fingerprint() == notice.fingerprint());
   }
 
-  public Verdict decide(Report notice) {
-    return identified(notice)
-        .or(() -> repeated(notice))
-        .map(Verdict::repeats)
-        .orElseGet(() -> isDoubtful(notice) ? Verdict.DOUBTFUL : Verdict.NEW);
+  /**
+   * Decides about a notice.
+   *
+   * @param payOuts finds those whose orders it names, which may cost a request to the ledger
+   */
+  public Verdict decide(Report notice, Supplier<List<String>> payOuts) {
+    Optional<BankPayment> same = identified(notice).or(() -> repeated(notice));
+    if (same.isEmpty()) {
+      return isDoubtful(notice) ? Verdict.DOUBTFUL : Verdict.NEW;
+    }
+    BankPayment payment = same.get();
+    return isRecorded(payment, notice) || !PayeeRule.differ(notice, payOuts.get(), payment)
+        ? Verdict.repeats(payment)
+        : Verdict.DOUBTFUL;
   }
 
   /** The payment that its fingerprint, its UETR or the bank's reference identifies. */
