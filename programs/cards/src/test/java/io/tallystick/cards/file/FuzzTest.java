@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
@@ -22,7 +25,7 @@ class FuzzTest {
     byte[] damaged = damaged(file, random);
     try {
       Samples.firstPass(Samples.stream(damaged));
-      assertThat(damaged).isEqualTo(file);
+      assertThat(withDigestInLowerCase(damaged)).isEqualTo(text(file));
     } catch (TallystickException e) {
       assertThat(e.kind()).isEqualTo(ErrorKind.INVALID);
       assertThat(e.getMessage()).doesNotContain(Samples.CARD);
@@ -35,6 +38,31 @@ class FuzzTest {
       // A second pass requires a first one; without it, a broken header violates an invariant.
       assertThat(e.code()).matches("invariant_broken|file_.*");
     }
+  }
+
+  /** This seed turns a letter of the digest into a capital. */
+  @Example
+  void aDigestInCapitalsIsTheSameDigest() throws IOException {
+    Random random = new Random(-3_038_752);
+    byte[] file = Samples.file("A", 1, records(random));
+    byte[] changed = damaged(file, random);
+
+    assertThat(changed).isNotEqualTo(file);
+    assertThat(withDigestInLowerCase(changed)).isEqualTo(text(file));
+    assertThat(Samples.firstPass(Samples.stream(changed)))
+        .isEqualTo(Samples.firstPass(Samples.stream(file)));
+  }
+
+  /** The digest is the file's last field. */
+  private static String withDigestInLowerCase(byte[] file) {
+    String text = text(file);
+    int digest = text.lastIndexOf('|') + 1;
+    return text.substring(0, digest) + text.substring(digest).toLowerCase(Locale.ROOT);
+  }
+
+  /** One character for each byte, since a damaged file may not be UTF-8. */
+  private static String text(byte[] file) {
+    return new String(file, StandardCharsets.ISO_8859_1);
   }
 
   private static List<RecordDraft> records(Random random) {
