@@ -32,6 +32,8 @@ final class RecurringBalanceTest {
 
   static Stream<Arguments> doubts() {
     String inAndOut = statement("0", 100, 100, "0 C50 NORTH", "0 RC50 NORTH");
+    String today = TestBank.swift(TestBank.DAY);
+    String yesterday = TestBank.swift(TestBank.DAY.minusDays(1));
     return Stream.of(
         Arguments.of(
             "another number", 50, List.of(numbered(1, IN), numbered(2, OUT), numbered(3, IN))),
@@ -48,6 +50,14 @@ final class RecurringBalanceTest {
             "a statement passes through the one before it",
             57,
             List.of(IN, statement("0", 150, 157, "0 RC50 NORTH", "0 C50 NORTH", "0 C7 NORTH"))),
+        Arguments.of(
+            "a statement begins like an earlier one, but lacks the lines since",
+            57,
+            List.of(IN, OUT, statement("0", 100, 157, "0 C50 NORTH", "0 C7 NORTH"))),
+        Arguments.of(
+            "equal lines cancel out, but have other value dates",
+            0,
+            List.of(inAndOut, inAndOut.replace(":61:" + today, ":61:" + yesterday))),
         Arguments.of(
             "a late statement leaves the balance as it was",
             57,
@@ -103,6 +113,17 @@ final class RecurringBalanceTest {
     bank.load(statement("0", 164, 164, "0 C4 NORTH B-1", "0 RC4 NORTH"));
 
     bank.assertReconciled(64 * 100, 0);
+  }
+
+  @Test
+  void neighbouringPagesWhoseLinesCancelOutAreBothBooked() throws IOException {
+    TestBank bank = new TestBank(folder);
+    bank.passTo(1);
+    bank.load(page(2, statement("1", 100, 100, "1 C7 SOUTH", "1 RC7 SOUTH")));
+    String first = page(1, statement("0-1", 100, 100, "1 C5 NORTH", "1 RC5 NORTH"));
+
+    assertThat(bank.load(first).entries()).isNotEmpty();
+    assertThat(bank.items()).isEmpty();
   }
 
   @Test

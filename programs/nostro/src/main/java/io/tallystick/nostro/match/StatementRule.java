@@ -4,6 +4,7 @@ import io.tallystick.base.Checks;
 import io.tallystick.base.Lazy;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -129,7 +130,7 @@ public final class StatementRule {
       return false;
     }
     if (head.opening() == head.closing()) {
-      return true;
+      return !pairs.anyPair(BankPayment::differsInValueDate);
     }
     int reached = chain().reachedBy(head);
     boolean fillsGap = reached == chain().continuedBy(head) + 1 && reached < chain().links().size();
@@ -178,7 +179,7 @@ public final class StatementRule {
     pairs.withLines(inBanksOrder(shared));
     // The chain has no room for new lines before the shared ones.
     boolean hasNoRoom = mayFollow && pairs.partner(0).isEmpty();
-    if (resumed.isEmpty() && (hasNoRoom || mayFitBetween(pairs))) {
+    if (resumed.isEmpty() && (hasNoRoom || skipsLines(shared) || mayFitBetween(pairs))) {
       return StatementPlan.DOUBTFUL;
     }
     if (rivals.isEmpty() && pairs.paired() < shared.size() && resumed.isEmpty()) {
@@ -187,6 +188,21 @@ public final class StatementRule {
           .forEach(rivals::add);
     }
     return rivals.isEmpty() ? book(pairs, List.of(), resumed) : StatementPlan.conflict(rivals);
+  }
+
+  /**
+   * Whether it opens with the closing balance of a loaded statement, and seems to repeat lines from
+   * before that statement but none of its own. An overlap cannot leave those out.
+   */
+  private boolean skipsLines(Set<BankPayment> shared) {
+    if (shared.stream().mapToLong(BankPayment::amount).sum() == 0) {
+      return false;
+    }
+    return chain().links().stream()
+        .limit(chain().continuedBy(head) + 1)
+        .map(link -> link.statement().lines())
+        .dropWhile(own -> Collections.disjoint(shared, own))
+        .anyMatch(own -> !own.isEmpty() && Collections.disjoint(shared, own));
   }
 
   /** Equal lines are paired in turn, and statements may have been loaded in any order. */
@@ -266,8 +282,8 @@ public final class StatementRule {
   private boolean contradicts(Statement other) {
     StatementHead theirs = other.head();
     if (theirs.hasSameBalances(head)) {
-      // Lines that cancel out may come before or after a statement without any.
-      return theirs.count() > 0 || lines.isEmpty();
+      // Lines that cancel out may stand beside a statement without any, or on adjacent pages.
+      return !head.isNextPageTo(theirs) && (theirs.count() > 0 || lines.isEmpty());
     }
     if (lines.isEmpty() || other.lines().isEmpty()) {
       return false;
