@@ -134,9 +134,14 @@ public final class RoutedRequest {
     return approvedCopies.size() + lateCopies.size();
   }
 
+  /** Whether the ledger lists this very copy as one that may have got the approval. */
+  public boolean lists(int copy) {
+    return approvedCopies.contains(copy);
+  }
+
   /** Whether no other copy can withdraw the approval while this copy has it. */
   public boolean isKeptFor(int copy) {
-    return approvedCopies.contains(copy) || approvedCopies.contains(CardRequest.NEVER_WITHDRAWN);
+    return lists(copy) || lists(CardRequest.NEVER_WITHDRAWN);
   }
 
   /** Whether a copy that did not get the approval has yet to record that. */

@@ -61,10 +61,11 @@ class RoutingSimulationTest {
 
   /**
    * In seed 34 a completion follows the expiry of its reservation. In seed 50 the issuer approves
-   * an increment late, and then applies a partial reversal.
+   * an increment late, and then applies a partial reversal. In the third seed a reservation expires
+   * before the copy that has recorded its approval learns of that.
    */
   @ParameterizedTest
-  @ValueSource(ints = {34, 50})
+  @ValueSource(ints = {34, 50, 393_711_466})
   void seedsThatFoundSomethingHold(int seed) {
     play(seed);
   }

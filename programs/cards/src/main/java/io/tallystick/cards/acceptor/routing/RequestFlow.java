@@ -292,7 +292,7 @@ final class RequestFlow {
   /** Before a further copy gets an approval, the ledger lists it, so that no other withdraws it. */
   private CompletableFuture<CardResponse> recorded(
       RoutedAuthorisation found, RoutedRequest decided) {
-    CardResponse response = RoutingRules.response(found, decided);
+    CardResponse response = RoutingRules.response(found, decided, request.copy());
     if (!response.code().isApproval() || !found.isOpen() || decided.isKeptFor(request.copy())) {
       return completedFuture(response);
     }

@@ -44,15 +44,19 @@ final class RoutingRules {
         : ResponseCode.INVALID_AMOUNT;
   }
 
-  /** The response to any copy of a decided request. */
-  static CardResponse response(RoutedAuthorisation found, RoutedRequest request) {
+  /**
+   * The response to a copy of a decided request. A copy that the ledger lists as approved gets the
+   * approval even after its expiry: only then is it passed on or withdrawn.
+   */
+  static CardResponse response(RoutedAuthorisation found, RoutedRequest request, int copy) {
     Change.Decided decided = request.decision().orElseThrow();
     String digits = decided.response();
     if (decided.outcome() != Change.Outcome.APPROVED) {
       return new CardResponse(
           ResponseCode.of(digits).orElse(ResponseCode.ISSUER_OVER_LIMIT), 0, "", 0, digits, "");
     }
-    if (!stands(found, request) || found.status() == RoutedAuthorisation.Status.EXPIRED) {
+    boolean isExpired = found.status() == RoutedAuthorisation.Status.EXPIRED;
+    if (!stands(found, request) || (isExpired && !request.lists(copy))) {
       return CardResponse.of(ResponseCode.ALREADY_ENDED);
     }
     return new CardResponse(
