@@ -43,6 +43,7 @@ final class Auditor {
   private final Set<String> manualPayIns = new HashSet<>();
   private final Set<String> mayKeepBalances = new HashSet<>();
   private final Map<String, ProviderFunds> providerFunds = new TreeMap<>();
+  private final ValueDateOrder valueDates = new ValueDateOrder();
   private Consumer<Settled> readers = this::read;
   private int covers;
   private long readToNs;
@@ -157,6 +158,8 @@ final class Auditor {
     }
     if (code == Codes.FX_DEFAULT_RECORD) {
       readDefault(transfer, note);
+    } else if (code == Codes.FX_TURN) {
+      valueDates.read(transfer);
     } else if (code == Codes.CARD_WINDOW_STATE) {
       StateChange change = StateChange.of(transfer);
       heldWindows.compute(
@@ -391,7 +394,8 @@ final class Auditor {
             .mapToLong(
                 one -> {
                   long amount = one.net(defaulter, loss.currency);
-                  return one.valueDate().isAfter(trade.valueDate()) ? Math.max(0, amount) : amount;
+                  boolean isLater = valueDates.follows(one.valueDate(), trade.valueDate());
+                  return isLater ? Math.max(0, amount) : amount;
                 })
             .sum();
     return paid + net < 0;
