@@ -18,7 +18,6 @@ import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.RequestingLedger;
 import io.tallystick.program.ledger.RequestingLedger.Requester;
-import io.tallystick.program.ledger.WaitingRow;
 import io.tallystick.program.memory.InMemoryLedger.Request;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +27,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,13 +54,6 @@ final class CreditedOnceTest {
     return bank.item(AMOUNT).name();
   }
 
-  private String evidence() {
-    return bank.ledger.awaitingApproval().stream()
-        .filter(row -> row.code() == Codes.EVIDENCE)
-        .map(WaitingRow::note)
-        .collect(Collectors.joining());
-  }
-
   @ParameterizedTest
   @CsvSource({"match, 0", "match, 1", "assign, 0", "assign, 1"})
   void ofAWaitingPayInAndADecisionOnlyTheFirstApprovedIsBooked(String step, int first)
@@ -74,7 +65,7 @@ final class CreditedOnceTest {
     } else {
       bank.decisions().assign(item(), "NORTH");
     }
-    assertThat(evidence()).contains("It replaces the waiting manual pay-in in-1 of NORTH");
+    assertThat(bank.evidence()).contains("It replaces the waiting manual pay-in in-1 of NORTH");
     List<Request> requests = bank.ledger.waiting();
 
     assertThat(bank.ledger.approve(requests.get(first))).isEqualTo("created");
@@ -162,7 +153,7 @@ final class CreditedOnceTest {
 
     bank.decisions().further().assign(item(), "NORTH");
 
-    assertThat(evidence()).contains("Possible duplicate: NORTH also gets this amount");
+    assertThat(bank.evidence()).contains("Possible duplicate: NORTH also gets this amount");
     assertThat(bank.ledger.approveAll()).containsOnly("created");
     assertThat(bank.has("NORTH")).isEqualTo(2 * AMOUNT);
   }
@@ -175,7 +166,7 @@ final class CreditedOnceTest {
 
     bank.decisions().assign(item(), owner);
 
-    assertThat(evidence()).contains("may be the manual pay-in NORTH/in-1");
+    assertThat(bank.evidence()).contains("may be the manual pay-in NORTH/in-1");
   }
 
   @Test
@@ -192,7 +183,7 @@ final class CreditedOnceTest {
     bank.requestPayIn("NORTH", AMOUNT, "in-1");
     bank.load(statement("0", 100, 180, "0 C80 - B1"));
     bank.decisions().assign(bank.item(80_00).name(), "NORTH", AMOUNT);
-    assertThat(evidence())
+    assertThat(bank.evidence())
         .contains(
             "Amount: the requester entered \"50.00 EUR\"; the bank's entry has \"80.00 EUR\"");
 

@@ -293,8 +293,20 @@ final class ModelRun implements BankModelTest.Run {
       operator.endConflicts(/* areNew= */ false);
       load(file, letter);
       operator.endConflicts(/* areNew= */ true);
+      loadBookedAgain();
       log.add(() -> "again " + file.getFileName());
       load(file, letter);
+    }
+  }
+
+  /** Operators may import the whole folder again, and not only the file that they have accepted. */
+  private void loadBookedAgain() throws IOException {
+    for (Map.Entry<Path, Letter> file : statements.entrySet()) {
+      if (bookings(file.getValue()).allMatch(taken::contains)) {
+        log.add(() -> "again " + file.getKey().getFileName());
+        load(file.getKey(), file.getValue());
+        check();
+      }
     }
   }
 

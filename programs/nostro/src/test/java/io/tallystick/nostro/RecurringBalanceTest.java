@@ -1,5 +1,7 @@
 package io.tallystick.nostro;
 
+import static io.tallystick.nostro.TestBank.numbered;
+import static io.tallystick.nostro.TestBank.page;
 import static io.tallystick.nostro.TestBank.statement;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,15 +22,6 @@ final class RecurringBalanceTest {
   private static final String OUT = statement("0", 150, 100, "0 RC50 NORTH");
 
   @TempDir Path folder;
-
-  private static String numbered(int number, String statement) {
-    return statement.replace("00000/001", number + "/1");
-  }
-
-  private static String page(int page, String statement) {
-    String text = statement.replace("00000/001", "7/" + page).replace(":62F:", ":62M:");
-    return page == 1 ? text : text.replace(":60F:", ":60M:");
-  }
 
   static Stream<Arguments> doubts() {
     String inAndOut = statement("0", 100, 100, "0 C50 NORTH", "0 RC50 NORTH");

@@ -19,6 +19,7 @@ import io.tallystick.nostro.reconcile.Reconciliation;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
+import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
@@ -26,6 +27,7 @@ import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.ledger.WaitingRow;
 import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.protocol.Id;
 import java.io.IOException;
@@ -42,6 +44,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Members NORTH and SOUTH with an account at a bank, whose files are given as texts. */
 final class TestBank {
@@ -223,6 +226,13 @@ final class TestBank {
     return items().stream().filter(item -> item.kind() == kind).findFirst().orElseThrow();
   }
 
+  String evidence() {
+    return ledger.awaitingApproval().stream()
+        .filter(row -> row.code() == Codes.EVIDENCE)
+        .map(WaitingRow::note)
+        .collect(Collectors.joining());
+  }
+
   ItemDecisions decisions() {
     return new ItemDecisions(new OpenItems(money, tables, NOSTRO), "anna");
   }
@@ -278,6 +288,15 @@ final class TestBank {
           ":61:%s%s%s,NTRF%s%s\n".formatted(day, day.substring(2), words[1], payer, reference));
     }
     return text + ":62F:C%sEUR%d,\n-\n".formatted(swift(ends[ends.length - 1]), closing);
+  }
+
+  static String numbered(int number, String statement) {
+    return statement.replace("00000/001", number + "/1");
+  }
+
+  static String page(int page, String statement) {
+    String text = statement.replace("00000/001", "7/" + page).replace(":62F:", ":62M:");
+    return page == 1 ? text : text.replace(":60F:", ":60M:");
   }
 
   private static String swift(String daysLater) {

@@ -11,6 +11,7 @@ import io.tallystick.nostro.match.StatementLine;
 import io.tallystick.nostro.match.StatementPlan;
 import io.tallystick.nostro.match.StatementRule;
 import io.tallystick.nostro.match.Verdict;
+import io.tallystick.nostro.money.NostroAccount;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -43,12 +44,17 @@ final class StatementBook {
    */
   StatementPlan.Kind book(
       StatementHead head, List<StatementLine> lines, IntFunction<ReportedEntry> source) {
-    StatementPlan plan = new StatementRule(batch.books(), head, lines).decide();
+    StatementRule rule = new StatementRule(batch.books(), head, lines);
+    StatementPlan plan = rule.decide();
+    String disputeKey = rule.disputeKey();
     if (plan.kind() == StatementPlan.Kind.CONFLICT) {
-      dispute(conflict(head, plan.others()));
+      dispute(conflict(disputeKey, head, lines, plan.others()));
     } else if (plan.kind() == StatementPlan.Kind.BOOK) {
+      endDispute(disputeKey);
       book(head, plan, new LineRule(batch.books(), lines, plan), source);
       entries.releaseLines();
+    } else if (rule.hasObsoleteDispute()) {
+      endDispute(disputeKey);
     }
     batch.flush();
     return plan.kind();
@@ -89,11 +95,18 @@ final class StatementBook {
         && batch.books().chain().isInBookedGap(head);
   }
 
-  private Dispute conflict(StatementHead head, List<Statement> rivals) {
+  private void endDispute(String dispute) {
+    if (batch.books().isDisputed(dispute)) {
+      batch.record(key -> batch.records().end(dispute, Dispute.End.BOOKED, key, "loaded again"));
+    }
+  }
+
+  private Dispute conflict(
+      String key, StatementHead head, List<StatementLine> lines, List<Statement> rivals) {
     Optional<Statement> last =
         rivals.stream().max(Comparator.comparing(one -> one.head().closed()));
     return new Dispute(
-        batch.books().disputeKey(head),
+        key,
         ItemKind.CONFLICT,
         head.closed(),
         head.closing() - last.map(Statement::closing).orElse(head.opening()),
@@ -101,8 +114,18 @@ final class StatementBook {
             + (head.page() == 0 ? "" : ", page " + head.page() + ',')
             + " is not booked: it "
             + last.map(one -> "contradicts " + one.head().name() + " of " + one.head().closed())
-                .orElse("may repeat earlier entries of its day"),
+                .orElseGet(
+                    () ->
+                        "may repeat earlier entries of its day; its credits total "
+                            + credits(lines)),
         rivals.stream().map(Statement::number).sorted().toList());
+  }
+
+  /** The item's own amount is 0 if the lines cancel out. */
+  private String credits(List<StatementLine> lines) {
+    NostroAccount account = batch.register().account();
+    long total = lines.stream().mapToLong(line -> Math.max(0, line.report().amount())).sum();
+    return account.money().text(total, account.nostro().currency());
   }
 
   /** Opens a dispute, unless it is open with the same rivals. */

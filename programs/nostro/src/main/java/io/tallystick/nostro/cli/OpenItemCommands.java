@@ -152,7 +152,7 @@ final class OpenItemCommands {
 
   @Command(
       description = {
-        "Book a possible duplicate as a payment of its own, let a conflicting statement replace"
+        "Book an entry or a statement that may be a duplicate, let a conflicting statement replace"
             + " the one that it contradicts, or make a credit available before its value date.",
         APPROVAL
       },

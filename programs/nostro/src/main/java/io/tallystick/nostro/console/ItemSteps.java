@@ -47,8 +47,8 @@ final class ItemSteps {
               .or("If the bank did not book it", dismiss().asks(CORRECTED));
       case GAP -> task.step("If the bank cannot send the missing statement", assign());
       case CONFLICT ->
-          task.step("If the earlier statement is right", dismiss())
-              .or("If this statement is right", accept());
+          task.step("If it is a copy, or wrong", dismiss())
+              .or("If its payments are new, or it corrects the one that it contradicts", accept());
       case INCOMPLETE -> task.step("If the bank cannot send the whole statement", dismiss());
       case DIFFERENCE -> task.step("Once its cause is known", assign());
       // The program offers its own steps.
@@ -161,7 +161,8 @@ final class ItemSteps {
     return decision(
         "Accept",
         item.kind() == ItemKind.CONFLICT
-            ? "Lets this statement replace the one that it contradicts. Its file then has to be delivered again."
+            ? "Books this statement once its file is delivered again. If it contradicts another, it replaces that one."
+                + " Otherwise its entries count as further payments."
             : "Books " + subject() + " as a payment of its own.",
         "accept");
   }

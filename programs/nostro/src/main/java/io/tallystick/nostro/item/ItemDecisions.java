@@ -195,7 +195,7 @@ public final class ItemDecisions {
     ItemDecided why =
         decided(isCorrected ? Kind.DISMISS_AS_CORRECTED : Kind.DISMISS, finding.item().name(), "");
     if (finding.payment().isEmpty()) {
-      return end(finding, why, Dispute.End.DISMISSED);
+      return end(finding, why, statement(finding), Dispute.End.DISMISSED);
     }
     boolean isLine = finding.item().kind() == HELD_LINE;
     if (isLine && !isCorrected) {
@@ -217,8 +217,15 @@ public final class ItemDecisions {
             why, evidence, rows -> dismiss(rows, payment, isCorrected, standing.today()));
   }
 
-  private PaymentOutcome end(Finding dispute, ItemDecided why, Dispute.End end) {
-    return requests.submit(why, Evidence.NONE, rows -> rows.end(dispute.key(), end));
+  private PaymentOutcome end(Finding dispute, ItemDecided why, Evidence evidence, Dispute.End end) {
+    return requests.submit(why, evidence, rows -> rows.end(dispute.key(), end));
+  }
+
+  private Evidence statement(Finding dispute) {
+    OpenItem item = dispute.item();
+    return Evidence.NONE.and(
+        "Item %s of %s, on %s: %s."
+            .formatted(item.name(), bank.nostro().name(), item.day(), item.what()));
   }
 
   private static void dismiss(
@@ -247,7 +254,11 @@ public final class ItemDecisions {
     Finding finding = item(standing, name, HELD_LINE, HELD_NOTICE, CONFLICT);
     ItemDecided why = decided(Kind.ACCEPT, finding.item().name(), "");
     if (finding.payment().isEmpty()) {
-      return end(finding, why, Dispute.End.ACCEPTED);
+      String effect =
+          standing.books().dispute(finding.key()).orElseThrow().rivals().isEmpty()
+              ? "It replaces nothing: its entries are booked as further payments."
+              : "It replaces the statement that it contradicts.";
+      return end(finding, why, statement(finding).and(effect), Dispute.End.ACCEPTED);
     }
     Placement to = accepted(finding.item());
     return requests.submit(

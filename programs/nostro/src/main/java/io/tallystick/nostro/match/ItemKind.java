@@ -12,7 +12,7 @@ public enum ItemKind {
   UNCONFIRMED("match or dismiss"),
   /** The booked lines do not lead to a statement's closing balance. */
   GAP("load, or else assign"),
-  /** A statement that contradicts another. */
+  /** A statement that contradicts or may repeat another. */
   CONFLICT("dismiss or accept"),
   /** A statement that lacks pages, or whose load was interrupted. */
   INCOMPLETE("load, or else dismiss"),

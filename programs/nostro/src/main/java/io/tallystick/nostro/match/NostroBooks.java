@@ -31,6 +31,9 @@ public final class NostroBooks {
   private final Map<String, Dispute.End> ends = new TreeMap<>();
   private final Set<String> accepted = new TreeSet<>();
 
+  /** By dispute, the number of the first statement that was loaded after it. */
+  private final Map<String, Integer> firstAfter = new TreeMap<>();
+
   /** Payments that were first booked without a statement; those confirmed since are pruned. */
   private final List<BankPayment> unconfirmed = new ArrayList<>();
 
@@ -46,6 +49,7 @@ public final class NostroBooks {
       Map<String, Dispute> disputes,
       Map<String, Dispute.End> ends,
       Set<String> accepted,
+      Map<String, Integer> firstAfter,
       List<BankPayment> unconfirmed,
       List<BankPayment> held,
       int nextStatement,
@@ -63,8 +67,11 @@ public final class NostroBooks {
     this.nostro = nostro;
   }
 
-  /** The key under which a statement is disputed. */
-  public String disputeKey(StatementHead head) {
+  /**
+   * The key under which a statement is disputed while no {@linkplain EqualStatements equal one} is
+   * booked.
+   */
+  String disputeKey(StatementHead head) {
     return nostro.name() + "/statement/" + Long.toHexString(head.digest());
   }
 
@@ -87,6 +94,7 @@ public final class NostroBooks {
             nextStatement++, head, replaces.stream().map(this::statement).toList(), recordedNs);
     statement.replaceIfWhole();
     statements.put(statement.number(), statement);
+    // A stored statement need not have a row that ends its dispute.
     if (disputes.containsKey(disputeKey(head))) {
       end(disputeKey(head), Dispute.End.BOOKED);
     }
@@ -96,6 +104,7 @@ public final class NostroBooks {
   public void add(Dispute dispute) {
     disputes.put(dispute.key(), dispute);
     ends.remove(dispute.key());
+    firstAfter.put(dispute.key(), nextStatement);
   }
 
   public void end(String dispute, Dispute.End end) {
@@ -240,11 +249,18 @@ public final class NostroBooks {
     return accepted.contains(dispute);
   }
 
-  /** Disputes that wait for a decision, or for their statement to be loaded again. */
+  int firstStatementAfter(String dispute) {
+    return firstAfter.get(dispute);
+  }
+
+  /** Whether a dispute waits for a decision, or for its statement to be loaded again. */
+  public boolean isDisputed(String key) {
+    return disputes.containsKey(key)
+        && endOf(key).filter(end -> end != Dispute.End.ACCEPTED).isEmpty();
+  }
+
   public List<Dispute> openDisputes() {
-    return disputes.values().stream()
-        .filter(one -> endOf(one.key()).filter(end -> end != Dispute.End.ACCEPTED).isEmpty())
-        .toList();
+    return disputes.values().stream().filter(one -> isDisputed(one.key())).toList();
   }
 
   /**
@@ -274,6 +290,7 @@ public final class NostroBooks {
         disputes,
         ends,
         accepted,
+        firstAfter,
         unconfirmed,
         held,
         nextStatement,
@@ -290,6 +307,7 @@ public final class NostroBooks {
     disputes.putAll(saved.disputes);
     ends.putAll(saved.ends);
     accepted.addAll(saved.accepted);
+    firstAfter.putAll(saved.firstAfter);
     unconfirmed.addAll(saved.unconfirmed);
     held.addAll(saved.held);
     nextStatement = saved.nextStatement;

@@ -24,6 +24,7 @@ public final class StatementRule {
   private final Overlap overlap;
   private final List<Statement> near;
   private final Lazy<StatementChain> chain;
+  private final EqualStatements equal;
 
   public StatementRule(NostroBooks books, StatementHead head, List<StatementLine> lines) {
     this.books = books;
@@ -37,6 +38,7 @@ public final class StatementRule {
         books.statements().stream()
             .filter(one -> one.head().mayShareDay(head) || sharesLines(one))
             .toList();
+    this.equal = new EqualStatements(books, head, this.lines, near, chain);
   }
 
   /** The pages of a download of several days have their balances dated on its last day. */
@@ -46,98 +48,67 @@ public final class StatementRule {
         && !overlap.with(other).isEmpty();
   }
 
+  /** The key under which the statement is disputed, or would be. */
+  public String disputeKey() {
+    return equal.disputeKey();
+  }
+
+  /** Whether the statement is in dispute, although a copy of it has been booked since. */
+  public boolean hasObsoleteDispute() {
+    return equal.hasObsoleteDispute();
+  }
+
   public StatementPlan decide() {
     Optional<Statement> resumed =
         near.stream()
             .filter(one -> !one.isComplete() && one.head().digest() == head.digest())
             .findFirst();
-    if (books.endOf(books.disputeKey(head)).equals(Optional.of(Dispute.End.ACCEPTED))
-        || isAcceptedBefore(resumed)) {
+    if (resumed.isPresent() && books.wasAccepted(disputeKey())) {
+      return accepted(resumed);
+    }
+    if (equal.hasOriginal()) {
+      return StatementPlan.REPEAT;
+    }
+    if (books.endOf(disputeKey()).equals(Optional.of(Dispute.End.ACCEPTED))) {
       return accepted(resumed);
     }
     if (books.replacedStatements().stream().anyMatch(one -> one.head().hasSameEntries(head))) {
       return StatementPlan.REPEAT;
     }
-    List<Statement> equal =
-        near.stream().filter(one -> one.isComplete() && one.head().hasSameEntries(head)).toList();
     if (!equal.isEmpty() && resumed.isEmpty()) {
-      return equalTo(equal);
+      return equal.plan();
     }
     Reload reload = new Reload(head, lines, overlap, near);
     return reload.applies() ? reload.plan(resumed) : among(resumed);
   }
 
-  private boolean isAcceptedBefore(Optional<Statement> resumed) {
-    return resumed.isPresent() && books.wasAccepted(books.disputeKey(head));
-  }
-
   /** Its rivals' lines that it has too stay booked. */
   private StatementPlan accepted(Optional<Statement> resumed) {
     List<Statement> rivals =
-        books.dispute(books.disputeKey(head)).orElseThrow().rivals().stream()
-            .map(books::statement)
-            .toList();
+        books.dispute(disputeKey()).orElseThrow().rivals().stream().map(books::statement).toList();
     Pairing pairs = new Pairing(lines).resuming(resumed);
     rivals.forEach(rival -> pairs.withLines(rival.lines()));
-    if (!rivals.isEmpty()) {
-      near.forEach(other -> pairs.withLines(overlap.with(other)));
+    for (Statement other : near) {
+      pairs.withLines(rivals.isEmpty() ? bookedSinceDispute(other) : overlap.with(other));
     }
     return book(pairs, rivals, resumed);
   }
 
   /**
-   * Equal entries are a repeat, unless the same amounts may have moved again: the balance has come
-   * back to this statement's opening balance, or it is another page of the same statement.
+   * Operators have decided that the statement repeats nothing that was booked when the doubt arose.
+   * A statement that overlaps it may have booked its lines since.
    */
-  private StatementPlan equalTo(List<Statement> equal) {
-    if (lines.isEmpty() || equal.stream().anyMatch(one -> one.head().digest() != head.digest())) {
-      return StatementPlan.REPEAT;
+  private List<BankPayment> bookedSinceDispute(Statement other) {
+    int first = books.firstStatementAfter(disputeKey());
+    if (other.number() < first
+        || other.head().hasSameEntries(head)
+        || head.isNextPageTo(other.head())
+        || overlap.with(other).isEmpty()) {
+      return List.of();
     }
-    int end = chain().continuedBy(head);
-    if (equal.stream().anyMatch(one -> chain().position(one) > end)) {
-      return equal.stream().allMatch(this::isOtherPage)
-          ? StatementPlan.DOUBTFUL
-          : StatementPlan.REPEAT;
-    }
-    boolean isDoubtful = false;
-    for (Statement other : equal) {
-      Optional<Pairing> pairs = samePayments(other);
-      if (pairs.isPresent() && isCopyOf(other, pairs.get())) {
-        return StatementPlan.REPEAT;
-      }
-      isDoubtful |= pairs.isPresent();
-    }
-    return isDoubtful
-        ? StatementPlan.DOUBTFUL
-        : book(new Pairing(lines), List.of(), Optional.empty());
-  }
-
-  private boolean isOtherPage(Statement equal) {
-    return head.isNextPageTo(equal.head())
-        || (head.isOtherPageOf(equal.head()) && samePayments(equal).isEmpty());
-  }
-
-  /** The lines paired with those of an equal statement; empty if a payer or a UETR differs. */
-  private Optional<Pairing> samePayments(Statement other) {
-    Pairing pairs = new Pairing(lines);
-    pairs.withLines(other.lines()).pass(other.lines(), PaymentIndex::amount, BankPayment::admits);
-    return Optional.of(pairs).filter(all -> all.paired() == lines.size());
-  }
-
-  /** Whether a statement that could also continue the chain is only a copy of an equal one. */
-  private boolean isCopyOf(Statement other, Pairing pairs) {
-    if (head.isOtherPageOf(other.head())) {
-      return false;
-    }
-    if (head.opening() == head.closing()) {
-      return !pairs.anyPair(BankPayment::differsInValueDate);
-    }
-    int reached = chain().reachedBy(head);
-    boolean fillsGap = reached == chain().continuedBy(head) + 1 && reached < chain().links().size();
-    return !fillsGap
-        && !pairs.anyPair(BankPayment::differsInBankReference)
-        && (head.isNumberedLike(other.head())
-            || pairs.anyPair(BankPayment::isStatedWithBankReference));
+    return other.lines().stream()
+        .filter(line -> line.statements().stream().allMatch(one -> one.number() >= first))
+        .toList();
   }
 
   private StatementPlan among(Optional<Statement> resumed) {

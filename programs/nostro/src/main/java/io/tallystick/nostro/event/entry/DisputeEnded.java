@@ -36,8 +36,7 @@ public record DisputeEnded(String key, Dispute.End end, String why) implements E
   public String text() {
     return switch (end) {
       case DISMISSED -> "Discards the statement.";
-      case ACCEPTED ->
-          "Lets the statement replace the one that it contradicts, once it is delivered again.";
+      case ACCEPTED -> "Books the statement once it is delivered again.";
       case BOOKED -> "The statement is booked.";
     };
   }
