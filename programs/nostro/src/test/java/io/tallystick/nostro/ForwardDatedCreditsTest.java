@@ -128,6 +128,23 @@ final class ForwardDatedCreditsTest {
   }
 
   @Test
+  void aNoticeThatArrivesAfterItsLineReleasesNoSecondCredit() throws IOException {
+    String valued = "<ValDt><Dt>";
+    String booked = "<BookgDt><Dt>" + DAY + "</Dt></BookgDt>";
+    String today = entry("50", "CRDT", booked, detail("50", "NORTH", ""));
+    String later = today.replace(valued + DAY, valued + DAY.plusDays(2));
+    bank.load(camt054(later.replace(booked, booked + "<AcctSvcrRef>B2</AcctSvcrRef>")));
+    bank.load(camt053("100", "150", today));
+
+    bank.load(camt054(today.replace(booked, booked + "<AcctSvcrRef>B1</AcctSvcrRef>")));
+    assertThat(bank.has("NORTH")).isEqualTo(50_00);
+
+    bank.load(camt053("150", "200", later));
+    assertThat(eurosByDay(3)).containsExactly(50L, 50L, 100L);
+    bank.assertReconciled(100_00, 0);
+  }
+
+  @Test
   void aLineWithALaterValueDateLeavesTodaysNoticeToItsOwnLine() throws IOException {
     String valued = "<ValDt><Dt>";
     String booked = "<BookgDt><Dt>" + DAY + "</Dt></BookgDt>";

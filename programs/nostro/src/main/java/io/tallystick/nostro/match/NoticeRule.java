@@ -34,6 +34,9 @@ public final class NoticeRule {
 
   private final PaymentIndex byDay = new PaymentIndex(Report::days);
 
+  /** Credits by those of their lines that have an earlier value date than their first notice. */
+  private final PaymentIndex advanced = new PaymentIndex(Report::days);
+
   private final PaymentIndex payIns = PaymentIndex.ofPayIns();
 
   /** Two entries of one message are two payments. */
@@ -83,6 +86,8 @@ public final class NoticeRule {
       if (report.references().bank() == 0) {
         vague.add(payment, report);
       }
+    } else if (payment.amount() > 0 && report.valueDay() < payment.first().valueDay()) {
+      advanced.add(payment, report);
     }
   }
 
@@ -150,7 +155,18 @@ public final class NoticeRule {
         .or(() -> lacking(notice, one -> mayBeItsOtherReport(one, notice)))
         .or(() -> sameFormat.first(notice, one -> resembles(one, notice) && one.sharesDay(notice)))
         .or(() -> payIns.first(notice, one -> isRestated(one, notice)))
+        .or(() -> advanced.first(notice, one -> mayHaveTakenItsLine(one, notice)))
         .isPresent();
+  }
+
+  /**
+   * A line that arrives before its own notice confirms an equal one, and releases that credit.
+   * Booking the late notice too would make both available before the other's value date.
+   */
+  private boolean mayHaveTakenItsLine(BankPayment payment, Report notice) {
+    return resembles(payment, notice)
+        && payment.sharesValueDate(notice)
+        && !payment.isStatedWithBankReference(payment.first());
   }
 
   /** Advices alone do not restate each other: the payments of a batch may share a reference. */
