@@ -6,7 +6,7 @@ import { pastTable } from './past-requests.js';
 import { cellContent, href, phrase, value } from './program-cells.js';
 import { requestList, setback } from './program-requests.js';
 import { servedTable } from './program-table.js';
-import { allClear, badge, columns, command, facts, figure, figures, h, heading, panel } from './view.js';
+import { allClear, badge, columns, command, facts, figure, figures, h, heading, notice, panel } from './view.js';
 
 const URGENCY = { bad: 'Urgent', warn: 'To do', info: 'Waiting' };
 
@@ -56,11 +56,13 @@ export function content(page, above, source) {
     heading(page.title, { above, beside: value(page.state), below: page.subtitle, actions: h('span', { class: 'note' }, page.as_of) }),
     tiles,
     page.setbacks?.map(setback),
+    page.hasMoreRequests && notice('warn', 'Only the oldest requests for approval are shown. More appear as these are decided.',
+      ' The command "tallystick approval list control" lists all of them.'),
     areRequestsFirst && requests,
     page.past && pastTable(page.past, source.rights.server_key),
     page.tasks.length > 0 && h('section', { class: 'tasks', 'aria-label': 'Tasks' }, page.tasks.map((one) => task(one, source))),
     !areRequestsFirst && requests,
-    page.has_all_tasks && page.tasks.length + page.requests.length === 0 && allClear('Nothing needs attention'),
+    page.has_all_tasks && page.tasks.length + page.requests.length === 0 && !page.hasMoreRequests && allClear('Nothing needs attention'),
     rows,
   ];
 }

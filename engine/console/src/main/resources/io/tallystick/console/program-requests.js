@@ -21,9 +21,17 @@ const OVERTAKEN = { kind: 'STALE', text: 'It is out of date: another step has ta
 /** Statements never change, so each is decoded once. */
 let decoded = new Map();
 
-/** The oldest requests of this program, with its remarks on them; none for a key that may not see them. */
+/**
+ * The oldest requests of this program, with its remarks on them; none for a key that may not see them.
+ *
+ * @returns {Promise<{requests: object[], hasMoreRequests: boolean}>}
+ */
 export async function readRequests() {
-  const waiting = (await ifAllowed(find(`/v1/accounts/${CONTROL}/approvals`)))?.waiting ?? [];
+  const { waiting = [], cursor } = await ifAllowed(find(`/v1/accounts/${CONTROL}/approvals`)) ?? {};
+  return { requests: await ofProgram(waiting), hasMoreRequests: Boolean(cursor) };
+}
+
+async function ofProgram(waiting) {
   const known = new Map();
   for (const one of waiting) {
     known.set(one.statement, decoded.get(one.statement) ?? await inWords({ ...one, account: CONTROL }, withEvents));

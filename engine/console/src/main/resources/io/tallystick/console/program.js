@@ -49,8 +49,8 @@ function show(program) {
     if (!data.has_all_tasks && data.tasks.length === 0 && name !== PAST) return { ...data, requests: [] };
     rights ??= await get('/actions/');
     if (name === PAST) return { ...data, requests: [], past: await find(CONTROL, (account) => readPast(account, withEvents)) ?? [] };
-    const requests = await readRequests();
-    return { ...data, requests, setbacks: await readSetbacks(requests) };
+    const { requests, hasMoreRequests } = await readRequests();
+    return { ...data, requests, hasMoreRequests, setbacks: await readSetbacks(requests) };
   };
   const path = `${segment(name)}${id === null ? '' : `/${segment(id)}`}`;
   page.live(name === PAST ? 0 : EVERY_MS, load, (data) => {

@@ -11,6 +11,7 @@ import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.system.Browser;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Pattern;
@@ -24,6 +25,8 @@ class BilateralInBrowserTest {
   private static final Pattern ADDRESS = Pattern.compile("console: (http://\\S+)");
   private static final Path EXAMPLES = Path.of("..", "examples", "bilateral");
   private static final String WAITS = "It waits for a second person, who finds it on this page.";
+  private static final String MORE_WAIT = "Only the oldest requests for approval are shown.";
+  private static final int PAGE_REQUESTS_MAX = 100;
 
   @TempDir Path folder;
 
@@ -60,10 +63,25 @@ class BilateralInBrowserTest {
         anna.sign("B/N260107-1", WAITS);
         ben.approve("B/N260107-1");
         anna.awaitText("Exposure limit: B/N260107-1 USD");
+
+        assertThat(browser.text()).doesNotContain(MORE_WAIT);
+        requestMoreThanAPage(desk);
+        anna.awaitText(MORE_WAIT);
       } finally {
         serving.interrupt();
         serving.join();
       }
+    }
+  }
+
+  /** Each new limit is a request of its own. */
+  private void requestMoreThanAPage(SignedDesk desk) throws IOException {
+    Path tables = Files.createDirectory(folder.resolve("limits"));
+    String members = Files.readString(EXAMPLES.resolve("tables/members.csv"));
+    for (int request = 0; request <= PAGE_REQUESTS_MAX; request++) {
+      String limit = Integer.toString(3_000_000 + request);
+      Files.writeString(tables.resolve("members.csv"), members.replace("2000000", limit));
+      run(desk, "table", tables.toString());
     }
   }
 
