@@ -80,6 +80,9 @@ public interface AccountEngine {
    */
   CompletionStage<Optional<byte[]>> transfer(Id id);
 
+  /** Whether created or refused transfers have all these ids, as applied on this node. */
+  CompletionStage<Boolean> areUsed(List<Id> ids);
+
   /** The number of this node. */
   int node();
 

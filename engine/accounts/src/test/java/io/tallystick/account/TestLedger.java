@@ -327,6 +327,11 @@ public final class TestLedger {
     }
 
     @Override
+    public CompletionStage<Boolean> areUsed(List<Id> ids) {
+      return CompletableFuture.completedFuture(ids.stream().allMatch(id -> stored(id).isPresent()));
+    }
+
+    @Override
     public CompletionStage<Optional<byte[]>> transfer(Id id) {
       return CompletableFuture.completedFuture(stored(id));
     }

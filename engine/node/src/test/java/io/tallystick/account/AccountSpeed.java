@@ -75,6 +75,11 @@ public final class AccountSpeed {
     }
 
     @Override
+    public CompletionStage<Boolean> areUsed(List<Id> ids) {
+      return CompletableFuture.completedFuture(false);
+    }
+
+    @Override
     public CompletionStage<Optional<byte[]>> transfer(Id id) {
       return CompletableFuture.completedFuture(Optional.empty());
     }

@@ -249,6 +249,11 @@ public final class Pipelines implements AutoCloseable {
     return stages.apply.accountOwners().anyGuarded();
   }
 
+  /** Whether an applied transfer has used an id; only within {@link #read}. */
+  public boolean isUsed(long idHigh, long idLow) {
+    return parts.past().ids().isUsed(idHigh, idLow, ledgerReads().nextNumber());
+  }
+
   /** Reads the ledger; only within {@link #read}. */
   public LedgerReads ledgerReads() {
     return parts.recovered().ledger().reads();

@@ -29,6 +29,7 @@ import io.tallystick.settlement.Outcome;
 import io.tallystick.settlement.ReturnPath;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -174,6 +175,11 @@ final class ActorNode implements AccountEngine, Connectivity {
   @Override
   public CompletionStage<Recent> recent(Id account, long fromTimestamp) {
     return engine.recent(account, fromTimestamp);
+  }
+
+  @Override
+  public CompletionStage<Boolean> areUsed(List<Id> ids) {
+    return engine.areUsed(ids);
   }
 
   @Override

@@ -251,6 +251,25 @@ class GuardedNodeTest {
     }
   }
 
+  @Test
+  void concurrentRetriesOfASettledChainLeaveTheWindowToOthers() throws Exception {
+    ExecutorService callers = Executors.newFixedThreadPool(8);
+    try (TestNode node = node()) {
+      exchangeAccounts(node, 100, 100);
+      assertThat(pair(node, "p:1", 40, 40).body()).contains("created");
+      List<Future<String>> retries = new ArrayList<>();
+      for (int i = 0; i < 200; i++) {
+        retries.add(callers.submit(() -> pair(node, "p:1", 40, 40).body()));
+      }
+      assertThat(pair(node, "p:2", 60, 60).body()).contains("created");
+      for (Future<String> retry : retries) {
+        assertThat(retry.get(60, TimeUnit.SECONDS)).contains("\"result\":\"exists\"");
+      }
+    } finally {
+      callers.shutdownNow();
+    }
+  }
+
   private static String noted(String id, int amount) {
     return ROW.formatted(id, amount).replace("}", ",\"note\":\"invoice " + id + "\"}");
   }

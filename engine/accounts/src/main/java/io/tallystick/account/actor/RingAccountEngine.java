@@ -165,6 +165,11 @@ public final class RingAccountEngine implements AccountEngine {
   }
 
   @Override
+  public CompletionStage<Boolean> areUsed(List<Id> ids) {
+    return pipelines.read(() -> ids.stream().allMatch(id -> pipelines.isUsed(id.high(), id.low())));
+  }
+
+  @Override
   public CompletionStage<Optional<byte[]>> transfer(Id id) {
     return queries.transfer(id.high(), id.low()).thenApply(found -> found.map(TransferRow::record));
   }

@@ -35,7 +35,19 @@ public final class ChainIntake {
 
   /** Submits a client's chain, which waits if a policy requires approvals. */
   public CompletionStage<AccountAnswer> submit(Body chain, long deadlineNanos) {
-    return guardedOf(chain).thenCompose(guarded -> submit(chain, guarded, deadlineNanos, true));
+    return guardedOf(chain)
+        .thenCompose(guarded -> unlessRetry(chain, guarded))
+        .thenCompose(guarded -> submit(chain, guarded, deadlineNanos, true));
+  }
+
+  /**
+   * The accounts whose grants a chain requires. The ledger answers the retry of a settled chain
+   * without any, and they would take up windows that other chains need meanwhile.
+   */
+  private CompletionStage<Set<Id>> unlessRetry(Body chain, Set<Id> guarded) {
+    return guarded.isEmpty()
+        ? CompletableFuture.completedStage(guarded)
+        : ChainRetry.isRetry(chain, engine).thenApply(isRetry -> isRetry ? Set.of() : guarded);
   }
 
   /**

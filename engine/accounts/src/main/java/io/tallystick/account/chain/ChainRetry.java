@@ -1,6 +1,8 @@
 package io.tallystick.account.chain;
 
 import io.tallystick.account.AccountEngine;
+import io.tallystick.protocol.Id;
+import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.TransferResult;
 import io.tallystick.query.TransferRetry;
 import io.tallystick.settlement.Body;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 
 /**
  * Determines the results of a resubmitted chain, row by row. The ledger itself returns {@code
@@ -18,6 +21,18 @@ import java.util.concurrent.CompletionStage;
  */
 final class ChainRetry {
   private ChainRetry() {}
+
+  /** Whether this node has applied transfers with all its ids; false if it cannot read that. */
+  static CompletionStage<Boolean> isRetry(Body chain, AccountEngine engine) {
+    byte[] rows = chain.records();
+    List<Id> ids =
+        IntStream.range(0, chain.rows())
+            .map(row -> row * Body.RECORD_BYTES)
+            .mapToObj(
+                at -> new Id(TransferRequest.idHigh(rows, at), TransferRequest.idLow(rows, at)))
+            .toList();
+    return engine.areUsed(ids).exceptionally(unread -> false);
+  }
 
   /** The result of a row on its own; empty if the ledger does not have its id. */
   static CompletionStage<Optional<TransferRetry>> row(Body chain, int row, AccountEngine engine) {

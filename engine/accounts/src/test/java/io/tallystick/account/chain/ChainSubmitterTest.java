@@ -97,6 +97,18 @@ class ChainSubmitterTest {
   }
 
   @Test
+  void theRetryOfASettledChainLeavesTheWindowToOthers() {
+    ChainNode node = nodeWith(100, 100);
+    assertThat(node.result(TestLedger.exchange(1, 40, 40))).isEqualTo(BOTH);
+    // A grant for the retry would now stay in use.
+    node.loses(message -> message instanceof Conclude);
+    assertThat(node.result(TestLedger.exchange(1, 40, 40))).isEqualTo("exists linked_event_failed");
+
+    assertThat(node.result(TestLedger.exchange(3, 60, 60))).isEqualTo(BOTH);
+    debited(100, 100);
+  }
+
+  @Test
   void rowsOfOneAccountCountOneAfterTheOther() {
     ChainNode node = nodeWith(100, 100);
     Leg first = new Leg(1, VAULT, TestLedger.SHOP, 60);

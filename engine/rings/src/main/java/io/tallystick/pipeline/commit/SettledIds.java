@@ -41,6 +41,11 @@ public final class SettledIds implements TransferLookup {
     return index.find(kind, idHigh, idLow, absentFrom, this::confirmed);
   }
 
+  /** Whether a record below {@code nextNumber} has a transfer's id. For reads between batches. */
+  public boolean isUsed(long idHigh, long idLow, long nextNumber) {
+    return index.find(TRANSFER, idHigh, idLow, nextNumber, this::confirmed) != NONE;
+  }
+
   @Override
   public long ahead(byte[] rows, int offset, int count) {
     for (int i = 0; i < count; i++) {
