@@ -310,14 +310,10 @@ final class GuardCommandHandler {
       submit.reply().failed(Declines.refusal(declined.get()));
       return;
     }
-    Verdict verdict = judge(body.records(), 0, 0);
-    if (verdict instanceof Verdict.Allowed) {
-      grant(
-          body,
-          submit.deadlineNanos(),
-          (outcome, problem) -> answer(submit.reply(), outcome, problem));
+    if (judge(body.records(), 0, 0) instanceof Verdict.Allowed) {
+      grant(submit);
     } else {
-      askLedgerFirst(submit, id, verdict);
+      askLedgerFirst(submit, id);
     }
   }
 
@@ -341,19 +337,29 @@ final class GuardCommandHandler {
    * Even without a grant, the ledger can distinguish a retry of an existing transfer from a new
    * one.
    */
-  private void askLedgerFirst(AccountCommand.Submit submit, Id id, Verdict verdict) {
+  private void askLedgerFirst(AccountCommand.Submit submit, Id id) {
     host.await(
         engine.submit(submit.body(), submit.deadlineNanos()),
         outcome -> {
           if (outcome.results()[0] != TransferResult.AUTHORISATION_REQUIRED.number()) {
             submit.reply().settled(outcome);
-          } else if (verdict instanceof Verdict.Refused refused) {
-            submit.reply().failed(refused(refused, 0));
           } else {
-            approvals.open(submit, id, ((Verdict.Waits) verdict).approvals());
+            judgeAgain(submit, id);
           }
         },
         problem -> answer(submit.reply(), null, problem));
+  }
+
+  /** Debits that were in flight at the first check may have used nothing, as retries do. */
+  private void judgeAgain(AccountCommand.Submit submit, Id id) {
+    Verdict verdict = judge(submit.body().records(), 0, 0);
+    if (verdict instanceof Verdict.Refused refused) {
+      submit.reply().failed(refused(refused, 0));
+    } else if (verdict instanceof Verdict.Waits waits) {
+      approvals.open(submit, id, waits.approvals());
+    } else {
+      grant(submit);
+    }
   }
 
   static TallystickException refused(Verdict.Refused refused, int row) {
@@ -367,6 +373,13 @@ final class GuardCommandHandler {
   static TallystickException tooManyGranted() {
     return AccountError.ACCOUNT_BUSY.retry(
         "too many debits of this account are in flight", RETRY_AFTER_MS);
+  }
+
+  private void grant(AccountCommand.Submit submit) {
+    grant(
+        submit.body(),
+        submit.deadlineNanos(),
+        (outcome, problem) -> answer(submit.reply(), outcome, problem));
   }
 
   /** Submits a body with a grant; its outcome is recorded before the caller is notified. */

@@ -23,6 +23,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * No window is overspent, whichever node hosts the account and however many consider themselves its
@@ -144,6 +145,27 @@ class GuardedAccountTest {
     assertThat(owner.result(1, 100)).isEqualTo("exists");
     assertThat(owner.result(1, 99)).isEqualTo("exists_with_different_amount");
     assertThat(owner.result(2, 1)).isEqualTo("policy_refused window_amount");
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "a retry in flight takes nothing of the window, 1, created, 100",
+    "a new debit in flight does, 2, policy_refused window_amount, 80"
+  })
+  void aRefusalCountsOnlyWhatTheEarlierDebitsHaveUsed(
+      String rule, long inFlight, String result, long debited) {
+    Owner owner = ownerWith(aDay(100));
+    assertThat(owner.result(1, 40)).isEqualTo("created");
+    owner.node.pause();
+    CompletableFuture<AccountAnswer> earlier = owner.submit(inFlight, 40);
+    CompletableFuture<AccountAnswer> rest = owner.submit(3, 60);
+    Awaitility.await().until(() -> owner.node.held() == 2);
+
+    owner.node.resume();
+
+    assertThat(Owner.words(rest)).isEqualTo(result);
+    assertThat(earlier).isCompleted();
+    assertThat(ledger.debited()).isEqualTo(debited);
   }
 
   @Test
