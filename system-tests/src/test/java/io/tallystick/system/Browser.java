@@ -92,8 +92,9 @@ public final class Browser implements AutoCloseable {
    */
   public static Browser start(Path profile) throws IOException {
     Programs programs = programs().orElseThrow();
-    Process driver =
-        new ProcessBuilder(programs.driver, "--port=0").redirectErrorStream(true).start();
+    // With port 0, chromedriver may choose one that is taken for IPv4, and then exits.
+    String port = "--port=" + FreePorts.next();
+    Process driver = new ProcessBuilder(programs.driver, port).redirectErrorStream(true).start();
     try {
       URI server = URI.create("http://127.0.0.1:" + port(driver));
       Browser starting = new Browser(driver, server);
@@ -123,13 +124,15 @@ public final class Browser implements AutoCloseable {
 
   private static String port(Process driver) throws IOException {
     BufferedReader out = driver.inputReader(StandardCharsets.UTF_8);
+    StringBuilder printed = new StringBuilder();
     for (String line = out.readLine(); line != null; line = out.readLine()) {
       Matcher found = PORT.matcher(line);
       if (found.find()) {
         return found.group(1);
       }
+      printed.append('\n').append(line);
     }
-    throw new IOException("chromedriver ended without naming its port");
+    throw new IOException("chromedriver ended without naming its port:" + printed);
   }
 
   private static List<String> arguments(Path profile) {
