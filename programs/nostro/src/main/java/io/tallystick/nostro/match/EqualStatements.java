@@ -74,13 +74,13 @@ final class EqualStatements {
   }
 
   /** Decides about a statement that {@linkplain #hasOriginal has no original}. */
-  StatementPlan plan() {
+  StatementPlan plan(OtherPages otherPages) {
     if (lines.isEmpty() || equal.stream().anyMatch(one -> one.head().digest() != head.digest())) {
       return StatementPlan.REPEAT;
     }
     int end = chain.get().continuedBy(head);
     if (equal.stream().anyMatch(one -> chain.get().position(one) > end)) {
-      return equal.stream().allMatch(this::isOtherPage)
+      return equal.stream().allMatch(one -> otherPages.include(one) || isPageOfOtherPayments(one))
           ? StatementPlan.DOUBTFUL
           : StatementPlan.REPEAT;
     }
@@ -89,9 +89,8 @@ final class EqualStatements {
         : new Pairing(lines).plan(line -> Verdict.NEW, List.of(), Optional.empty());
   }
 
-  private boolean isOtherPage(Statement other) {
-    return head.isNextPageTo(other.head())
-        || (head.isOtherPageOf(other.head()) && samePayments(other).isEmpty());
+  private boolean isPageOfOtherPayments(Statement other) {
+    return head.isOtherPageOf(other.head()) && samePayments(other).isEmpty();
   }
 
   /** The lines paired with those of an equal statement; empty if a payer or a UETR differs. */
@@ -106,7 +105,8 @@ final class EqualStatements {
       return false;
     }
     if (head.opening() == head.closing()) {
-      return true;
+      return head.isNumberedLike(other.head())
+          || !pairs.anyPair(BankPayment::differsInBankReference);
     }
     return !pairs.anyPair(BankPayment::differsInBankReference)
         && (head.isNumberedLike(other.head())

@@ -1,8 +1,11 @@
 package io.tallystick.nostro.match;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,6 +23,19 @@ final class Overlap {
   private final long[] balances;
   private final Set<Long> passed;
 
+  /** Equally many new and loaded lines that begin at the same balance. */
+  private record Alignment(List<Report> lines, List<BankPayment> known) {
+    /** Empty if an amount, a day or a payer differs. */
+    Optional<Pairing> samePayments() {
+      if (lines.stream().mapToLong(Report::amount).sum()
+          != known.stream().mapToLong(BankPayment::amount).sum()) {
+        return Optional.empty();
+      }
+      Pairing pairs = new Pairing(lines).withLines(known);
+      return pairs.paired() == lines.size() ? Optional.of(pairs) : Optional.empty();
+    }
+  }
+
   Overlap(StatementHead head, List<Report> lines) {
     this.head = head;
     this.lines = lines;
@@ -34,25 +50,43 @@ final class Overlap {
 
   /** Whether one statement opens with a balance that the other has before one of its lines. */
   boolean meets(Statement other) {
-    return passes(other.head().opening()) || !starts(other.balances(), head.opening()).isEmpty();
+    return passes(other.head().opening()) || !positions(other.balances(), head.opening()).isEmpty();
   }
 
-  /** The other statement's lines that the new one repeats; empty if they do not overlap. */
+  /**
+   * The other statement's lines that the new one repeats; empty if they do not overlap. Where a
+   * balance recurs, they may fit in several places, and the bank's references choose among those.
+   */
   List<BankPayment> with(Statement other) {
+    List<BankPayment> firstFit = List.of();
+    for (Alignment alignment : alignments(other)) {
+      Optional<Pairing> pairs = alignment.samePayments();
+      if (pairs.isPresent() && !pairs.get().anyPair(BankPayment::differsInBankReference)) {
+        return alignment.known();
+      }
+      if (pairs.isPresent() && firstFit.isEmpty()) {
+        firstFit = alignment.known();
+      }
+    }
+    return firstFit.isEmpty() ? inAnyOrder(other) : firstFit;
+  }
+
+  private List<Alignment> alignments(Statement other) {
     List<BankPayment> known = other.lines();
-    for (int start : starts(other.balances(), head.opening())) {
+    List<Alignment> all = new ArrayList<>();
+    IntPredicate isOurFirst =
+        at -> !lines.isEmpty() && known.get(at).isStatedWithBankReference(lines.get(0));
+    for (int start : starts(other.balances(), head.opening(), isOurFirst)) {
       int length = Math.min(known.size() - start, lines.size());
-      if (areSame(lines.subList(0, length), known.subList(start, start + length))) {
-        return known.subList(start, start + length);
-      }
+      all.add(new Alignment(lines.subList(0, length), known.subList(start, start + length)));
     }
-    for (int start : starts(balances, other.head().opening())) {
+    IntPredicate isTheirFirst =
+        at -> !known.isEmpty() && known.get(0).isStatedWithBankReference(lines.get(at));
+    for (int start : starts(balances, other.head().opening(), isTheirFirst)) {
       int length = Math.min(lines.size() - start, known.size());
-      if (areSame(lines.subList(start, start + length), known.subList(0, length))) {
-        return known.subList(0, length);
-      }
+      all.add(new Alignment(lines.subList(start, start + length), known.subList(0, length)));
     }
-    return inAnyOrder(other);
+    return all;
   }
 
   /** Formats may order the lines of a day differently. */
@@ -81,22 +115,23 @@ final class Overlap {
     return new Pairing(lines).withLines(other.lines());
   }
 
-  private static boolean areSame(List<Report> lines, List<BankPayment> known) {
-    return lines.stream().mapToLong(Report::amount).sum()
-            == known.stream().mapToLong(BankPayment::amount).sum()
-        && new Pairing(lines).withLines(known).paired() == lines.size();
+  /** Positions of the lines before which the balance is the given one. */
+  private static List<Integer> positions(long[] balances, long balance) {
+    return IntStream.range(0, balances.length - 1)
+        .filter(at -> balances[at] == balance)
+        .boxed()
+        .toList();
   }
 
-  /** Positions of the lines before which the balance is the given one. */
-  private static List<Integer> starts(long[] balances, long balance) {
-    List<Integer> all =
-        IntStream.range(0, balances.length - 1)
-            .filter(at -> balances[at] == balance)
-            .boxed()
-            .toList();
-    return all.size() <= 2 * STARTS_MAX
-        ? all
-        : Stream.concat(all.stream().limit(STARTS_MAX), all.stream().skip(all.size() - STARTS_MAX))
-            .toList();
+  /** The positions to try: the first, the last, and those whose line has the right reference. */
+  private static List<Integer> starts(long[] balances, long balance, IntPredicate hasReference) {
+    List<Integer> all = positions(balances, balance);
+    return Stream.of(
+            all.stream(),
+            all.stream().skip(Math.max(0, all.size() - STARTS_MAX)),
+            all.stream().filter(hasReference::test))
+        .flatMap(some -> some.limit(STARTS_MAX))
+        .distinct()
+        .toList();
   }
 }

@@ -9,11 +9,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Decides by balances and days whether a statement is a repeat, continues the loaded ones, overlaps
- * them or contradicts them. Its number and format decide nothing.
+ * them or contradicts them. Numbers and references count only where the balances leave a doubt.
  */
 public final class StatementRule {
   private final NostroBooks books;
@@ -24,6 +25,7 @@ public final class StatementRule {
   private final Overlap overlap;
   private final List<Statement> near;
   private final Lazy<StatementChain> chain;
+  private final OtherPages otherPages;
   private final EqualStatements equal;
 
   public StatementRule(NostroBooks books, StatementHead head, List<StatementLine> lines) {
@@ -38,6 +40,7 @@ public final class StatementRule {
         books.statements().stream()
             .filter(one -> one.head().mayShareDay(head) || sharesLines(one))
             .toList();
+    this.otherPages = new OtherPages(head, near);
     this.equal = new EqualStatements(books, head, this.lines, near, chain);
   }
 
@@ -76,7 +79,7 @@ public final class StatementRule {
       return StatementPlan.REPEAT;
     }
     if (!equal.isEmpty() && resumed.isEmpty()) {
-      return equal.plan();
+      return equal.plan(otherPages);
     }
     Reload reload = new Reload(head, lines, overlap, near);
     return reload.applies() ? reload.plan(resumed) : among(resumed);
@@ -102,13 +105,17 @@ public final class StatementRule {
     int first = books.firstStatementAfter(disputeKey());
     if (other.number() < first
         || other.head().hasSameEntries(head)
-        || head.isNextPageTo(other.head())
+        || otherPages.include(other)
         || overlap.with(other).isEmpty()) {
       return List.of();
     }
-    return other.lines().stream()
-        .filter(line -> line.statements().stream().allMatch(one -> one.number() >= first))
-        .toList();
+    List<BankPayment> since =
+        other.lines().stream()
+            .filter(line -> line.statements().stream().allMatch(one -> one.number() >= first))
+            .toList();
+    // A wider statement in another format may have other references, but it has earlier lines too.
+    boolean isSeparate = since.size() == other.lines().size() && differsInBankReference(since);
+    return isSeparate ? List.of() : since;
   }
 
   private StatementPlan among(Optional<Statement> resumed) {
@@ -126,8 +133,8 @@ public final class StatementRule {
         if (resumed.isEmpty() && contradicts(other) && !isBeside(other)) {
           rivals.add(other);
         }
-      } else if (resumed.isEmpty() && head.isNextPageTo(other.head())) {
-        // Pages of one statement share no line, but a bank may give all statements one number.
+      } else if (resumed.isEmpty() && otherPages.include(other)) {
+        // The bank may give all statements one number, although no loaded one shows it yet.
         if (!differsInBankReference(common)) {
           return StatementPlan.DOUBTFUL;
         }
@@ -135,7 +142,7 @@ public final class StatementRule {
         shared.addAll(common);
       } else if (!differsInBankReference(common)) {
         // By its balances it may overlap the other as well as follow it.
-        // Lines that cancel out move nothing, whether they are repeated or new.
+        // Lines that cancel out leave no gap, whether they are repeated or new.
         boolean cancelOut = common.stream().mapToLong(BankPayment::amount).sum() == 0;
         if ((cancelOut || common.size() == other.lines().size()) && lines.size() > common.size()) {
           shared.addAll(common);
@@ -148,9 +155,9 @@ public final class StatementRule {
     rivals.removeIf(one -> isRepeated(one, shared) || isBeforeExtended(one, shared));
     Pairing pairs = new Pairing(lines).resuming(resumed);
     pairs.withLines(inBanksOrder(shared));
-    // The chain has no room for new lines before the shared ones.
-    boolean hasNoRoom = mayFollow && pairs.partner(0).isEmpty();
-    if (resumed.isEmpty() && (hasNoRoom || skipsLines(shared) || mayFitBetween(pairs))) {
+    boolean hasNoRoom = mayFollow && needsRoomBefore(pairs);
+    if (resumed.isEmpty()
+        && (hasNoRoom || skipsLines(shared) || mayFitBetween(pairs) || mayFollowDoubt(pairs))) {
       return StatementPlan.DOUBTFUL;
     }
     if (rivals.isEmpty() && pairs.paired() < shared.size() && resumed.isEmpty()) {
@@ -159,6 +166,21 @@ public final class StatementRule {
           .forEach(rivals::add);
     }
     return rivals.isEmpty() ? book(pairs, List.of(), resumed) : StatementPlan.conflict(rivals);
+  }
+
+  /**
+   * Whether new lines come before the shared ones. Those that cancel out need no gap in the chain,
+   * but then only the bank's references show that the others are shared.
+   */
+  private boolean needsRoomBefore(Pairing pairs) {
+    long[] before =
+        IntStream.range(0, lines.size())
+            .takeWhile(at -> pairs.partner(at).isEmpty())
+            .mapToLong(at -> lines.get(at).amount())
+            .toArray();
+    return before.length > 0
+        && (Arrays.stream(before).sum() != 0
+            || !pairs.anyPair(BankPayment::isStatedWithBankReference));
   }
 
   /**
@@ -207,6 +229,17 @@ public final class StatementRule {
         || chain().links().stream()
             .filter(link -> link.gap() == 0 && link.statement().closing() == head.closing())
             .anyMatch(link -> link.statement().lines().stream().anyMatch(pairs::isTaken));
+  }
+
+  /**
+   * A statement in doubt is missing from the chain, so the next one can seem to overlap earlier
+   * lines. The balances then do not outweigh the bank's references.
+   */
+  private boolean mayFollowDoubt(Pairing pairs) {
+    return pairs.anyPair(BankPayment::differsInBankReference)
+        && books.openDisputes().stream()
+            .filter(one -> one.kind() == ItemKind.CONFLICT && one.rivals().isEmpty())
+            .anyMatch(one -> head.covers(one.day()) && !one.key().equals(disputeKey()));
   }
 
   private boolean differsInBankReference(List<BankPayment> common) {
