@@ -15,9 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * One amount goes in and out all day, and the bank reports the day in four files. Two tests try
+ * One amount goes in and out all day, and the bank reports the day in four files. The tests try
  * every such day. The debits go into suspense, so the member must have the sum of the credits.
  */
 @Tag("ci")
@@ -160,6 +161,28 @@ final class StatementsOfOneDayTest {
 
       assertThat(bank.has("NORTH")).as("%s", day).isEqualTo(day.credits());
       assertThat(bank.kinds()).as("%s", day).doesNotContain(ItemKind.GAP);
+    }
+  }
+
+  @ParameterizedTest(name = "whole statement first: {0}")
+  @ValueSource(booleans = {false, true})
+  void aStatementAndItsPagesWithOtherReferencesDoubleNothing(boolean isWholeFirst)
+      throws IOException {
+    for (Day day : days()) {
+      TestBank bank = newBank();
+      Form form = Form.PAGES_WITH_REFERENCES;
+      List<String> files = day.files(form);
+      String whole = day.statement(form, 0, day.parts().size()).replace("//B-", "//Z-");
+      files.add(isWholeFirst ? 0 : files.size(), TestBank.numbered(7, whole));
+
+      load(bank, files);
+      load(bank, files);
+
+      if (isWholeFirst || doubts(bank).isEmpty()) {
+        assertThat(bank.has("NORTH")).as("%s", day).isEqualTo(day.credits());
+      } else {
+        assertThat(bank.has("NORTH")).as("%s", day).isLessThanOrEqualTo(day.credits());
+      }
     }
   }
 

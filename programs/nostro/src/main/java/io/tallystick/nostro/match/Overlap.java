@@ -56,19 +56,20 @@ final class Overlap {
   /**
    * The other statement's lines that the new one repeats; empty if they do not overlap. Where a
    * balance recurs, they may fit in several places, and the bank's references choose among those.
+   * If they differ in all, the longest fit counts.
    */
   List<BankPayment> with(Statement other) {
-    List<BankPayment> firstFit = List.of();
+    List<BankPayment> longest = List.of();
     for (Alignment alignment : alignments(other)) {
       Optional<Pairing> pairs = alignment.samePayments();
       if (pairs.isPresent() && !pairs.get().anyPair(BankPayment::differsInBankReference)) {
         return alignment.known();
       }
-      if (pairs.isPresent() && firstFit.isEmpty()) {
-        firstFit = alignment.known();
+      if (pairs.isPresent() && alignment.known().size() > longest.size()) {
+        longest = alignment.known();
       }
     }
-    return firstFit.isEmpty() ? inAnyOrder(other) : firstFit;
+    return longest.isEmpty() ? inAnyOrder(other) : longest;
   }
 
   private List<Alignment> alignments(Statement other) {

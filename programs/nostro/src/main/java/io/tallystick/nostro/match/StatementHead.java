@@ -77,6 +77,11 @@ public record StatementHead(
             || (other.page == page + 1 && other.opening == closing));
   }
 
+  /** Whether one is a page of the other by their numbers, as when only one format has pages. */
+  boolean isPageOrWholeOf(StatementHead other) {
+    return name.equals(other.name) && (page == 0) != (other.page == 0);
+  }
+
   boolean isNumberedLike(StatementHead other) {
     return name.equals(other.name) && page == other.page;
   }

@@ -150,6 +150,9 @@ public final class StatementRule {
         } else if (resumed.isEmpty()) {
           return StatementPlan.DOUBTFUL;
         }
+      } else if (resumed.isEmpty() && head.isPageOrWholeOf(other.head())) {
+        // Each format may have its own references.
+        return StatementPlan.DOUBTFUL;
       }
     }
     rivals.removeIf(one -> isRepeated(one, shared) || isBeforeExtended(one, shared));
