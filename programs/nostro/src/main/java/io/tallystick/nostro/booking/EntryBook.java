@@ -123,7 +123,7 @@ final class EntryBook {
       Placement open = Placement.alarm("", "rest of a batch whose load was interrupted");
       EntryNote note =
           new EntryNote(
-              batch.nextKey(), open, report, entry.reported(), 0, payment.key(), Wording.NONE);
+              batch.nextKey(), open, report, entry.reported(), 0, 0, payment.key(), Wording.NONE);
       moves.add(note, "", entry.number());
       batch.count(Purpose.OPEN);
     }
@@ -297,6 +297,7 @@ final class EntryBook {
         entry.report(),
         entry.reported(),
         position.statement(),
+        0,
         position.batch(),
         Wording.of(entry.entry()));
   }

@@ -112,7 +112,7 @@ final class ItemRows {
     rows.add(
         records.entry(
             new EntryNote(
-                finding.key(), Placement.HELD, report, gap.day(), statement, "", wording)));
+                finding.key(), Placement.HELD, report, gap.day(), statement, 0, "", wording)));
     return new BankPayment(finding.key(), report, Placement.HELD, gap.day(), 0);
   }
 

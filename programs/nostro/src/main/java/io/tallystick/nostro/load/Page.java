@@ -4,6 +4,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.match.Report;
 import io.tallystick.nostro.message.BankEntry;
+import io.tallystick.nostro.message.ReportFormat;
 import io.tallystick.nostro.message.ReportHead;
 import io.tallystick.nostro.message.ReportKind;
 import io.tallystick.nostro.message.StatementBalances;
@@ -64,7 +65,7 @@ record Page(
             head.page(),
             head.number(),
             last.head.hasMorePages(),
-            head.isIso()),
+            head.format()),
         new StatementBalances(
             pages.stream().flatMap(page -> page.balances.opening().stream()).findFirst(),
             pages.stream()
@@ -171,7 +172,7 @@ record Page(
               page,
               number,
               in.readBoolean(),
-              /* isIso= */ true);
+              ReportFormat.ISO);
       StatementBalances balances =
           new StatementBalances(balance(in, nostro), balance(in, nostro), false, false);
       long sum = in.readLong();

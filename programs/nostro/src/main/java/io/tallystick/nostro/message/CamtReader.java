@@ -128,7 +128,7 @@ final class CamtReader {
     boolean hasMore = isLast.filter(text -> text.matches("(?i)false|0|no")).isPresent();
     ReportHead report =
         new ReportHead(
-            kind, id, account, currency().orElse(""), page, number, hasMore, /* isIso= */ true);
+            kind, id, account, currency().orElse(""), page, number, hasMore, ReportFormat.ISO);
     source.messages().begin(report);
   }
 

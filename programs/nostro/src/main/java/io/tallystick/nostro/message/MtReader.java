@@ -244,7 +244,13 @@ final class MtReader {
       throw here().malformed("the message names no account (field 25)");
     }
     String id = head.getOrDefault("20", "");
-    source.messages().begin(new ReportHead(kind, id, account, currency, page, number));
+    ReportFormat format =
+        envelope.type().equals(Optional.of("950")) ? ReportFormat.MT950 : ReportFormat.MT;
+    source
+        .messages()
+        .begin(
+            new ReportHead(
+                kind, id, account, currency, page, number, /* hasMorePages= */ false, format));
   }
 
   private Stated balance(String tag, String value) {

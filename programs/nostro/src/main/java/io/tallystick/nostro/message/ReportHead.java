@@ -12,7 +12,6 @@ import java.util.Optional;
  * @param number of the statement; empty if the bank does not count them.
  * @param hasMorePages whether the header announces another page; in MT only the closing balance
  *     does
- * @param isIso true for camt, false for MT
  */
 public record ReportHead(
     ReportKind kind,
@@ -22,11 +21,9 @@ public record ReportHead(
     int page,
     String number,
     boolean hasMorePages,
-    boolean isIso) {
-  /** The header of an MT message. */
-  public ReportHead(
-      ReportKind kind, String id, String account, String currency, int page, String number) {
-    this(kind, id, account, currency, page, number, /* hasMorePages= */ false, /* isIso= */ false);
+    ReportFormat format) {
+  public boolean isIso() {
+    return format == ReportFormat.ISO;
   }
 
   /** A report without a usable page number is the first page. */

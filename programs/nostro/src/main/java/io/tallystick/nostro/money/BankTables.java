@@ -5,6 +5,8 @@ import io.tallystick.nostro.match.PayerRule;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -56,5 +58,10 @@ public record BankTables(
   public PayerRule payers(String currency) {
     return new PayerRule(
         instructions.stream().filter(one -> one.currency().equals(currency)).toList(), members);
+  }
+
+  /** Whether the bank of an account books on a day. */
+  public boolean isBusinessDay(Nostro nostro, LocalDate day) {
+    return day.getDayOfWeek().compareTo(DayOfWeek.FRIDAY) <= 0;
   }
 }

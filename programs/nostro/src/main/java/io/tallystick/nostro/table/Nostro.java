@@ -35,7 +35,8 @@ public record Nostro(
     ZoneId zone,
     LocalDate from,
     long openingBalance,
-    long creditLine) {
+    long creditLine,
+    StatementHabits habits) {
   /** The part of a BIC before the branch. */
   public static final int BANK_LENGTH = 8;
 
@@ -61,12 +62,51 @@ public record Nostro(
       ZoneId zone,
       LocalDate from,
       long openingBalance) {
-    this(name, currency, use, bic, account, ownBic, service, zone, from, openingBalance, 0);
+    this(
+        name,
+        currency,
+        use,
+        bic,
+        account,
+        ownBic,
+        service,
+        zone,
+        from,
+        openingBalance,
+        0,
+        StatementHabits.UNDECLARED);
   }
 
   public Nostro withCreditLine(long minorUnits) {
     return new Nostro(
-        name, currency, use, bic, account, ownBic, service, zone, from, openingBalance, minorUnits);
+        name,
+        currency,
+        use,
+        bic,
+        account,
+        ownBic,
+        service,
+        zone,
+        from,
+        openingBalance,
+        minorUnits,
+        habits);
+  }
+
+  public Nostro withHabits(StatementHabits declared) {
+    return new Nostro(
+        name,
+        currency,
+        use,
+        bic,
+        account,
+        ownBic,
+        service,
+        zone,
+        from,
+        openingBalance,
+        creditLine,
+        declared);
   }
 
   /**
@@ -130,7 +170,8 @@ public record Nostro(
         zone,
         from,
         openingBalance,
-        creditLine);
+        creditLine,
+        habits);
   }
 
   /** The bank's day at a time in nanoseconds since 1970. */

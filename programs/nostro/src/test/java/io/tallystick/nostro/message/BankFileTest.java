@@ -94,7 +94,14 @@ final class BankFileTest {
     assertThat(taken.heads)
         .containsExactly(
             new ReportHead(
-                ReportKind.STATEMENT, "STATEMENT", "50040000/123456", "EUR", 1, "00012"));
+                ReportKind.STATEMENT,
+                "STATEMENT",
+                "50040000/123456",
+                "EUR",
+                1,
+                "00012",
+                false,
+                ReportFormat.MT));
     assertThat(taken.entries)
         .extracting(BankEntry::side, BankEntry::amount, BankEntry::isReversal, BankEntry::isBooked)
         .containsExactly(

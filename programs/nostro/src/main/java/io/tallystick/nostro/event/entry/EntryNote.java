@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  * @param reported closing day of the statement, or the day on which the notice was read
  * @param statement the number of the statement that has it as a line, or that follows the gap which
  *     it books; 0 for none
+ * @param line its position in that statement, from 1; 0 if the statement does not store its lines
  * @param batch key of the batch whose detail it is; empty for none
  */
 public record EntryNote(
@@ -37,6 +38,7 @@ public record EntryNote(
     Report report,
     LocalDate reported,
     int statement,
+    int line,
     String batch,
     Wording wording) {
   private static final int FIELD_MAX = 70;
@@ -88,7 +90,7 @@ public record EntryNote(
   public static EntryNote internal(
       String key, long amount, Placement placement, LocalDate day, Wording wording) {
     Report report = Report.of(Source.INTERNAL, amount, day, Payer.of(wording.party(), ""));
-    return new EntryNote(key, placement, report, day, 0, "", wording);
+    return new EntryNote(key, placement, report, day, 0, 0, "", wording);
   }
 
   /** Text that a note can hold: one line, cut off after so many characters. */
@@ -132,6 +134,9 @@ public record EntryNote(
     Notes.put(note, "member", report.payer().member());
     if (statement != 0) {
       note.put("statement", statement);
+    }
+    if (line != 0) {
+      note.put("line", line);
     }
     if (report.isReversal()) {
       note.put("reversal", true);
@@ -198,6 +203,7 @@ public record EntryNote(
         report,
         Notes.date(note, "reported").orElseThrow(),
         note.path("statement").asInt(),
+        note.path("line").asInt(),
         note.path("batch").asText(),
         wording);
   }
