@@ -5,6 +5,7 @@ import io.tallystick.nostro.event.entry.CreditRequest;
 import io.tallystick.nostro.event.entry.EntryNote;
 import io.tallystick.nostro.event.entry.EntryNote.Purpose;
 import io.tallystick.nostro.event.entry.EntryNote.Wording;
+import io.tallystick.nostro.item.ExcludedPayments;
 import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.LineRule;
 import io.tallystick.nostro.match.Payer;
@@ -20,6 +21,7 @@ import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.register.DuplicateCredits;
 import io.tallystick.nostro.register.MoneyRows;
 import io.tallystick.nostro.register.Register;
+import io.tallystick.program.ledger.Posting;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -51,10 +53,11 @@ final class EntryBook {
    * Where a report belongs.
    *
    * @param statement the number of the statement that has it as a line; 0 for none
+   * @param line its position in that statement, from 1
    * @param batch the key of the batch that has it as a detail; empty for none
    */
-  record Position(int statement, String batch) {
-    static final Position NONE = new Position(0, "");
+  record Position(int statement, int line, String batch) {
+    static final Position NONE = new Position(0, 0, "");
   }
 
   /**
@@ -98,9 +101,10 @@ final class EntryBook {
   /** Books an entry and, if it is a batch, its details according to the verdicts on them. */
   void book(ReportedEntry entry, Verdict verdict, Position position, IntFunction<Verdict> details) {
     BankPayment payment =
-        verdict.payment().isPresent()
-            ? repeat(verdict.payment().get(), entry, position)
-            : add(entry, verdict.kind(), position);
+        verdict
+            .payment()
+            .map(known -> repeat(known, entry, position, isToPlace(known, entry)))
+            .orElseGet(() -> add(entry, verdict.kind(), position));
     split(payment, entry, details);
   }
 
@@ -109,7 +113,7 @@ final class EntryBook {
     if (payment.unsplit() == 0) {
       return;
     }
-    Position position = new Position(0, payment.key());
+    Position position = new Position(0, 0, payment.key());
     int done = payment.parts().size();
     long rest = entry.details().stream().skip(done).mapToLong(Report::amount).sum();
     if (rest == payment.unsplit()) {
@@ -130,7 +134,7 @@ final class EntryBook {
   }
 
   private BankPayment add(ReportedEntry entry, Verdict.Kind kind, Position position) {
-    Optional<String> alarm = alarm(entry.report(), kind);
+    Optional<String> alarm = alarm(entry.report());
     boolean isNew = kind == Verdict.Kind.NEW && alarm.isEmpty();
     boolean isAlone = isNew && readsLedger(entry);
     if (isAlone) {
@@ -177,12 +181,10 @@ final class EntryBook {
   }
 
   /** Why only operators may book a report; empty if statements may decide that. */
-  private Optional<String> alarm(Report report, Verdict.Kind kind) {
-    return kind == Verdict.Kind.MISSED
-        ? Optional.of("left out when its statement was first loaded; check for a manual correction")
-        : former
-            .nameOf(report)
-            .map(name -> "possibly booked under the account's former name " + name);
+  private Optional<String> alarm(Report report) {
+    return former
+        .nameOf(report)
+        .map(name -> "possibly booked under the account's former name " + name);
   }
 
   private Decision hold(ReportedEntry entry, Optional<String> alarm) {
@@ -224,8 +226,8 @@ final class EntryBook {
     moves.move(opposite, from, to, text(entry), entry.number());
   }
 
-  private BankPayment repeat(BankPayment payment, ReportedEntry entry, Position position) {
-    boolean isToPlace = isToPlace(payment, entry);
+  private BankPayment repeat(
+      BankPayment payment, ReportedEntry entry, Position position, boolean isToPlace) {
     List<BankPayment> redated = valueDates.redated(payment, entry.report());
     boolean isAlone = (isToPlace && readsLedger(entry)) || !redated.isEmpty();
     if (isAlone) {
@@ -255,11 +257,40 @@ final class EntryBook {
     if (payment.place() == Place.HELD) {
       return confirms && !payment.placement().isAlarm();
     }
-    return payment.placement().atOnce().equals(Placement.SUSPENSE)
-        && !payment.isMoved()
-        && !batch.register().isFormer(payment)
+    return isUnplaced(payment)
         && entry.details().isEmpty()
         && (confirms || payment.sharesReference(entry.report()));
+  }
+
+  private boolean isUnplaced(BankPayment payment) {
+    return payment.placement().atOnce().equals(Placement.SUSPENSE)
+        && !payment.isMoved()
+        && !batch.register().isFormer(payment);
+  }
+
+  /** Places money in suspense by the line of another statement. */
+  void identify(BankPayment payment, ReportedEntry line) {
+    if (isUnplaced(payment) && line.details().isEmpty()) {
+      repeat(payment, line, Position.NONE, /* isToPlace= */ true);
+      batch.flushIfFull();
+    }
+  }
+
+  /** Settles by itself, since debts and orders are read from the ledger. */
+  void reverse(BankPayment payment, LocalDate day) {
+    batch.flush();
+    long number = PaymentMoves.number(payment);
+    String bank = batch.register().account().bank();
+    for (Posting row :
+        ExcludedPayments.reversal(
+            batch.register(), payment, day, batch.nextKey(), suspended.containsKey(number))) {
+      if (row.movement().debit().equals(bank) || row.movement().credit().equals(bank)) {
+        batch.record(row, number);
+      } else {
+        batch.add(List.of(row), number);
+      }
+    }
+    batch.flush();
   }
 
   private void place(BankPayment payment, ReportedEntry entry) {
@@ -297,7 +328,7 @@ final class EntryBook {
         entry.report(),
         entry.reported(),
         position.statement(),
-        0,
+        position.line(),
         position.batch(),
         Wording.of(entry.entry()));
   }

@@ -1,10 +1,12 @@
 package io.tallystick.nostro.booking;
 
 import io.tallystick.client.Balances;
+import io.tallystick.nostro.event.entry.DayDecided;
 import io.tallystick.nostro.match.Findings;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.money.NostroAccount;
+import io.tallystick.nostro.register.Registers;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
@@ -26,6 +28,9 @@ public final class ForwardCredits {
   /** By forward account, the last state in which nothing was due. */
   private final Map<String, Checked> checked = new HashMap<>();
 
+  /** The time of the last decision about a booking day whose difference is booked. */
+  private long decidedNs;
+
   private record Checked(LocalDate day, Balances balances) {}
 
   /**
@@ -40,11 +45,15 @@ public final class ForwardCredits {
     this.clock = clock;
   }
 
-  /** Books what is due on all accounts. Costs one request while no credit waits. */
+  /**
+   * Books what is due on all accounts, including the differences of decided booking days. Costs two
+   * requests while nothing waits.
+   */
   public List<Credit> bookDue(MemberMoney money, BankTables tables) {
     if (tables.nostros().isEmpty()) {
       return List.of();
     }
+    bookDecisions(money, tables);
     List<NostroAccount> accounts =
         tables.nostros().stream().map(nostro -> new NostroAccount(money, nostro)).toList();
     Map<String, Balances> balances =
@@ -67,6 +76,24 @@ public final class ForwardCredits {
       }
     }
     return booked;
+  }
+
+  private void bookDecisions(MemberMoney money, BankTables tables) {
+    for (Settled last : money.ledger().latest(DayDecided.all(money.ids()), 1)) {
+      for (Nostro nostro : tables.nostros()) {
+        if (last.timestampNs() != decidedNs
+            && Registers.query(money, registers -> registers.catchUp(nostro).books().hasDue())) {
+          bookStored(new NostroAccount(money, nostro), tables);
+        }
+      }
+      decidedNs = last.timestampNs();
+    }
+  }
+
+  /** Books the lines that are due among an account's stored statements. */
+  public void bookStored(NostroAccount account, BankTables tables) {
+    LocalDate today = LocalDate.ofInstant(clock.instant(), account.nostro().zone());
+    new NostroLoad(account, tables, today, purpose -> {}).statements(List.of());
   }
 
   private static boolean isDue(Ledger ledger, String forward, LocalDate today) {

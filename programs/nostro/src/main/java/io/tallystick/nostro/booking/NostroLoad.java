@@ -1,11 +1,8 @@
 package io.tallystick.nostro.booking;
 
-import io.tallystick.base.Checks;
 import io.tallystick.base.Lazy;
-import io.tallystick.client.RowResult;
 import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.event.entry.EntryNote.Purpose;
-import io.tallystick.nostro.event.entry.PageStored;
 import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.Dispute;
 import io.tallystick.nostro.match.Finding;
@@ -15,18 +12,13 @@ import io.tallystick.nostro.match.NoticeRule;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.match.Report;
 import io.tallystick.nostro.match.Statement;
-import io.tallystick.nostro.match.StatementHead;
-import io.tallystick.nostro.match.StatementLine;
-import io.tallystick.nostro.match.StatementPlan;
 import io.tallystick.nostro.match.Verdict;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.register.Registers;
-import io.tallystick.program.ledger.NoteText;
-import io.tallystick.program.ledger.Posting;
-import io.tallystick.program.ledger.Settled;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -38,7 +30,6 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -55,6 +46,7 @@ public final class NostroLoad {
 
   private final NostroAccount account;
   private final BankTables tables;
+  private final StoredTexts texts;
   private final LocalDate today;
   private final Consumer<Purpose> results;
   private final Map<Long, Integer> refusals = new HashMap<>();
@@ -77,6 +69,7 @@ public final class NostroLoad {
       NostroAccount account, BankTables tables, LocalDate today, Consumer<Purpose> results) {
     this.account = account;
     this.tables = tables;
+    this.texts = new StoredTexts(account);
     this.today = today;
     this.results = results;
   }
@@ -84,7 +77,7 @@ public final class NostroLoad {
   private StatementBook read() {
     EntryBatch batch = new EntryBatch(Registers.detached(account, isRecalled), results);
     OrderBook.of(account.money()).catchUp();
-    return new StatementBook(batch, new EntryBook(batch, tables, suspended, today));
+    return new StatementBook(batch, new EntryBook(batch, tables, suspended, today), texts);
   }
 
   private void readAgain() {
@@ -107,18 +100,38 @@ public final class NostroLoad {
     }
   }
 
-  /** Books what is new in a statement; {@code source} reads the entry of a line. */
-  public StatementPlan.Kind statement(
-      StatementHead head, List<StatementLine> lines, IntFunction<ReportedEntry> source) {
+  /**
+   * Stores statements, and books what is due on all booking days.
+   *
+   * @param statements each is read only while it is stored, to save memory
+   * @return those that count: a statement that books nothing on a day in question does not
+   */
+  public List<Statement> statements(List<Supplier<ReadStatement>> statements) {
+    List<Integer> numbers = new ArrayList<>();
+    for (Supplier<ReadStatement> statement : statements) {
+      attempt(() -> store(statement.get())).ifPresent(numbers::add);
+    }
     return attempt(
         () -> {
           recallIf(
               books ->
-                  books.mayLack(head.opened())
-                      || lines.stream()
+                  !numbers.stream().allMatch(books::hasStatement)
+                      || books.days().due().stream()
+                          .flatMap(due -> due.lines().stream())
                           .anyMatch(line -> mayLack(books, line.report(), line.details())));
-          return pass.get().book(head, lines, source);
+          List<Statement> stored = numbers.stream().map(batch().books()::statement).toList();
+          pass.get().bookDue(Set.copyOf(stored));
+          return stored.stream().filter(one -> !batch().books().days().isInQuestion(one)).toList();
         });
+  }
+
+  private Optional<Integer> store(ReadStatement read) {
+    recallIf(
+        books ->
+            books.mayLack(read.head().opened())
+                || read.lines().stream()
+                    .anyMatch(line -> mayLack(books, line.report(), line.details())));
+    return pass.get().store(read).map(Statement::number);
   }
 
   private static boolean mayLack(NostroBooks books, Report report, List<Report> details) {
@@ -199,9 +212,7 @@ public final class NostroLoad {
     Map<String, String> pages = new LinkedHashMap<>();
     for (Dispute page : batch().books().openDisputes()) {
       if (page.kind() == ItemKind.INCOMPLETE) {
-        List<Settled> parts =
-            account.findNumbered(number -> PageStored.id(account.ids(), page.key(), number));
-        pages.put(page.key(), PageStored.join(parts));
+        pages.put(page.key(), texts.read(page.key()));
       }
     }
     return pages;
@@ -223,16 +234,7 @@ public final class NostroLoad {
   /** Keeps the text of a page, as an open item, until the rest of its statement arrives. */
   public void keep(Dispute page, String text) {
     account.open();
-    List<String> parts = NoteText.split(text);
-    for (int from = 0; from < parts.size(); from += EntryBatch.ROWS_MAX) {
-      List<Posting> rows =
-          IntStream.range(from, Math.min(parts.size(), from + EntryBatch.ROWS_MAX))
-              .mapToObj(number -> batch().records().pagePart(page.key(), number, parts.get(number)))
-              .toList();
-      Checks.that(
-          account.ledger().submit(rows).join().stream().allMatch(RowResult::isSettled),
-          "a page is stored");
-    }
+    texts.write(page.key(), text);
     book(() -> pass.get().dispute(page));
   }
 
@@ -250,7 +252,7 @@ public final class NostroLoad {
 
   /** The open items that are alarms, without their payers and texts. */
   public List<OpenItem> alarms() {
-    return batch().register().findings(batch().books().chain()).stream()
+    return batch().register().findings().stream()
         .map(Finding::item)
         .filter(OpenItem::isAlarm)
         .toList();

@@ -6,6 +6,7 @@ import io.tallystick.nostro.match.PayerRule;
 import io.tallystick.nostro.match.ReferenceSet;
 import io.tallystick.nostro.match.Report;
 import io.tallystick.nostro.match.Source;
+import io.tallystick.nostro.match.StoredLine;
 import io.tallystick.nostro.message.BankEntry;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import java.util.stream.LongStream;
 public record ReportedEntry(
     long number, BankEntry entry, Report report, List<Report> details, LocalDate reported) {
   private static final int DETAIL_BITS = 20;
+  private static final int LINE_BITS = 22;
 
   /**
    * What the entries of one statement or notice have in common.
@@ -88,5 +90,16 @@ public record ReportedEntry(
   ReportedEntry detail(int at) {
     return new ReportedEntry(
         number + at + 1, entry.details().get(at), details.get(at), List.of(), reported);
+  }
+
+  /** The entry of a stored line. Its number is above those of a file's notices. */
+  static ReportedEntry of(StoredLine line, BankEntry entry) {
+    long position = ((long) line.statement().number() << LINE_BITS) + line.position();
+    return new ReportedEntry(
+        position << DETAIL_BITS,
+        entry,
+        line.report(),
+        line.details(),
+        line.statement().head().closed());
   }
 }

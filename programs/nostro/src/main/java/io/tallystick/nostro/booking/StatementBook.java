@@ -1,32 +1,49 @@
 package io.tallystick.nostro.booking;
 
+import io.tallystick.nostro.event.entry.LinesStored;
 import io.tallystick.nostro.match.BankPayment;
+import io.tallystick.nostro.match.BookingDay;
+import io.tallystick.nostro.match.BookingDays;
+import io.tallystick.nostro.match.DayDecision;
+import io.tallystick.nostro.match.DayPart;
 import io.tallystick.nostro.match.Dispute;
-import io.tallystick.nostro.match.ItemKind;
+import io.tallystick.nostro.match.FormerDisputes;
 import io.tallystick.nostro.match.LineRule;
 import io.tallystick.nostro.match.NostroBooks;
+import io.tallystick.nostro.match.Place;
 import io.tallystick.nostro.match.Statement;
-import io.tallystick.nostro.match.StatementHead;
+import io.tallystick.nostro.match.StatementContent;
 import io.tallystick.nostro.match.StatementLine;
-import io.tallystick.nostro.match.StatementPlan;
-import io.tallystick.nostro.match.StatementRule;
+import io.tallystick.nostro.match.StoredLine;
 import io.tallystick.nostro.match.Verdict;
-import io.tallystick.nostro.money.NostroAccount;
-import java.util.Comparator;
-import java.util.HashSet;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.table.Nostro;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 
-/** Books statements of one nostro account, or records why one is not booked. */
+/** Stores the statements of one nostro account, and books what {@link BookingDays} decides. */
 final class StatementBook {
   private final EntryBatch batch;
   private final EntryBook entries;
+  private final StoredTexts texts;
+  private final NostroBooks books;
+  private final Nostro nostro;
+  private final OrderBook orders;
 
-  StatementBook(EntryBatch batch, EntryBook entries) {
+  StatementBook(EntryBatch batch, EntryBook entries, StoredTexts texts) {
     this.batch = batch;
     this.entries = entries;
+    this.texts = texts;
+    this.books = batch.books();
+    this.nostro = batch.register().account().nostro();
+    this.orders = OrderBook.of(batch.register().account().money());
   }
 
   EntryBatch batch() {
@@ -38,102 +55,164 @@ final class StatementBook {
   }
 
   /**
-   * Books what is new in a statement.
-   *
-   * @param source reads the entry of a line
+   * Returns the stored statement or its exact copy; empty while an earlier release's item holds it.
    */
-  StatementPlan.Kind book(
-      StatementHead head, List<StatementLine> lines, IntFunction<ReportedEntry> source) {
-    StatementRule rule = new StatementRule(batch.books(), head, lines);
-    StatementPlan plan = rule.decide();
-    String disputeKey = rule.disputeKey();
-    if (plan.kind() == StatementPlan.Kind.CONFLICT) {
-      dispute(conflict(disputeKey, head, lines, plan.others()));
-    } else if (plan.kind() == StatementPlan.Kind.BOOK) {
-      endDispute(disputeKey);
-      book(head, plan, new LineRule(batch.books(), lines, plan), source);
-      entries.releaseLines();
-    } else if (rule.hasObsoleteDispute()) {
-      endDispute(disputeKey);
+  Optional<Statement> store(ReadStatement read) {
+    FormerDisputes former = new FormerDisputes(books, read.head(), read.lines());
+    if (former.isUndecided()) {
+      return Optional.empty();
     }
-    batch.flush();
-    return plan.kind();
-  }
-
-  private void book(
-      StatementHead head,
-      StatementPlan plan,
-      LineRule verdicts,
-      IntFunction<ReportedEntry> source) {
-    entries.caution(
-        fillsBookedGap(head)
-            ? Optional.of("operators have booked the gap that its statement fills")
-            : Optional.empty());
-    int number = plan.resumed().map(Statement::number).orElse(batch.books().nextStatement());
-    Set<BankPayment> done = new HashSet<>(plan.resumed().map(Statement::lines).orElse(List.of()));
-    if (plan.resumed().isEmpty()) {
-      batch.record(key -> batch.records().statement(head, plan.others(), key));
-    }
-    for (int at = 0; at < head.count(); at++) {
-      int line = at;
-      Verdict verdict = verdicts.line(line);
-      IntFunction<Verdict> details = detail -> verdicts.detail(line, detail);
-      Optional<BankPayment> booked = verdict.payment().filter(done::contains);
-      if (booked.isEmpty()) {
-        entries.book(source.apply(line), verdict, new EntryBook.Position(number, ""), details);
-      } else if (booked.get().unsplit() != 0) {
-        entries.split(booked.get(), source.apply(line), details);
-      }
+    long digest = read.digest();
+    List<LinesStored.Line> reports = read.reports();
+    Statement statement =
+        books.statements().stream()
+            .filter(one -> one.head().content().digest() == digest)
+            .findFirst()
+            .orElseGet(
+                () ->
+                    begin(
+                        read,
+                        new StatementContent(
+                            digest, reports.size(), texts.writeEntries(read.entries()))));
+    while (!statement.isComplete()) {
+      LinesStored next =
+          LinesStored.first(
+              statement.number(), reports.subList(statement.reports(), reports.size()));
+      batch.record(key -> batch.records().lines(next, key));
       batch.flushIfFull();
     }
+    end(former, statement);
+    batch.flush();
+    return Optional.of(statement);
+  }
+
+  private Statement begin(ReadStatement read, StatementContent content) {
+    int number = books.nextStatement();
+    batch.record(key -> batch.records().statement(read.head().with(read.sequence(), content), key));
+    return books.statement(number);
+  }
+
+  private void end(FormerDisputes former, Statement statement) {
+    List<String> items = former.ended();
+    if (!items.isEmpty()) {
+      for (DayDecision decision : former.decisions(statement)) {
+        batch
+            .records()
+            .decision(batch.register(), decision, "loaded again")
+            .forEach(row -> batch.record(row, EntryBatch.NO_ENTRY));
+      }
+      items.forEach(
+          item ->
+              batch.record(
+                  key -> batch.records().end(item, Dispute.End.BOOKED, key, "loaded again")));
+    }
+  }
+
+  /**
+   * Reverses what people have excluded, and then books all lines that are due.
+   *
+   * @param loaded statements whose days may have learnt more about their payments
+   */
+  void bookDue(Collection<Statement> loaded) {
+    new LinkedHashMap<>(books.toReverse()).forEach(entries::reverse);
+    boolean hasNews = !loaded.isEmpty() || !books.days().due().isEmpty();
+    while (!books.days().due().isEmpty()) {
+      books.days().due().forEach(this::book);
+    }
+    BookingDays days = books.days();
+    for (BookingDay day : days.all()) {
+      if (day.parts().size() > 1
+          && days.question(day.date()).isEmpty()
+          && day.parts().stream().map(DayPart::statement).anyMatch(loaded::contains)) {
+        day.confirmations().forEach(this::complete);
+      }
+    }
+    if (hasNews) {
+      entries.releaseLines();
+    }
+    batch.flush();
+  }
+
+  private void book(BookingDays.Due due) {
+    if (due.day().parts().size() > 1) {
+      batch.record(
+          batch.records().change(batch.register(), due.day().date(), "by the bank's report"),
+          EntryBatch.NO_ENTRY);
+    }
+    entries.caution(
+        due.isInAssignedGap()
+            ? Optional.of("operators have booked the gap that its statement fills")
+            : Optional.empty());
+    book(due.lines(), StoredLine::payment);
     entries.caution(Optional.empty());
   }
 
-  /** Members may have the money of such a statement already. */
-  private boolean fillsBookedGap(StatementHead head) {
-    return batch.books().statements().stream().anyMatch(one -> !one.gapBookings().isEmpty())
-        && batch.books().chain().isInBookedGap(head);
-  }
-
-  private void endDispute(String dispute) {
-    if (batch.books().isDisputed(dispute)) {
-      batch.record(key -> batch.records().end(dispute, Dispute.End.BOOKED, key, "loaded again"));
+  /**
+   * @param halfBooked gives the batch of a line whose booking was interrupted
+   */
+  private void book(
+      List<StoredLine> lines, Function<StoredLine, Optional<BankPayment>> halfBooked) {
+    List<Verdict> known =
+        lines.stream()
+            .map(line -> halfBooked.apply(line).map(Verdict::repeats).orElse(Verdict.NEW))
+            .toList();
+    LineRule verdicts = new LineRule(books, lines.stream().map(this::withOrders).toList(), known);
+    for (int at = 0; at < lines.size(); at++) {
+      int index = at;
+      StoredLine line = lines.get(at);
+      IntFunction<Verdict> details = detail -> verdicts.detail(index, detail);
+      Optional<BankPayment> begun = known.get(at).payment();
+      if (begun.isPresent()) {
+        entries.split(begun.get(), entry(line), details);
+      } else {
+        entries.book(
+            entry(line),
+            verdicts.line(at),
+            new EntryBook.Position(line.statement().number(), line.position() + 1, ""),
+            details);
+      }
+      batch.flushIfFull();
     }
   }
 
-  private Dispute conflict(
-      String key, StatementHead head, List<StatementLine> lines, List<Statement> rivals) {
-    Optional<Statement> last =
-        rivals.stream().max(Comparator.comparing(one -> one.head().closed()));
-    return new Dispute(
-        key,
-        ItemKind.CONFLICT,
-        head.closed(),
-        head.closing() - last.map(Statement::closing).orElse(head.opening()),
-        head.name()
-            + (head.page() == 0 ? "" : ", page " + head.page() + ',')
-            + " is not booked: it "
-            + last.map(one -> "contradicts " + one.head().name() + " of " + one.head().closed())
-                .orElseGet(
-                    () ->
-                        "may repeat earlier entries of its day; its credits total "
-                            + credits(lines)),
-        rivals.stream().map(Statement::number).sorted().toList());
+  private StatementLine withOrders(StoredLine line) {
+    return new StatementLine(
+        line.report(),
+        line.details(),
+        line.amount() < 0 ? orders.debitedBy(nostro, texts.entry(line)) : List.of());
   }
 
-  /** The item's own amount is 0 if the lines cancel out. */
-  private String credits(List<StatementLine> lines) {
-    NostroAccount account = batch.register().account();
-    long total = lines.stream().mapToLong(line -> Math.max(0, line.report().amount())).sum();
-    return account.money().text(total, account.nostro().currency());
+  private ReportedEntry entry(StoredLine line) {
+    return ReportedEntry.of(line, orders.withUetr(nostro, texts.entry(line)));
   }
 
-  /** Opens a dispute, unless it is open with the same rivals. */
+  /**
+   * Adds what a second statement knows about booked payments: the payer that an MT950 lacks, or the
+   * rest of a batch. Once people have placed one of several equal payments, the others are theirs
+   * to place too, since the pairs may be swapped.
+   */
+  private void complete(Map<StoredLine, StoredLine> confirmations) {
+    Set<Long> placed =
+        confirmations.values().stream()
+            .flatMap(line -> line.payment().stream())
+            .filter(
+                one -> one.isMoved() && one.place() != Place.PAID_IN && one.place() != Place.ORDER)
+            .map(BankPayment::amount)
+            .collect(Collectors.toSet());
+    confirmations.forEach(
+        (line, booked) -> {
+          BankPayment payment = booked.payment().orElseThrow();
+          if (payment.unsplit() != 0) {
+            book(List.of(line), any -> booked.payment());
+          } else if (payment.isIdentifiedBy(line.report()) && !placed.contains(line.amount())) {
+            entries.identify(payment, entry(line));
+          }
+        });
+  }
+
+  /** Opens a dispute, unless it is open. */
   void dispute(Dispute dispute) {
-    NostroBooks books = batch.books();
-    Optional<Dispute> same =
-        books.dispute(dispute.key()).filter(one -> one.rivals().equals(dispute.rivals()));
-    if (same.isEmpty() || books.endOf(dispute.key()).isPresent()) {
+    if (!books.isDisputed(dispute.key())) {
       batch.record(key -> batch.records().dispute(dispute, key));
     }
   }

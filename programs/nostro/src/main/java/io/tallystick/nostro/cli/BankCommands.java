@@ -33,6 +33,10 @@ public final class BankCommands {
         "Import statements of settlement banks, follow payment orders, reconcile nostro accounts.",
         verb("import", () -> new BankLoadCommand(folder)).alias("bank load"),
         verb("reconcile", () -> new ReconcileCommand(folder)),
+        noun(
+            "statement",
+            "List the statements that are stored for each booking day.",
+            verb("list", StatementsCommand::new)),
         orders(),
         items());
   }

@@ -8,7 +8,12 @@ import io.tallystick.nostro.load.BankFileLoading;
 import io.tallystick.nostro.load.BankFolder;
 import io.tallystick.nostro.load.LoadedFile;
 import io.tallystick.nostro.money.AccountClaims;
+import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.Debts.Debt;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.money.NostroAccount;
+import io.tallystick.nostro.register.Registers;
+import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.approval.ImportApprovals;
 import io.tallystick.program.cli.MemberAmount;
 import io.tallystick.program.cli.Money;
@@ -43,7 +48,7 @@ final class BankLoadCommand extends BankCommand {
       paramLabel = "FILE",
       arity = "0..*",
       description =
-          "Files as the bank sent them. Without any, only credits whose value date has come are booked.")
+          "Files as the bank sent them. Without any, only what is due is booked: credits whose value date has come, and approved differences.")
   List<Path> files = List.of();
 
   @Mixin final AfterRecovery recovery;
@@ -140,12 +145,30 @@ final class BankLoadCommand extends BankCommand {
     return Summary.of(name, loaded.get());
   }
 
+  /** Returns whether any stored statement had something to book. */
+  private boolean bookStored(Ledger ledger) {
+    MemberMoney money = program.money(ledger);
+    BankTables tables = program.tables(ledger);
+    List<Nostro> waiting =
+        tables.nostros().stream()
+            .filter(
+                nostro ->
+                    Registers.query(money, registers -> registers.catchUp(nostro).books().hasDue()))
+            .toList();
+    for (Nostro nostro : waiting) {
+      new ForwardCredits(context.clock()).bookStored(new NostroAccount(money, nostro), tables);
+      print(nostro.name() + ": what was due of its stored statements is booked.");
+    }
+    return !waiting.isEmpty();
+  }
+
   private void bookDue(Ledger ledger) {
+    boolean hasWork = !files.isEmpty() || bookStored(ledger);
     List<ForwardCredits.Credit> due =
         new ForwardCredits(context.clock()).bookDue(program.money(ledger), program.tables(ledger));
     if (!isJson()) {
       due.forEach(credit -> print(text(credit)));
-      if (due.isEmpty() && files.isEmpty()) {
+      if (due.isEmpty() && !hasWork) {
         print("No file is named, and no credit has reached its value date.");
       }
     }

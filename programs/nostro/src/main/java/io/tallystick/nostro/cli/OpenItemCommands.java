@@ -40,12 +40,29 @@ final class OpenItemCommands {
       OpenItems items = OpenItems.holding(program.money(ledger), program.tables(ledger), entry);
       String currency = items.nostro().currency();
       Optional<OpenItem> item = items.find(entry);
-      String what = item.map(one -> Money.named(Math.abs(one.amount()), currency)).orElse(entry);
+      String what =
+          item.filter(one -> one.amount() != 0 && one.kind() != ItemKind.CONFLICT)
+              .map(one -> Money.named(Math.abs(one.amount()), currency))
+              .orElse(entry);
       PaymentOutcome outcome = decide(new ItemDecisions(items, who()), currency);
+      if (outcome == PaymentOutcome.DONE && decidesDay()) {
+        new ForwardCredits(context.clock()).bookDue(program.money(ledger), program.tables(ledger));
+      }
       // These commands have no JSON form: they print text with --json too.
-      Stream.concat(Stream.of(sentence(outcome, what)), item.flatMap(this::hint).stream())
+      Stream.concat(
+              Stream.of(sentence(outcome, what)),
+              Stream.concat(details(outcome), item.flatMap(this::hint).stream()))
           .forEach(line -> context.out().println(TerminalText.of(line)));
       return waiting.exitCode(outcome.isWaiting());
+    }
+
+    /** Whether the decision leaves a difference to book. */
+    boolean decidesDay() {
+      return false;
+    }
+
+    Stream<String> details(PaymentOutcome outcome) {
+      return Stream.of();
     }
 
     abstract PaymentOutcome decide(ItemDecisions decisions, String currency);
@@ -105,6 +122,11 @@ final class OpenItemCommands {
             "Warning: this debit seems to belong to %s, not to %s. Do not approve a mistake; bank item reopen undoes one."
                 .formatted(item.member(), member));
       }
+      if (item.kind() == ItemKind.GAP && item.amount() == 0) {
+        return Optional.of(
+            "%s gets %s, and the opposite debit is a new item. Dismiss the gap once all its credits are assigned."
+                .formatted(member, part));
+      }
       return Optional.ofNullable(part)
           .map(one -> "Of this, " + one + " is for " + member + "; any rest is a new item.");
     }
@@ -134,7 +156,8 @@ final class OpenItemCommands {
 
   @Command(
       description = {
-        "Discard a notice, a duplicate or a statement that is wrong, and reverse its credit.",
+        "Discard a wrong notice and reverse its credit, leave a booking day as it is booked, or confirm"
+            + " that nothing is missing in a gap.",
         APPROVAL
       },
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} ENTRY"})
@@ -152,20 +175,51 @@ final class OpenItemCommands {
 
   @Command(
       description = {
-        "Book an entry or a statement that may be a duplicate, let a conflicting statement replace"
-            + " the one that it contradicts, or make a credit available before its value date.",
+        "Name the statements that make up a booking day, book an entry that may be a duplicate, or make"
+            + " a credit available before its value date.",
         APPROVAL
       },
-      footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} ENTRY"})
+      footer = {
+        "",
+        "Examples:",
+        "  ./${COMMAND-FULL-NAME} ENTRY",
+        "  ./${COMMAND-FULL-NAME} ENTRY S7 S9"
+      })
   static final class Accept extends About {
+    @Parameters(
+        index = "1..*",
+        arity = "0..*",
+        paramLabel = "STATEMENT",
+        description =
+            "All statements of the day that count, as bank statement list names them (default: the"
+                + " newcomer, and those of its format that it does not contradict).")
+    List<String> statements = List.of();
+
+    private List<String> difference = List.of();
+
     @Override
     PaymentOutcome decide(ItemDecisions decisions, String currency) {
-      return decisions.accept(entry);
+      difference = decisions.difference(entry, statements);
+      return statements.isEmpty() ? decisions.accept(entry) : decisions.accept(entry, statements);
+    }
+
+    @Override
+    boolean decidesDay() {
+      return !difference.isEmpty();
+    }
+
+    @Override
+    Stream<String> details(PaymentOutcome outcome) {
+      return decidesDay() && outcome.isWaiting()
+          ? Stream.concat(
+              difference.stream(),
+              Stream.of("After the approval, serve or bank import books the difference."))
+          : difference.stream();
     }
 
     @Override
     Optional<String> hint(OpenItem item) {
-      return item.kind() == ItemKind.CONFLICT
+      return item.kind() == ItemKind.CONFLICT && !decidesDay()
           ? Optional.of("Then load the statement's file again to book it.")
           : Optional.empty();
     }

@@ -109,7 +109,7 @@ public final class BankTasks {
     Task task =
         new Task(
             isWaiting ? Tone.INFO : item.isAlarm() ? Tone.BAD : Tone.WARN,
-            kind + " of " + amount + " is open in " + nostro.name(),
+            kind + (item.amount() == 0 ? "" : " of " + amount) + " is open in " + nostro.name(),
             "Item " + item.name() + " of " + item.day() + ": " + item.what() + '.' + text);
     return isWaiting
         ? task.awaitsApproval("A decision")

@@ -45,13 +45,17 @@ final class ItemSteps {
       case UNCONFIRMED ->
           task.step("If the statement has it under another reference", match(""))
               .or("If the bank did not book it", dismiss().asks(CORRECTED));
-      case GAP -> task.step("If the bank cannot send the missing statement", assign());
+      case GAP ->
+          item.amount() == 0
+              ? task.step("If the bank confirms that nothing is missing", dismiss())
+                  .or("If it names a missing credit, and cannot send the statement", assign())
+              : task.step("If the bank cannot send the missing statement", assign());
       case CONFLICT ->
-          task.step("If it is a copy, or wrong", dismiss())
-              .or("If its payments are new, or it corrects the one that it contradicts", accept());
+          task.step("If the day is booked correctly", dismiss())
+              .or("If the bank names other statements for the day", acceptDay());
       case INCOMPLETE -> task.step("If the bank cannot send the whole statement", dismiss());
       case DIFFERENCE -> task.step("Once its cause is known", assign());
-      // The program offers its own steps.
+        // The program offers its own steps.
       case UNAPPLIED -> task;
       case ORDER ->
           accounts
@@ -104,6 +108,9 @@ final class ItemSteps {
   }
 
   private String subject() {
+    if (item.amount() == 0) {
+      return "a missing credit (" + item.name() + ")";
+    }
     String amount = accounts.money(Math.abs(item.amount()), nostro.currency()).phrase();
     return "the %s of %s (%s)"
         .formatted(item.amount() < 0 ? "debit" : "credit", amount, item.name());
@@ -144,6 +151,10 @@ final class ItemSteps {
       assign.mayRepeat(List.of(new Precedent(warning, Map.of())));
     }
     String currency = nostro.currency();
+    if (item.amount() == 0) {
+      return assign.asks(
+          Field.amount("The credit, in " + currency, 0, accounts.scale(currency)).as("--amount"));
+    }
     Field part = Field.amount("Only this part, in " + currency, 0, accounts.scale(currency));
     return item.kind() == ItemKind.DIFFERENCE
         ? assign
@@ -158,19 +169,24 @@ final class ItemSteps {
   }
 
   private Action accept() {
+    return decision("Accept", "Books " + subject() + " as a payment of its own.", "accept");
+  }
+
+  private Action acceptDay() {
     return decision(
-        "Accept",
-        item.kind() == ItemKind.CONFLICT
-            ? "Books this statement once its file is delivered again. If it contradicts another, it replaces that one."
-                + " Otherwise its entries count as further payments."
-            : "Books " + subject() + " as a payment of its own.",
-        "accept");
+            "Accept",
+            "States which statements make up %s, and books or reverses the difference. Without any, the newcomer is right."
+                .formatted(item.day()),
+            "accept")
+        .asks(Field.list("statements", "All statements that count, such as S7, S9", "").optional());
   }
 
   private Action dismiss() {
     String effect =
         switch (item.kind()) {
-          case CONFLICT, INCOMPLETE -> "Discards the statement (" + item.name() + ").";
+          case GAP -> "Confirms that no payment is missing (" + item.name() + ").";
+          case CONFLICT -> "Leaves " + item.day() + " as it is booked.";
+          case INCOMPLETE -> "Discards the statement (" + item.name() + ").";
           case HELD_LINE -> "Closes " + subject() + ", and leaves the member's account as it is.";
           default -> "Discards " + subject() + ", and reverses whatever it has booked.";
         };

@@ -94,6 +94,8 @@ public enum BankError implements ErrorCode {
   STATEMENT_SUM_WRONG(
       UNPROCESSABLE,
       "The entries of a bank statement do not lead from its opening to its closing balance."),
+  STATEMENTS_NOT_NAMED(
+      UNPROCESSABLE, "The command must name the statements that make up the booking day."),
   TOO_MANY_ITEMS(UNPROCESSABLE, "The command names more open items than one approval can cover.");
 
   private final ErrorKind kind;

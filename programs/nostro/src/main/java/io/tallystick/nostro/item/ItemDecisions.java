@@ -9,6 +9,7 @@ import static io.tallystick.nostro.match.ItemKind.INCOMPLETE;
 import static io.tallystick.nostro.match.ItemKind.UNCONFIRMED;
 import static io.tallystick.nostro.match.ItemKind.UNIDENTIFIED;
 
+import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.event.entry.ItemDecided;
 import io.tallystick.nostro.event.entry.ItemDecided.Kind;
@@ -73,6 +74,11 @@ public final class ItemDecisions {
   public PaymentOutcome assign(String name, String member) {
     Finding finding =
         item(bank.standing(), name, UNIDENTIFIED, HELD_LINE, HELD_NOTICE, GAP, DIFFERENCE);
+    if (finding.item().amount() == 0) {
+      throw BankError.ITEM_ENDS_OTHERWISE.error(
+          "the gap %s nets to zero: assign each missing credit with --amount, then dismiss the item"
+              .formatted(name));
+    }
     Placement to = owner(member.toUpperCase(Locale.ROOT));
     return requests.submit(
         decided(Kind.ASSIGN, finding.item().name(), member.toUpperCase(Locale.ROOT)),
@@ -80,7 +86,7 @@ public final class ItemDecisions {
         rows -> {
           rows.sameAs(payIn -> !isFurther);
           if (finding.item().kind() == DIFFERENCE) {
-            rows.useDifference();
+            rows.useDifference(bank);
             rows.money(finding.key(), finding.item().amount(), Placement.HELD, to);
           } else {
             rows.move(rows.payment(finding), to);
@@ -100,7 +106,8 @@ public final class ItemDecisions {
     if (part == Math.abs(item.amount())) {
       return assign(name, member);
     }
-    if (part > Math.abs(item.amount())) {
+    // A gap is the net of missing credits and debits.
+    if (part > Math.abs(item.amount()) && (item.kind() != GAP || item.amount() < 0)) {
       throw BankError.AMOUNT_ABOVE_ITEM.error("the amount is more than that of " + name);
     }
     if (finding.payment().filter(payment -> !payment.isStated()).isPresent()) {
@@ -130,7 +137,10 @@ public final class ItemDecisions {
     OpenItem item = items.worded(finding);
     String owner = member.toUpperCase(Locale.ROOT);
     return bank.warnIfBooked(
-        original(item).typed("Member", owner, ENTRY, item.member()), amount, owner);
+        (item.amount() == 0 ? statement(finding) : original(item))
+            .typed("Member", owner, ENTRY, item.member()),
+        amount,
+        owner);
   }
 
   /** What the bank has reported, since the rows of a decision name an item only by its key. */
@@ -191,7 +201,10 @@ public final class ItemDecisions {
   public PaymentOutcome dismiss(String name, boolean isCorrected) {
     Standing standing = bank.standing();
     Finding finding =
-        item(standing, name, UNCONFIRMED, HELD_NOTICE, HELD_LINE, CONFLICT, INCOMPLETE);
+        item(standing, name, UNCONFIRMED, HELD_NOTICE, HELD_LINE, CONFLICT, INCOMPLETE, GAP);
+    if (finding.statement().isPresent()) {
+      return dismissDay(finding);
+    }
     ItemDecided why =
         decided(isCorrected ? Kind.DISMISS_AS_CORRECTED : Kind.DISMISS, finding.item().name(), "");
     if (finding.payment().isEmpty()) {
@@ -215,6 +228,48 @@ public final class ItemDecisions {
             why, evidence, rows -> rows.move(payment, Placement.closed("corrected manually")))
         : requests.submit(
             why, evidence, rows -> dismiss(rows, payment, isCorrected, standing.today()));
+  }
+
+  /** Leaves a booking day as it is booked. */
+  private PaymentOutcome dismissDay(Finding finding) {
+    OpenItem item = finding.item();
+    if (item.kind() != GAP) {
+      DayDecisions day = new DayDecisions(bank, item.day());
+      return day.request(requests, day.dismissing());
+    }
+    if (item.amount() != 0) {
+      throw endsOtherwise(item);
+    }
+    return requests.submit(
+        decided(Kind.CONFIRM_COMPLETE, item.name(), ""),
+        statement(finding),
+        rows -> rows.move(rows.payment(finding), Placement.VOID));
+  }
+
+  /**
+   * States which statements make up a booking day, by their labels. Without any, the newcomer is
+   * right.
+   */
+  public PaymentOutcome accept(String name, List<String> statements) {
+    DayDecisions day =
+        day(name)
+            .orElseThrow(
+                () ->
+                    BankError.ITEM_ENDS_OTHERWISE.error(
+                        name
+                            + " takes no statements: bank statement list shows the item of each booking day"));
+    return day.request(requests, day.accepting(statements));
+  }
+
+  /** What accepting a booking day's statements would change; empty for other items. */
+  public List<String> difference(String name, List<String> statements) {
+    return day(name).map(day -> day.describe(day.accepting(statements))).orElse(List.of());
+  }
+
+  private Optional<DayDecisions> day(String name) {
+    return items
+        .day(items.standingWith(List.of(name)), name)
+        .map(day -> new DayDecisions(bank, day.date()));
   }
 
   private PaymentOutcome end(Finding dispute, ItemDecided why, Evidence evidence, Dispute.End end) {
@@ -246,6 +301,9 @@ public final class ItemDecisions {
    */
   public PaymentOutcome accept(String name) {
     Standing standing = bank.standing();
+    if (items.day(standing, name).isPresent()) {
+      return accept(name, List.of());
+    }
     Optional<BankPayment> forward =
         items.payment(standing, name).filter(one -> one.placement().isForward());
     if (forward.isPresent()) {
@@ -330,7 +388,7 @@ public final class ItemDecisions {
         decided(Kind.CANCEL_PAY_IN, "", typed.member() + '/' + typed.reference()),
         Evidence.NONE,
         rows -> {
-          rows.use(typed);
+          rows.use(typed, bank);
           rows.money(
               typed.reference(),
               typed.amount(),
@@ -343,9 +401,13 @@ public final class ItemDecisions {
     Finding finding = OpenItems.finding(standing, name).orElseThrow(() -> OpenItems.notFound(name));
     OpenItem item = finding.item();
     if (!List.of(kinds).contains(item.kind())) {
-      throw BankError.ITEM_ENDS_OTHERWISE.error(
-          name + " (" + item.what() + ") ends with the command " + item.commands());
+      throw endsOtherwise(item);
     }
     return finding;
+  }
+
+  private static TallystickException endsOtherwise(OpenItem item) {
+    return BankError.ITEM_ENDS_OTHERWISE.error(
+        item.name() + " (" + item.what() + ") ends with the command " + item.commands());
   }
 }

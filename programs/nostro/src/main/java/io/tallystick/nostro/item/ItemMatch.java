@@ -118,7 +118,7 @@ final class ItemMatch {
       String member = chosen.kind().equals(Typed.PAY_IN) ? chosen.member() : "";
       return rows -> {
         rows.move(rows.payment(item), ManualPayIn.placement(chosen.id().toString(), member));
-        rows.use(chosen);
+        rows.use(chosen, items.bank());
         rows.showMember(member, item.item());
       };
     }

@@ -77,7 +77,7 @@ final class ItemRequests {
 
   private ItemRows rows(
       String key, ItemDecided what, Evidence evidence, Consumer<ItemRows> decision) {
-    ItemRows rows = new ItemRows(bank, key, what.note(), evidence);
+    ItemRows rows = new ItemRows(bank.register(), key, what.note(), evidence);
     decision.accept(rows);
     return rows;
   }

@@ -6,6 +6,7 @@ import io.tallystick.nostro.event.entry.CreditRequest;
 import io.tallystick.nostro.event.entry.EntryNote;
 import io.tallystick.nostro.event.entry.EntryNote.Wording;
 import io.tallystick.nostro.match.BankPayment;
+import io.tallystick.nostro.match.DayDecision;
 import io.tallystick.nostro.match.Dispute;
 import io.tallystick.nostro.match.Finding;
 import io.tallystick.nostro.match.OpenItem;
@@ -17,6 +18,8 @@ import io.tallystick.nostro.match.Source;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.money.Debts;
 import io.tallystick.nostro.money.MemberMoney.Typed;
+import io.tallystick.nostro.money.NostroAccount;
+import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.reconcile.BankLedger;
 import io.tallystick.nostro.register.EntryRows;
 import io.tallystick.nostro.register.ManualPayIn;
@@ -34,7 +37,7 @@ import java.util.function.Predicate;
 
 /** Collects the rows of one decision of operators. They fail if what they concern has changed. */
 final class ItemRows {
-  private final BankLedger bank;
+  private final NostroAccount account;
   private final Register register;
   private final EntryRows records;
   private final MoneyRows moneyRows;
@@ -51,12 +54,12 @@ final class ItemRows {
    * @param key from which the ids of its money derive
    * @param why the decision and who made it, for the notes
    */
-  ItemRows(BankLedger bank, String key, String why, Evidence evidence) {
+  ItemRows(Register register, String key, String why, Evidence evidence) {
     this.evidence = evidence;
-    this.bank = bank;
-    this.register = bank.register();
-    this.records = new EntryRows(bank.account());
-    this.moneyRows = new MoneyRows(bank.account(), new Debts(bank.account().money()), this::credit);
+    this.account = register.account();
+    this.register = register;
+    this.records = new EntryRows(account);
+    this.moneyRows = new MoneyRows(account, new Debts(account.money()), this::credit);
     this.key = key;
     this.why = EntryNote.line(why, 140);
   }
@@ -126,7 +129,7 @@ final class ItemRows {
 
   /** The value date that a payment's money has to wait for, wherever it goes. */
   Optional<LocalDate> forwardTo(BankPayment payment) {
-    return payment.forwardTo(bank.nostro().dayAt(register.atNs()));
+    return payment.forwardTo(account.nostro().dayAt(register.atNs()));
   }
 
   /** Makes a forward-dated credit available before its value date. */
@@ -146,7 +149,7 @@ final class ItemRows {
     if (valueDate.isPresent()) {
       throw BankError.CREDIT_NOT_AVAILABLE.error(
           "%s has the value date %s: repeat the command on that day"
-              .formatted(bank.name(payment), valueDate.get()));
+              .formatted(account.ids().itemName(payment.key()), valueDate.get()));
     }
   }
 
@@ -180,14 +183,18 @@ final class ItemRows {
     rows.add(records.end(dispute, end, dispute + '/' + register.uses(dispute), why));
   }
 
+  void decide(DayDecision decision) {
+    rows.addAll(records.decision(register, decision, why));
+  }
+
   /** Ends a manual pay-in or draw. */
-  void use(Typed typed) {
+  void use(Typed typed, BankLedger bank) {
     String id = typed.id().toString();
     rows.add(records.use(id, bank.uses(id), id, why));
   }
 
   /** Ends the unexplained difference. */
-  void useDifference() {
+  void useDifference(BankLedger bank) {
     rows.add(records.use("difference", bank.uses("difference"), "", why));
   }
 
@@ -207,7 +214,10 @@ final class ItemRows {
           .filter(other -> other.placement().subject().equals(from.subject()))
           .forEach(other -> move(other, Placement.SUSPENSE));
     } else if (from.place() == Place.ORDER && !from.isForward()) {
-      add(bank.orders().undo(from.subject(), payment.amount(), payment.key()).rows());
+      add(
+          OrderBook.of(account.money())
+              .undo(from.subject(), payment.amount(), payment.key())
+              .rows());
       String rest = BankPayment.restKey(payment.key(), payment.moves());
       register.books().payment(rest).ifPresent(difference -> cancelRest(difference, today));
     }

@@ -6,6 +6,7 @@ import io.tallystick.nostro.event.BankIds;
 import io.tallystick.nostro.event.entry.EntryEvents;
 import io.tallystick.nostro.event.entry.EntryNote.Wording;
 import io.tallystick.nostro.match.BankPayment;
+import io.tallystick.nostro.match.BookingDay;
 import io.tallystick.nostro.match.Finding;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
@@ -74,6 +75,7 @@ public final class OpenItems {
 
   private boolean has(Standing standing, String name) {
     return finding(standing, name).isPresent()
+        || day(standing, name).isPresent()
         || payment(standing, name).isPresent()
         || standing.typed().stream().anyMatch(typed -> isCalled(typed, name));
   }
@@ -133,6 +135,18 @@ public final class OpenItems {
         .findFirst();
   }
 
+  /** A booking day by the name of its item, open or not. */
+  Optional<BookingDay> day(Standing standing, String name) {
+    return standing.books().days().all().stream()
+        .filter(
+            day ->
+                bank.account()
+                    .ids()
+                    .itemName(standing.books().dayKey(day.date()))
+                    .equalsIgnoreCase(name))
+        .findFirst();
+  }
+
   /** A payment by its name, open or not. */
   Optional<BankPayment> payment(Standing standing, String name) {
     return standing.books().payments().stream()
@@ -188,7 +202,8 @@ public final class OpenItems {
             .flatMap(Finding::payment)
             .orElseThrow(() -> notFound(name));
     ItemRows rows =
-        new ItemRows(bank, payment.key() + "/closed/" + payment.moves(), why, Evidence.NONE);
+        new ItemRows(
+            bank.register(), payment.key() + "/closed/" + payment.moves(), why, Evidence.NONE);
     rows.requireAvailable(payment);
     rows.move(payment, Placement.closed(why));
     return rows.all();

@@ -2,6 +2,8 @@ package io.tallystick.nostro.load;
 
 import io.tallystick.nostro.booking.FormerNames;
 import io.tallystick.nostro.booking.NostroLoad;
+import io.tallystick.nostro.booking.PackedEntry;
+import io.tallystick.nostro.booking.ReadStatement;
 import io.tallystick.nostro.booking.ReportedEntry;
 import io.tallystick.nostro.booking.ReportedEntry.Message;
 import io.tallystick.nostro.error.BankError;
@@ -11,10 +13,12 @@ import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.match.PayerRule;
 import io.tallystick.nostro.match.Report;
 import io.tallystick.nostro.match.Source;
+import io.tallystick.nostro.match.Statement;
 import io.tallystick.nostro.match.StatementHead;
 import io.tallystick.nostro.match.StatementLine;
-import io.tallystick.nostro.match.StatementPlan;
+import io.tallystick.nostro.match.StatementSequence;
 import io.tallystick.nostro.message.BankEntry;
+import io.tallystick.nostro.message.ReportHead;
 import io.tallystick.nostro.message.StatementBalances;
 import io.tallystick.nostro.message.StatementBalances.Balance;
 import io.tallystick.nostro.money.BankTables;
@@ -32,6 +36,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Loads the statements and notices that one file has for one nostro account. */
@@ -41,6 +46,7 @@ final class AccountLoading {
 
   private final NostroLoad load;
   private final Nostro nostro;
+  private final BankTables tables;
   private final PayerRule members;
   private final OrderBook orders;
   private final LocalDate today;
@@ -59,6 +65,7 @@ final class AccountLoading {
     this.members = tables.payers(nostro.currency());
     this.orders = OrderBook.of(account.money());
     this.today = today;
+    this.tables = tables;
     this.amounts = amount -> MinorUnits.format(amount, scale) + ' ' + nostro.currency();
     this.result = result;
   }
@@ -104,8 +111,8 @@ final class AccountLoading {
     }
     List<Pagination.Joined> statements = new ArrayList<>(pages.statements());
     statements.sort(Comparator.comparing(one -> one.statement().closed()));
+    statements(statements);
     for (Pagination.Joined joined : statements) {
-      statement(joined.statement());
       if (!joined.pages().isEmpty()) {
         load.used(joined.pages());
       }
@@ -129,51 +136,91 @@ final class AccountLoading {
     load.keep(new Dispute(key, ItemKind.INCOMPLETE, day, page.sum(), what, List.of()), page.text());
   }
 
-  /** A line with its entry, and the entry's position in the file. */
-  private record Numbered(StatementLine line, byte[] entry, int position) {}
-
-  private void statement(Page page) {
-    LocalDate day = page.closed();
-    Message statement = new Message(Source.STATEMENT, day, members);
-    List<Numbered> lines = new ArrayList<>();
-    long early = 0;
-    int payments = 0;
-    for (byte[] packed : page.entries()) {
-      BankEntry entry = unpack(packed);
-      // The value date may lie before the booking, and says nothing about the balance.
-      if (day.isBefore(nostro.from()) || entry.bookingDate().orElse(day).isBefore(nostro.from())) {
-        early += entry.signed();
-        result.addEarly();
-      } else {
-        ReportedEntry line = statement.entry(position, entry, 0);
-        StatementLine stated =
-            new StatementLine(line.report(), line.details(), orders.debitedBy(nostro, entry));
-        lines.add(new Numbered(stated, packed, position++));
-        payments += 1 + line.details().size();
+  private void statements(List<Pagination.Joined> statements) {
+    List<Supplier<ReadStatement>> current = new ArrayList<>();
+    for (Pagination.Joined joined : statements) {
+      Page page = joined.statement();
+      page.entries().stream()
+          .map(PackedEntry::unpack)
+          .filter(entry -> isEarly(entry, page))
+          .forEach(entry -> result.addEarly());
+      if (!page.closed().isBefore(nostro.from())) {
+        current.add(() -> read(page, joined.lastPage()));
       }
     }
-    if (day.isBefore(nostro.from())) {
-      return;
-    }
-    if (lines.stream().allMatch(one -> one.line().report().bookingDay() != Report.UNDATED)) {
-      lines.sort(Comparator.comparingInt(one -> one.line().report().bookingDay()));
-    }
-    List<StatementLine> reports = lines.stream().map(Numbered::line).toList();
     int before = result.bookedCount();
-    StatementPlan.Kind kind =
-        load.statement(
-            head(page, early, reports),
-            reports,
-            at -> statement.entry(lines.get(at).position(), unpack(lines.get(at).entry()), 0));
-    if (kind != StatementPlan.Kind.CONFLICT) {
-      result.addStatement();
-      result.addRepeated(payments - (result.bookedCount() - before));
+    List<Statement> counted = load.statements(current);
+    counted.forEach(statement -> result.addStatement());
+    result.addRepeated(
+        counted.stream().mapToInt(Statement::reports).sum() - (result.bookedCount() - before));
+  }
+
+  /** The value date may lie before the booking, and says nothing about the balance. */
+  private boolean isEarly(BankEntry line, Page statement) {
+    return statement.closed().isBefore(nostro.from())
+        || line.bookingDate().filter(nostro.from()::isAfter).isPresent();
+  }
+
+  private record Line(StatementLine stated, byte[] entry) {}
+
+  private ReadStatement read(Page page, int lastPage) {
+    Message statement = new Message(Source.STATEMENT, page.closed(), members);
+    List<Line> lines = new ArrayList<>();
+    long early = 0;
+    for (byte[] packed : page.entries()) {
+      BankEntry entry = unpack(packed);
+      if (isEarly(entry, page)) {
+        early += entry.signed();
+      } else {
+        ReportedEntry line = statement.entry(0, entry, 0);
+        lines.add(new Line(new StatementLine(line.report(), line.details(), List.of()), packed));
+      }
     }
+    if (lines.stream().allMatch(one -> one.stated.report().bookingDay() != Report.UNDATED)) {
+      lines.sort(Comparator.comparingInt(one -> one.stated.report().bookingDay()));
+    }
+    List<StatementLine> stated = lines.stream().map(Line::stated).toList();
+    StatementHead head = head(page, early, stated);
+    return new ReadStatement(
+        head,
+        sequence(page, lastPage, head, stated),
+        stated,
+        lines.stream().map(Line::entry).toList());
+  }
+
+  private StatementSequence sequence(
+      Page page, int lastPage, StatementHead head, List<StatementLine> lines) {
+    // An opening balance is dated on the statement's first day, or on the previous statement's
+    // last.
+    LocalDate first =
+        earlier(
+            head.opened().plusDays(1),
+            bookingDays(lines).min().orElse((int) head.closed().toEpochDay()));
+    LocalDate previous =
+        Stream.iterate(first.minusDays(1), day -> day.minusDays(1))
+            .filter(day -> day.isBefore(nostro.from()) || tables.isBusinessDay(nostro, day))
+            .findFirst()
+            .orElseThrow();
+    ReportHead stated = page.head();
+    return new StatementSequence(
+        stated.format(),
+        StatementSequence.number(stated.number()),
+        stated.page(),
+        lastPage,
+        stated.isIso() ? stated.page() > 1 : page.balances().isOpeningIntermediate(),
+        stated.isIso() ? stated.hasMorePages() : page.balances().isClosingIntermediate(),
+        previous);
+  }
+
+  private static IntStream bookingDays(List<StatementLine> lines) {
+    return lines.stream()
+        .mapToInt(line -> line.report().bookingDay())
+        .filter(day -> day != Report.UNDATED);
   }
 
   /**
-   * A download of several days dates all balances between its pages on its last day, so the lines
-   * date them instead. A value date may lie before its booking: only the latest one counts.
+   * A download of several days dates all balances between its pages on its last day, so the lines'
+   * booking days date them instead.
    *
    * @param early minor units of the entries before the account's first day
    */
@@ -183,14 +230,13 @@ final class AccountLoading {
     Balance closing = balances.closing().orElseThrow();
     LocalDate opened = opening.date();
     LocalDate closed = closing.date();
-    if (!lines.isEmpty()) {
-      int last = lines.stream().mapToInt(line -> line.report().day()).max().orElseThrow();
-      int first = lines.get(0).report().bookingDay();
+    if (!lines.isEmpty() && bookingDays(lines).count() == lines.size()) {
       if (balances.isOpeningIntermediate()) {
-        opened = earlier(opened, first == Report.UNDATED ? last : first);
+        opened = earlier(opened, bookingDays(lines).min().orElseThrow());
       }
       if (balances.isClosingIntermediate()) {
-        closed = earlier(closed, Math.max(last, opened.toEpochDay()));
+        closed =
+            earlier(closed, Math.max(bookingDays(lines).max().orElseThrow(), opened.toEpochDay()));
       }
     }
     boolean isPart = balances.isOpeningIntermediate() || balances.isClosingIntermediate();

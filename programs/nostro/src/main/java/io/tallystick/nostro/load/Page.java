@@ -1,6 +1,7 @@
 package io.tallystick.nostro.load;
 
 import io.tallystick.base.ErrorKind;
+import io.tallystick.nostro.booking.PackedEntry;
 import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.match.Report;
 import io.tallystick.nostro.message.BankEntry;

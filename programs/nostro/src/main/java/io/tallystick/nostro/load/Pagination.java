@@ -22,7 +22,7 @@ final class Pagination {
    *
    * @param pages keys of those that could not be booked alone
    */
-  record Joined(Page statement, List<String> pages) {}
+  record Joined(Page statement, List<String> pages, int lastPage) {}
 
   /**
    * @param pages of a file, in its order
@@ -37,7 +37,7 @@ final class Pagination {
       boolean hasOwnBalances =
           whole.balances().isClosingIntermediate() && whole.balances().isOpeningIntermediate();
       if (isWhole || hasOwnBalances || (whole.addsUp() && !repeatsBalances(run, kept))) {
-        statements.add(new Joined(whole, List.of()));
+        statements.add(new Joined(whole, List.of(), run.get(run.size() - 1).head().page()));
       } else {
         run.forEach(page -> loose.put(page.key(), page));
       }
@@ -75,7 +75,7 @@ final class Pagination {
   }
 
   private static boolean isSameStatement(Page one, Page other) {
-    return one.head().isIso() == other.head().isIso()
+    return one.head().format() == other.head().format()
         && one.head().number().equals(other.head().number());
   }
 
@@ -107,7 +107,21 @@ final class Pagination {
       return isNext && (isLinked || !before.addsUp() || !page.addsUp());
     }
     return (closing.isEmpty() && opening.isEmpty())
-        || (before.balances().isClosingIntermediate() && isLinked);
+        || (before.balances().isClosingIntermediate() && isLinked && mayBeNext(before, page));
+  }
+
+  /**
+   * Where a balance recurs, only the page numbers show a lost or repeated page. Some banks state
+   * none.
+   */
+  private static boolean mayBeNext(Page before, Page page) {
+    int number = page.head().page();
+    return number == before.head().page() + 1
+        || (number <= 1
+            && before.head().page() <= 1
+            && (page.balances().isOpeningIntermediate()
+                || page.balances().opening().get().amount()
+                    != before.balances().opening().map(Balance::amount).orElse(0L)));
   }
 
   /** Removes the groups that have all their pages. The newest copy of a page counts. */
@@ -128,7 +142,7 @@ final class Pagination {
       if (!hasMore) {
         Page whole = Page.join(used.stream().map(all::get).toList());
         if (whole.addsUp() || !mustAddUp) {
-          statements.add(new Joined(whole, used));
+          statements.add(new Joined(whole, used, used.size()));
           used.forEach(all::remove);
         }
       }

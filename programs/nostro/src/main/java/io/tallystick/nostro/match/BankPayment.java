@@ -154,7 +154,10 @@ public final class BankPayment {
 
   /** Adds a further report. Statements repeat a line unchanged, so one of them is enough. */
   public void add(Report report) {
-    if (report.source() != Source.STATEMENT || !has(Source.STATEMENT) || addsReference(report)) {
+    if (report.source() != Source.STATEMENT
+        || !has(Source.STATEMENT)
+        || addsReference(report)
+        || (payer() == 0 && report.payer().identity() != 0)) {
       reports = Stream.concat(reports.stream(), Stream.of(report)).toList();
     }
   }
@@ -309,8 +312,13 @@ public final class BankPayment {
         && any(own -> own.valueDay() != Report.UNDATED);
   }
 
-  boolean isStatedWithOtherValueDate(Report line) {
-    return any(own -> own.source() == Source.STATEMENT && own.valueDay() != line.valueDay());
+  /** The {@linkplain Payer#identity identity} of its payer in any report. */
+  long payer() {
+    return reports.stream()
+        .mapToLong(one -> one.payer().identity())
+        .filter(one -> one != 0)
+        .findFirst()
+        .orElse(0);
   }
 
   /** Notices do not count: one that was taken for a repeat may have another payment's reference. */
@@ -333,5 +341,11 @@ public final class BankPayment {
   boolean differsInBankReference(Report report) {
     return !sharesBankReference(report)
         && any(own -> own.references().differsInBankReference(report.references()));
+  }
+
+  /** Whether a line names the member or the UETR of a payment whose reports name no party. */
+  public boolean isIdentifiedBy(Report line) {
+    boolean addsUetr = line.references().uetr() != 0 && !any(one -> one.references().uetr() != 0);
+    return payer() == 0 && sharesValueDate(line) && (line.payer().isMember() || addsUetr);
   }
 }

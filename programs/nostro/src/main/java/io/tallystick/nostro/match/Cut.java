@@ -1,6 +1,5 @@
 package io.tallystick.nostro.match;
 
-import io.tallystick.nostro.match.StatementChain.Link;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
@@ -28,7 +27,12 @@ import java.util.stream.Stream;
  * @param closing balance at the cut, in minor units
  * @param reachDay see {@link DroppedPast#reachDay}
  */
-record Cut(Set<Statement> statements, Set<BankPayment> payments, long closing, long reachDay) {
+record Cut(
+    LocalDate day,
+    Set<Statement> statements,
+    Set<BankPayment> payments,
+    long closing,
+    long reachDay) {
   /** The latest cut that leaves a period before both the time and the last statement. */
   static Optional<Cut> of(NostroBooks books, long nowNs, Duration kept) {
     long beforeNs = nowNs - kept.toNanos();
@@ -41,17 +45,14 @@ record Cut(Set<Statement> statements, Set<BankPayment> payments, long closing, l
 
   private static final class Search {
     private final NostroBooks books;
-    private final StatementChain chain;
+    private final BookingDays days;
     private final long beforeNs;
     private final long lastDay;
     private final long beforeDay;
 
-    /** By closing day, the latest one of the statements that must be dropped with that day's. */
-    private final Map<Long, Long> tied = new HashMap<>();
-
     Search(NostroBooks books, long beforeNs, long keptDays) {
       this.books = books;
-      this.chain = books.chain();
+      this.days = books.days();
       this.beforeNs = beforeNs;
       this.lastDay =
           books.statements().stream()
@@ -67,97 +68,75 @@ record Cut(Set<Statement> statements, Set<BankPayment> payments, long closing, l
     }
 
     Optional<Long> latestDay() {
-      NavigableMap<Long, List<Statement>> days = new TreeMap<>();
-      for (Statement one : books.allStatements()) {
-        days.computeIfAbsent(day(one), any -> new ArrayList<>()).add(one);
-        tie(one);
-      }
-      long endDay = tieChain();
+      NavigableMap<Long, List<Statement>> closing =
+          books.allStatements().stream()
+              .collect(Collectors.groupingBy(Search::day, TreeMap::new, Collectors.toList()));
       Optional<Long> found = Optional.empty();
       long tiedDay = Long.MIN_VALUE;
       long recordedNs = 0;
-      int next = 0;
-      for (Map.Entry<Long, List<Statement>> day : days.headMap(endDay, false).entrySet()) {
-        if (!day.getValue().stream().allMatch(this::isFinished)) {
+      for (Map.Entry<Long, List<Statement>> day : closing.headMap(beforeDay, false).entrySet()) {
+        Map.Entry<Long, List<Statement>> next = closing.higherEntry(day.getKey());
+        boolean hasItem = days.faults().floorKey(LocalDate.ofEpochDay(next.getKey())) != null;
+        if (hasItem || !day.getValue().stream().allMatch(this::isFinished)) {
           break;
         }
-        tiedDay = Math.max(tiedDay, tied.getOrDefault(day.getKey(), day.getKey()));
         for (Statement one : day.getValue()) {
           recordedNs = Math.max(recordedNs, one.recordedNs());
+          tiedDay =
+              one.payments()
+                  .flatMap(payment -> payment.statements().stream())
+                  .mapToLong(Search::day)
+                  .reduce(tiedDay, Math::max);
         }
-        next = firstAfter(day.getKey(), next);
         if (tiedDay <= day.getKey()
-            && next > 0
-            && canBeFirst(chain.links().get(next), recordedNs)) {
+            && isBalanced(day.getKey())
+            && canBeFirst(next.getValue(), recordedNs)) {
           found = Optional.of(day.getKey());
         }
       }
       return found;
     }
 
-    private void tie(Statement statement) {
-      if (statement.isReplaced()) {
-        return;
-      }
-      Stream.of(
-              Stream.of(chain.outermost(statement)),
-              statement.replaces().stream().filter(one -> !one.isReplaced()),
-              statement.lines().stream().flatMap(line -> line.statements().stream()))
-          .flatMap(others -> others)
-          .filter(other -> day(other) != day(statement))
-          .forEach(other -> tie(day(statement), day(other)));
-    }
-
-    private void tie(long day, long other) {
-      tied.merge(Math.min(day, other), Math.max(day, other), Math::max);
-    }
-
-    /** Only a beginning of the chain is dropped. Returns the day of its first open gap. */
-    private long tieChain() {
-      long endDay = beforeDay;
-      long latest = Long.MIN_VALUE;
-      for (Link link : chain.links()) {
-        long day = day(link.statement());
-        latest = Math.max(latest, day);
-        tie(day, latest);
-        endDay = link.open() == 0 ? endDay : Math.min(endDay, day);
-      }
-      return Math.min(endDay, latest);
-    }
-
     private boolean isFinished(Statement statement) {
       return statement.recordedNs() < beforeNs
-          && statement.lastDay() < beforeDay
-          && (statement.isReplaced() || !books.isInterrupted(statement, chain));
+          && lastDayOf(statement) < beforeDay
+          && (statement.isReplaced() || !books.isInterrupted(statement));
     }
 
-    /** The position of the first link that closes after a day. */
-    private int firstAfter(long day, int from) {
-      int at = from;
-      while (day(chain.links().get(at).statement()) <= day) {
-        at++;
-      }
-      return at;
+    private static long lastDayOf(Statement statement) {
+      return statement.lines().stream()
+          .mapToLong(line -> line.report().day())
+          .reduce(day(statement), Math::max);
     }
 
-    /** Rules and reconciliations then never ask what came before this link. */
-    private boolean canBeFirst(Link link, long droppedRecordedNs) {
-      return link.gap() == 0
-          && link.statement().recordedNs() >= droppedRecordedNs
-          && day(link.statement()) < lastDay;
+    private boolean isBalanced(long day) {
+      DayBalance balance = days.balances().get(LocalDate.ofEpochDay(day));
+      return balance != null && balance.closing() == balance.explained();
+    }
+
+    /** Rules and reconciliations then never ask what came before these statements of one day. */
+    private boolean canBeFirst(List<Statement> next, long droppedRecordedNs) {
+      return next.stream().allMatch(one -> one.gapBookings().isEmpty() && day(one) < lastDay)
+          && next.stream().anyMatch(one -> one.recordedNs() >= droppedRecordedNs);
     }
 
     Cut cutAfter(long day) {
       Set<Statement> statements =
           books.allStatements().stream().filter(one -> day(one) <= day).collect(Collectors.toSet());
-      long toDay =
-          Math.max(day, statements.stream().mapToLong(Statement::lastDay).max().orElse(day));
-      Link first = chain.links().get(firstAfter(day, 0));
+      long toDay = statements.stream().mapToLong(Search::lastDayOf).max().orElseThrow();
+      long firstKept =
+          books.allStatements().stream()
+              .mapToLong(Search::day)
+              .filter(one -> one > day)
+              .min()
+              .orElseThrow();
+      LocalDate date = LocalDate.ofEpochDay(day);
       return new Cut(
+          date,
           statements,
           payments(statements, toDay),
-          first.before(),
-          Math.max(toDay + Report.LAG_DAYS_MAX, day(first.statement())));
+          days.balances().get(date).closing(),
+          Math.max(toDay + Report.LAG_DAYS_MAX, firstKept));
     }
 
     private Set<BankPayment> payments(Set<Statement> dropped, long toDay) {
@@ -169,7 +148,7 @@ record Cut(Set<Statement> statements, Set<BankPayment> payments, long closing, l
               .collect(Collectors.toCollection(HashSet::new));
       for (Statement kept : books.allStatements()) {
         if (!dropped.contains(kept)) {
-          kept.lines().forEach(old::remove);
+          kept.payments().forEach(old::remove);
           kept.gapBookings().forEach(old::remove);
         }
       }

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 
 /**
- * A statement that is not booked, because it contradicts others or lacks pages.
+ * A page that waits for its other pages, or a statement that a release up to 0.7 did not book.
  *
  * @param key identifies the statement or page by its content
  * @param kind {@link ItemKind#CONFLICT} or {@link ItemKind#INCOMPLETE}
@@ -19,6 +19,8 @@ public record Dispute(
     DISMISSED,
     /** Operators have decided that it is booked when it is loaded again. */
     ACCEPTED,
-    BOOKED
+    BOOKED,
+    /** A booking day changes. Of a decision and a load that have read the same books, one fails. */
+    CHANGED
   }
 }

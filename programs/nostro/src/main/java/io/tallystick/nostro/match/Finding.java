@@ -10,7 +10,8 @@ import java.util.OptionalInt;
  *
  * @param key of the payment or dispute; for a gap, of the payment that would book it
  * @param payment empty unless the item is a payment
- * @param statement the number of the statement after a gap; empty for other items
+ * @param statement for the item of a booking day, the number of the statement after its gap or of
+ *     its first; empty for other items
  */
 public record Finding(
     OpenItem item, String key, Optional<BankPayment> payment, OptionalInt statement) {

@@ -1,13 +1,16 @@
 package io.tallystick.nostro.match;
 
+import io.tallystick.base.Lazy;
 import io.tallystick.nostro.message.Counterparty;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Derives the open items from the books of a nostro account. */
 public final class Findings {
@@ -15,6 +18,8 @@ public final class Findings {
   private final String nostro;
   private final UnaryOperator<String> names;
   private final Predicate<BankPayment> isOverdue;
+  private final Set<BankPayment> toReverse;
+  private final Lazy<Set<Long>> bookedAmounts;
 
   /**
    * The open items of these books.
@@ -27,14 +32,22 @@ public final class Findings {
     this.nostro = nostro;
     this.names = names;
     this.isOverdue = books.overdue();
+    this.toReverse = books.toReverse().keySet();
+    this.bookedAmounts =
+        new Lazy<>(
+            () ->
+                books.payments().stream()
+                    .filter(one -> one.place() != Place.HELD)
+                    .map(BankPayment::amount)
+                    .collect(Collectors.toSet()));
   }
 
   /** Faults of statements first, then payments in the order of booking. */
-  public List<Finding> all(StatementChain chain) {
+  public List<Finding> all() {
     List<Finding> all = new ArrayList<>();
-    chain.links().stream().filter(link -> link.open() != 0).map(this::gap).forEach(all::add);
+    books.days().faults().forEach((day, fault) -> all.add(of(day, fault)));
     for (Statement statement : books.statements()) {
-      if (books.isInterrupted(statement, chain)) {
+      if (books.isInterrupted(statement)) {
         StatementHead head = statement.head();
         String what = "the load of " + head.name() + " was interrupted: load it again";
         long missing = head.closing() - statement.closing();
@@ -54,20 +67,26 @@ public final class Findings {
     return all;
   }
 
-  private Finding gap(StatementChain.Link link) {
-    Statement statement = link.statement();
-    StatementHead head = statement.head();
-    String what;
-    if (link.booked() != 0) {
-      what = "the amount booked for a gap before " + head.name() + " differs from the gap";
-    } else if (head.isUnverified() && !statement.addsUp()) {
-      what = "the entries booked for " + head.name() + " miss its closing balance: load it again";
-    } else {
-      what = "gap before " + head.name() + ": a statement is missing";
-    }
-    String key = nostro + "/gap/" + statement.number() + '/' + statement.gapBookings().size();
-    OpenItem item = fault(key, ItemKind.GAP, head.closed(), link.open(), what).item();
+  private Finding of(LocalDate day, BookingDays.Fault fault) {
+    Statement statement = fault.statement();
+    String key =
+        fault.kind() == ItemKind.GAP
+            ? nostro + "/gap/" + statement.number() + '/' + statement.gapBookings().size()
+            : books.dayKey(day);
+    OpenItem item =
+        fault(key, fault.kind(), day, books.days().balances().get(day).gap(), fault.what()).item();
     return new Finding(item, key, Optional.empty(), OptionalInt.of(statement.number()));
+  }
+
+  /**
+   * A held notice was a repeat if its day's statements have no line left for it. Without an equal
+   * payment that it could repeat, it waits until they are known to be complete.
+   */
+  private boolean isWaiting(BankPayment held) {
+    return !isOverdue.test(held)
+        || (!held.isDropped()
+            && books.days().mayGrow(held.day())
+            && !bookedAmounts.get().contains(held.amount()));
   }
 
   private Finding fault(String key, ItemKind kind, LocalDate day, long amount, String what) {
@@ -76,16 +95,16 @@ public final class Findings {
 
   Optional<ItemKind> kind(BankPayment payment) {
     Place place = payment.place();
-    if (place == Place.BATCH || payment.amount() == 0) {
+    if (place == Place.BATCH || payment.amount() == 0 || toReverse.contains(payment)) {
       return Optional.empty();
     }
     if (!place.isBooked()) {
       if (payment.isStated()) {
         return Optional.of(ItemKind.HELD_LINE);
       }
-      // A held notice was a repeat if its day's statement has no line left for it.
-      boolean isWaiting = place == Place.HELD && !isOverdue.test(payment);
-      return isWaiting ? Optional.of(ItemKind.HELD_NOTICE) : Optional.empty();
+      return place == Place.HELD && isWaiting(payment)
+          ? Optional.of(ItemKind.HELD_NOTICE)
+          : Optional.empty();
     }
     if (isOverdue.test(payment)) {
       return Optional.of(ItemKind.UNCONFIRMED);

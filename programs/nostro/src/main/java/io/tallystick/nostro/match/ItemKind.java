@@ -10,9 +10,9 @@ public enum ItemKind {
   HELD_NOTICE("dismiss or accept"),
   /** A booked payment that the statement of its day lacks. */
   UNCONFIRMED("match or dismiss"),
-  /** The booked lines do not lead to a statement's closing balance. */
+  /** The booked lines do not lead to a closing balance, or a number, page or day is skipped. */
   GAP("load, or else assign"),
-  /** A statement that contradicts or may repeat another. */
+  /** A day whose statements contradict or may repeat each other. */
   CONFLICT("dismiss or accept"),
   /** A statement that lacks pages, or whose load was interrupted. */
   INCOMPLETE("load, or else dismiss"),

@@ -25,15 +25,16 @@ public final class LineRule {
   private final Map<Integer, List<Verdict>> details = new HashMap<>();
 
   /**
-   * Decides about each line of a statement.
+   * Decides about lines that no other statement has booked.
    *
-   * @param overlap what other statements have of these lines
+   * @param known for each line, the batch whose booking was interrupted, or else {@link
+   *     Verdict#NEW}
    */
-  public LineRule(NostroBooks books, List<StatementLine> lines, StatementPlan overlap) {
+  public LineRule(NostroBooks books, List<StatementLine> lines, List<Verdict> known) {
     List<BankPayment> notices = books.awaitingStatement();
     this.booked = notices.stream().filter(one -> one.place() != Place.HELD).toList();
     this.held = notices.stream().filter(one -> one.place() == Place.HELD).toList();
-    this.verdicts = overlap.lines().toArray(Verdict[]::new);
+    this.verdicts = known.toArray(Verdict[]::new);
     int[] fresh =
         IntStream.range(0, lines.size()).filter(at -> verdicts[at].payment().isEmpty()).toArray();
     Pairing whole =

@@ -1,5 +1,6 @@
 package io.tallystick.nostro.match;
 
+import io.tallystick.base.Checks;
 import io.tallystick.nostro.table.Nostro;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -8,14 +9,15 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
@@ -29,10 +31,13 @@ public final class NostroBooks {
   private final Map<Integer, Statement> statements = new LinkedHashMap<>();
   private final Map<String, Dispute> disputes = new LinkedHashMap<>();
   private final Map<String, Dispute.End> ends = new TreeMap<>();
-  private final Set<String> accepted = new TreeSet<>();
+  private final Map<LocalDate, DayDecision> decisions = new TreeMap<>();
 
-  /** By dispute, the number of the first statement that was loaded after it. */
-  private final Map<String, Integer> firstAfter = new TreeMap<>();
+  /** Lines that people have decided to book; those booked since are pruned. */
+  private final Set<StoredLine> approved = new LinkedHashSet<>();
+
+  /** Payments that people have decided to reverse, with their days; pruned likewise. */
+  private final Map<BankPayment, LocalDate> revoked = new LinkedHashMap<>();
 
   /** Payments that were first booked without a statement; those confirmed since are pruned. */
   private final List<BankPayment> unconfirmed = new ArrayList<>();
@@ -41,6 +46,7 @@ public final class NostroBooks {
 
   private int nextStatement = 1;
   private Optional<DroppedPast> past = Optional.empty();
+  private Optional<BookingDays> days = Optional.empty();
 
   /** The books in a snapshot. It leaves out the account, whose row in the tables may change. */
   public record Saved(
@@ -48,8 +54,9 @@ public final class NostroBooks {
       List<Statement> statements,
       Map<String, Dispute> disputes,
       Map<String, Dispute.End> ends,
-      Set<String> accepted,
-      Map<String, Integer> firstAfter,
+      Map<LocalDate, DayDecision> decisions,
+      Set<StoredLine> approved,
+      Map<BankPayment, LocalDate> revoked,
       List<BankPayment> unconfirmed,
       List<BankPayment> held,
       int nextStatement,
@@ -67,10 +74,7 @@ public final class NostroBooks {
     this.nostro = nostro;
   }
 
-  /**
-   * The key under which a statement is disputed while no {@linkplain EqualStatements equal one} is
-   * booked.
-   */
+  /** The key under which releases up to 0.7 disputed a statement. */
   String disputeKey(StatementHead head) {
     return nostro.name() + "/statement/" + Long.toHexString(head.digest());
   }
@@ -94,23 +98,103 @@ public final class NostroBooks {
             nextStatement++, head, replaces.stream().map(this::statement).toList(), recordedNs);
     statement.replaceIfWhole();
     statements.put(statement.number(), statement);
-    // A stored statement need not have a row that ends its dispute.
-    if (disputes.containsKey(disputeKey(head))) {
+    markReuse(statement);
+    // A former statement need not have a row that ends its dispute.
+    if (statement.isFormer() && disputes.containsKey(disputeKey(head))) {
       end(disputeKey(head), Dispute.End.BOOKED);
     }
     return statement;
   }
 
+  /** Adds a statement's next line, or the next detail of its last line. */
+  public void store(int number, Report report, boolean isDetail) {
+    statement(number).store(report, isDetail);
+    markReuse(statement(number));
+  }
+
+  private void markReuse(Statement statement) {
+    if (!statement.isFormer() && statement.isComplete()) {
+      statement.markReuse(statements.values());
+    }
+  }
+
+  /**
+   * @param isContinued whether it has further steps of the day's last decision
+   */
+  public void add(DayDecision decision, boolean isContinued) {
+    LocalDate day = decision.day();
+    List<DayDecision.Step> steps =
+        new ArrayList<>(isContinued ? decisions.get(day).steps() : List.of());
+    steps.addAll(decision.steps());
+    decisions.put(day, new DayDecision(day, decision.seen(), steps));
+    for (DayDecision.Step step : decision.steps()) {
+      List<StoredLine> lines = statement(step.statement()).lines().subList(step.from(), step.to());
+      switch (step.effect()) {
+        case NAME -> {}
+        case BOOK -> approved.addAll(lines);
+        case DROP -> unlink(lines);
+        case REVERSE ->
+            unlink(lines).stream()
+                .flatMap(one -> ReversalRule.holders(one).stream())
+                .forEach(one -> revoked.put(one, day));
+      }
+    }
+  }
+
+  /** Takes the payments of these lines off all statements, and returns them. */
+  private static Set<BankPayment> unlink(List<StoredLine> lines) {
+    Set<BankPayment> dropped =
+        lines.stream()
+            .flatMap(line -> line.payment().stream())
+            .collect(Collectors.toCollection(LinkedHashSet::new));
+    for (Statement statement :
+        dropped.stream().flatMap(one -> one.statements().stream()).distinct().toList()) {
+      statement.lines().stream()
+          .filter(line -> line.payment().filter(dropped::contains).isPresent())
+          .forEach(StoredLine::unlink);
+    }
+    return dropped;
+  }
+
+  /** Records that a line, counted from 0, has booked or confirmed a payment. */
+  public void link(int statement, int position, BankPayment payment, Report report) {
+    StoredLine line = statement(statement).lines().get(position);
+    Checks.that(line.payment().isEmpty(), "a line is booked once");
+    line.link(payment, report);
+    approved.remove(line);
+  }
+
+  Optional<DayDecision> decision(LocalDate day) {
+    return Optional.ofNullable(decisions.get(day));
+  }
+
+  boolean isApproved(StoredLine line) {
+    return approved.contains(line);
+  }
+
+  /** The payments that decisions have yet to reverse, with their days. */
+  public Map<BankPayment, LocalDate> toReverse() {
+    revoked.keySet().removeIf(one -> one.place() == Place.VOID || one.isStated());
+    return Collections.unmodifiableMap(revoked);
+  }
+
+  /** Whether lines wait to be booked, or payments to be reversed. */
+  public boolean hasDue() {
+    return !toReverse().isEmpty() || !days().due().isEmpty();
+  }
+
+  /** The key of a day's open item, unless that is a gap. */
+  public String dayKey(LocalDate day) {
+    return nostro.name() + "/day/" + day;
+  }
+
   public void add(Dispute dispute) {
     disputes.put(dispute.key(), dispute);
     ends.remove(dispute.key());
-    firstAfter.put(dispute.key(), nextStatement);
   }
 
   public void end(String dispute, Dispute.End end) {
-    if (end == Dispute.End.ACCEPTED) {
-      accepted.add(dispute);
-    }
+
     if (ends.get(dispute) != Dispute.End.BOOKED) {
       ends.put(dispute, end);
     }
@@ -158,8 +242,17 @@ public final class NostroBooks {
     return nostro.name() + "/load/" + statement.number();
   }
 
-  boolean isInterrupted(Statement statement, StatementChain chain) {
-    return !chain.outermost(statement).isComplete() && endOf(loadKey(statement)).isEmpty();
+  /** Whether it lacks lines, and no other statement has taken its place. */
+  boolean isInterrupted(Statement statement) {
+    return !statement.isComplete()
+        && endOf(loadKey(statement)).isEmpty()
+        && statements().stream()
+            .filter(
+                other ->
+                    other.isComplete()
+                        && other.isFormer() == statement.isFormer()
+                        && other.number() > statement.number())
+            .noneMatch(other -> other.completes(statement));
   }
 
   /** Statements in force, in the order of loading. */
@@ -167,13 +260,16 @@ public final class NostroBooks {
     return allStatements().stream().filter(one -> !one.isReplaced()).toList();
   }
 
-  List<Statement> replacedStatements() {
-    return allStatements().stream().filter(Statement::isReplaced).toList();
+  public BookingDays days() {
+    if (days.isEmpty()) {
+      days = Optional.of(new BookingDays(this, nostro, past));
+    }
+    return days.get();
   }
 
-  public StatementChain chain() {
-    return new StatementChain(
-        past.map(DroppedPast::closing).orElse(nostro.openingBalance()), statements());
+  /** To be called after any change of a statement or payment. */
+  public void changed() {
+    days = Optional.empty();
   }
 
   /**
@@ -189,12 +285,19 @@ public final class NostroBooks {
   }
 
   private void drop(Cut cut) {
+    for (BookingDay day : days().all()) {
+      if (!day.date().isAfter(cut.day())) {
+        day.parts().forEach(part -> part.lines().forEach(line -> line.pinTo(day.date())));
+        decisions.remove(day.date());
+      }
+    }
+    changed();
     payments.values().removeIf(cut.payments()::contains);
     unconfirmed.removeIf(cut.payments()::contains);
     held.removeIf(cut.payments()::contains);
     payments.values().forEach(payment -> payment.forget(cut.statements()));
     statements.values().removeIf(cut.statements()::contains);
-    statements.values().forEach(statement -> statement.forget(cut.statements()));
+
     LongStream uetrs =
         cut.payments().stream()
             .flatMap(payment -> payment.reports().stream())
@@ -203,7 +306,7 @@ public final class NostroBooks {
     long reachDay =
         Math.max(cut.reachDay(), past.map(DroppedPast::reachDay).orElse(Long.MIN_VALUE));
     Traces traces = past.map(DroppedPast::uetrs).orElse(Traces.NONE).with(uetrs);
-    past = Optional.of(new DroppedPast(cut.closing(), reachDay, traces));
+    past = Optional.of(new DroppedPast(cut.day(), cut.closing(), reachDay, traces));
   }
 
   public boolean isShortened() {
@@ -224,8 +327,8 @@ public final class NostroBooks {
    * Members' money according to the bank's reports, in minor units: the last closing balance, less
    * gaps, open and forward-dated lines, plus what notices have credited since.
    */
-  public long attributed(StatementChain chain) {
-    long sum = chain.closing() - chain.links().stream().mapToLong(StatementChain.Link::open).sum();
+  public long attributed() {
+    long sum = days().explained();
     for (BankPayment payment : payments.values()) {
       boolean isStated = payment.isStated();
       if (payment.place() == Place.BATCH) {
@@ -243,14 +346,6 @@ public final class NostroBooks {
 
   public Optional<Dispute.End> endOf(String dispute) {
     return Optional.ofNullable(ends.get(dispute));
-  }
-
-  boolean wasAccepted(String dispute) {
-    return accepted.contains(dispute);
-  }
-
-  int firstStatementAfter(String dispute) {
-    return firstAfter.get(dispute);
   }
 
   /** Whether a dispute waits for a decision, or for its statement to be loaded again. */
@@ -289,8 +384,9 @@ public final class NostroBooks {
         List.copyOf(statements.values()),
         disputes,
         ends,
-        accepted,
-        firstAfter,
+        decisions,
+        approved,
+        revoked,
         unconfirmed,
         held,
         nextStatement,
@@ -306,8 +402,9 @@ public final class NostroBooks {
     }
     disputes.putAll(saved.disputes);
     ends.putAll(saved.ends);
-    accepted.addAll(saved.accepted);
-    firstAfter.putAll(saved.firstAfter);
+    decisions.putAll(saved.decisions);
+    approved.addAll(saved.approved);
+    revoked.putAll(saved.revoked);
     unconfirmed.addAll(saved.unconfirmed);
     held.addAll(saved.held);
     nextStatement = saved.nextStatement;

@@ -1,15 +1,12 @@
 package io.tallystick.nostro.match;
 
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
@@ -28,10 +25,6 @@ final class Pairing {
     Exclusion NONE = (at, payment) -> false;
 
     boolean excludes(int at, BankPayment payment);
-  }
-
-  Pairing(List<Report> reports) {
-    this(reports, new HashSet<>(), Exclusion.NONE);
   }
 
   /** A pairing that leaves the payments in {@code taken} alone, and adds its own to them. */
@@ -89,22 +82,6 @@ final class Pairing {
                 && fits.test(one, report));
   }
 
-  /** Pairs lines with those of another statement that have their amount, day and payer. */
-  Pairing withLines(Collection<BankPayment> lines) {
-    BiPredicate<BankPayment, Report> fits = (one, line) -> one.admits(line) && one.sharesDay(line);
-    pass(lines, PaymentIndex.by(line -> line.references().bank()), fits);
-    pass(lines, PaymentIndex::payerAndDay, fits);
-    pass(lines, Report::days, fits);
-    return this;
-  }
-
-  /** Pairs lines with those that an interrupted load of the same statement has booked. */
-  Pairing resuming(Optional<Statement> interrupted) {
-    List<BankPayment> booked = interrupted.map(Statement::lines).orElse(List.of());
-    withLines(booked).pass(booked, PaymentIndex::amount, (one, line) -> true);
-    return this;
-  }
-
   /** A batch and its parts are the same money, so only one or the other is paired. */
   boolean isTaken(BankPayment payment) {
     return taken.contains(payment) || payment.parts().stream().anyMatch(taken::contains);
@@ -133,34 +110,11 @@ final class Pairing {
     return partner(at).map(Verdict::repeats).orElse(otherwise);
   }
 
-  /** The plan to book the reports; {@code unpaired} judges those without a partner. */
-  StatementPlan plan(
-      Function<Report, Verdict> unpaired, List<Statement> replaces, Optional<Statement> resumed) {
-    List<Verdict> verdicts =
-        IntStream.range(0, partners.length)
-            .mapToObj(at -> verdict(at, unpaired.apply(report(at))))
-            .toList();
-    return new StatementPlan(StatementPlan.Kind.BOOK, verdicts, replaces, resumed);
-  }
-
   Report report(int at) {
     return reports.get(at);
   }
 
   int size() {
     return partners.length;
-  }
-
-  int paired() {
-    return partners.length - unpaired;
-  }
-
-  List<BankPayment> partners() {
-    return Arrays.stream(partners).filter(one -> one != null).toList();
-  }
-
-  boolean anyPair(BiPredicate<BankPayment, Report> test) {
-    return IntStream.range(0, partners.length)
-        .anyMatch(at -> partners[at] != null && test.test(partners[at], reports.get(at)));
   }
 }

@@ -1,30 +1,46 @@
 package io.tallystick.nostro.match;
 
+import io.tallystick.nostro.message.ReportFormat;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.LongStream;
+import java.util.Map;
+import java.util.stream.Stream;
 
-/**
- * A loaded statement. Until its last line is booked it counts as a shorter statement that closes
- * after the lines so far, so an interrupted load is an overlap like any other.
- */
+/** A stored statement, or a page with its own balances. Storing it books none of its lines. */
 public final class Statement {
+  /** A number or reference that recurs within so many days identifies nothing. */
+  static final int REUSE_DAYS = 30;
+
+  /** References that count from 1, or are constant, recur among the first lines. */
+  private static final int SAMPLE_LINES = 32;
+
+  /** The bank's order, as far as the heads show it. */
+  static final Comparator<Statement> ORDER =
+      Comparator.comparing((Statement one) -> one.head.closed())
+          .thenComparingLong(one -> one.sequence().number())
+          .thenComparingInt(one -> one.sequence().firstPage())
+          .thenComparingInt(Statement::number);
+
   private final int number;
   private final StatementHead head;
   private List<Statement> replaces;
   private final long recordedNs;
-  private final List<BankPayment> lines = new ArrayList<>();
+  private final List<StoredLine> lines = new ArrayList<>();
   private final List<BankPayment> gapBookings = new ArrayList<>();
 
   /** Shared by all payments that only this statement has, to save memory. */
   private final List<Statement> alone = List.of(this);
 
-  private int firstDay = Integer.MAX_VALUE;
-  private int lastDay = Integer.MIN_VALUE;
+  private int reports;
   private long sum;
   private boolean isReplaced;
+  private boolean reusesNumber;
+  private boolean reusesCreditReferences;
+  private boolean reusesDebitReferences;
 
   Statement(int number, StatementHead head, List<Statement> replaces, long recordedNs) {
     this.number = number;
@@ -38,65 +54,90 @@ public final class Statement {
     return number;
   }
 
+  /** Its name in commands. The bank's number does not tell a correction from its original. */
+  public String label() {
+    return "S" + number;
+  }
+
+  /** Such as {@code S7 (MT940, statement 42, page 2)}. */
+  public String describe() {
+    String page =
+        sequence().isPage() || sequence().firstPage() > 1 ? ", page " + sequence().firstPage() : "";
+    return "%s (%s, %s%s)".formatted(label(), format().statement(), head.name(), page);
+  }
+
   public StatementHead head() {
     return head;
+  }
+
+  StatementSequence sequence() {
+    return head.sequence();
+  }
+
+  public ReportFormat format() {
+    return sequence().format();
+  }
+
+  /** Whether a release up to 0.7 loaded it. All lines of such a statement have a payment. */
+  boolean isFormer() {
+    return format() == ReportFormat.UNKNOWN;
   }
 
   public long recordedNs() {
     return recordedNs;
   }
 
-  public List<BankPayment> lines() {
+  public List<StoredLine> lines() {
     return Collections.unmodifiableList(lines);
+  }
+
+  Stream<BankPayment> payments() {
+    return lines.stream().flatMap(line -> line.payment().stream());
   }
 
   List<Statement> alone() {
     return alone;
   }
 
-  public void add(BankPayment line) {
-    lines.add(line);
-    sum += line.amount();
-    firstDay = Math.min(firstDay, line.first().day());
-    lastDay = Math.max(lastDay, line.first().day());
-    line.stateIn(this);
-    replaceIfWhole();
+  /** The number of lines and details that are stored. */
+  public int reports() {
+    return reports;
   }
 
-  /** Whether the days of its lines reach into a range of days since 1970. */
-  boolean mayHaveDay(int from, int to) {
-    return firstDay <= to && from <= lastDay;
+  void store(Report report, boolean isDetail) {
+    reports++;
+    if (isDetail) {
+      lines.get(lines.size() - 1).addDetail(report);
+    } else {
+      lines.add(new StoredLine(this, lines.size(), head.opening() + sum, report));
+      sum += report.amount();
+    }
+  }
+
+  /** Adds a line to a {@linkplain #isFormer former} statement. */
+  public void add(BankPayment payment, Report line) {
+    store(line, /* isDetail= */ false);
+    lines.get(lines.size() - 1).link(payment, line);
+    replaceIfWhole();
   }
 
   void replaceIfWhole() {
     if (lines.size() == head.count()) {
       for (Statement earlier : replaces) {
         earlier.isReplaced = true;
-        earlier.lines.forEach(line -> line.removeFrom(earlier));
+        earlier.lines.forEach(StoredLine::unlink);
         gapBookings.addAll(earlier.gapBookings);
         earlier.gapBookings.clear();
       }
+      replaces = List.of();
     }
-  }
-
-  List<Statement> replaces() {
-    return replaces;
-  }
-
-  /** The latest day of its lines, in days since 1970. */
-  int lastDay() {
-    return lastDay;
-  }
-
-  void forget(Set<Statement> dropped) {
-    replaces = replaces.stream().filter(one -> !dropped.contains(one)).toList();
   }
 
   boolean isReplaced() {
     return isReplaced;
   }
 
-  /** Operators' bookings for a gap before this statement. */
+  /** Operators' decisions about a gap before this statement. */
   public List<BankPayment> gapBookings() {
     return Collections.unmodifiableList(gapBookings);
   }
@@ -105,14 +146,19 @@ public final class Statement {
     gapBookings.add(booking);
   }
 
-  /** Whether all its lines and their details are booked. */
+  /** Whether all its lines and their details are stored. */
   public boolean isComplete() {
+    if (!isFormer()) {
+      return reports == head.content().reports();
+    }
     return head.isUnverified()
         || (lines.size() == head.count()
-            && (lines.isEmpty() || lines.get(lines.size() - 1).unsplit() == 0));
+            && (lines.isEmpty()
+                || lines.get(lines.size() - 1).payment().map(BankPayment::unsplit).orElse(0L)
+                    == 0));
   }
 
-  /** The balance after the lines that are booked. */
+  /** The balance after the lines that are stored. */
   public long closing() {
     return head.isUnverified() ? head.closing() : head.opening() + sum;
   }
@@ -122,16 +168,72 @@ public final class Statement {
     return head.opening() + sum == closing();
   }
 
-  /** The balance before each line, and after the last. */
-  long[] balances() {
-    return balances(head.opening(), lines.stream().mapToLong(BankPayment::amount));
+  boolean hasUniqueNumber() {
+    return sequence().number() != 0 && !reusesNumber;
   }
 
-  static long[] balances(long opening, LongStream amounts) {
-    long[] balances = LongStream.concat(LongStream.of(opening), amounts).toArray();
-    for (int at = 1; at < balances.length; at++) {
-      balances[at] += balances[at - 1];
+  /** For the lines on the side of an amount: a bank may give all its sweeps one reference. */
+  boolean reusesReferences(long amount) {
+    return amount < 0 ? reusesDebitReferences : reusesCreditReferences;
+  }
+
+  boolean isNear(Statement other) {
+    return Math.abs(head.closed().toEpochDay() - other.head.closed().toEpochDay()) <= REUSE_DAYS;
+  }
+
+  /** Marks a number or references that recur, in both statements: either may leave memory first. */
+  void markReuse(Collection<Statement> all) {
+    Map<Long, StoredLine> own = new HashMap<>();
+    for (StoredLine line : lines) {
+      if (line.bankReference() != 0 && own.put(referenceKey(line), line) != null) {
+        markReused(line);
+      }
     }
-    return balances;
+    for (Statement other : all) {
+      if (other.format() == format()
+          && isNear(other)
+          && !other.head.closed().equals(head.closed())) {
+        markReuse(other, own);
+      }
+    }
+  }
+
+  private void markReuse(Statement other, Map<Long, StoredLine> own) {
+    if (sequence().number() == other.sequence().number()
+        && sequence().firstPage() == other.sequence().firstPage()
+        && (beginsAfter(other) || other.beginsAfter(this))) {
+      reusesNumber = true;
+      other.reusesNumber = true;
+    }
+    for (StoredLine line : other.lines.subList(0, Math.min(SAMPLE_LINES, other.lines.size()))) {
+      StoredLine same = own.get(referenceKey(line));
+      if (same != null && same.report().day() != line.report().day()) {
+        markReused(line);
+        other.markReused(line);
+      }
+    }
+  }
+
+  private boolean beginsAfter(Statement other) {
+    long firstDay =
+        lines.isEmpty() ? head.closed().toEpochDay() : lines.get(0).report().earliestDay();
+    return firstDay > other.head.closed().toEpochDay();
+  }
+
+  private static long referenceKey(StoredLine line) {
+    return Hashes.of(line.bankReference(), Long.signum(line.amount()));
+  }
+
+  private void markReused(StoredLine line) {
+    reusesDebitReferences |= line.amount() < 0;
+    reusesCreditReferences |= line.amount() >= 0;
+  }
+
+  /** Whether it reports all of a statement whose load was interrupted. */
+  boolean completes(Statement interrupted) {
+    return isFormer()
+        ? head.covers(interrupted.head.closed())
+            && interrupted.payments().allMatch(one -> one.statements().contains(this))
+        : format() != interrupted.format() && head.hasSameEntries(interrupted.head);
   }
 }

@@ -28,7 +28,33 @@ public record StatementHead(
     long closing,
     int count,
     long digest,
-    long splitDigest) {
+    long splitDigest,
+    StatementSequence sequence,
+    StatementContent content) {
+  /** A head as releases up to 0.7 stored it. */
+  public StatementHead(
+      String name,
+      int page,
+      LocalDate opened,
+      long opening,
+      LocalDate closed,
+      long closing,
+      int count,
+      long digest,
+      long splitDigest) {
+    this(
+        name,
+        page,
+        opened,
+        opening,
+        closed,
+        closing,
+        count,
+        digest,
+        splitDigest,
+        StatementSequence.ofName(name, page, opened),
+        StatementContent.NONE);
+  }
 
   /** The head of a statement with these lines. */
   public static StatementHead of(
@@ -47,6 +73,11 @@ public record StatementHead(
         digest(balances, lines.stream().flatMap(StatementLine::payments)));
   }
 
+  public StatementHead with(StatementSequence place, StatementContent stored) {
+    return new StatementHead(
+        name, page, opened, opening, closed, closing, count, digest, splitDigest, place, stored);
+  }
+
   private static long digest(long balances, Stream<Report> lines) {
     return Hashes.of(balances, lines.mapToLong(line -> Hashes.of(line.amount(), 0)).sum()) | 1;
   }
@@ -62,56 +93,8 @@ public record StatementHead(
     return digest == other.digest || splitDigest == other.splitDigest;
   }
 
-  boolean hasSameBalances(StatementHead other) {
-    return closed.equals(other.closed) && opening == other.opening && closing == other.closing;
-  }
-
-  boolean isOtherPageOf(StatementHead other) {
-    return page != 0 && other.page != 0 && page != other.page && name.equals(other.name);
-  }
-
-  /** Whether one is the page after the other, by their numbers and balances. */
-  boolean isNextPageTo(StatementHead other) {
-    return isOtherPageOf(other)
-        && ((page == other.page + 1 && opening == other.closing)
-            || (other.page == page + 1 && other.opening == closing));
-  }
-
-  /** Whether one is a page of the other by their numbers, as when only one format has pages. */
-  boolean isPageOrWholeOf(StatementHead other) {
-    return name.equals(other.name) && (page == 0) != (other.page == 0);
-  }
-
-  boolean isNumberedLike(StatementHead other) {
-    return name.equals(other.name) && page == other.page;
-  }
-
-  /** Whether both may have entries of one day. */
-  boolean mayShareDay(StatementHead other) {
-    return !opened.isAfter(other.closed) && !other.opened.isAfter(closed);
-  }
-
-  /** Whether both certainly cover one day, however their opening balances are dated. */
-  boolean sharesDay(StatementHead other) {
-    return !firstCertainDay().isAfter(other.closed) && !other.firstCertainDay().isAfter(closed);
-  }
-
-  private LocalDate firstCertainDay() {
-    return opened.isBefore(closed) ? opened.plusDays(1) : closed;
-  }
-
-  /** Whether it covers a day from its beginning to its end, and goes on after it. */
-  boolean spans(LocalDate day) {
-    return opened.isBefore(day) && closed.isAfter(day);
-  }
-
-  /** Whether it closes on a day, or {@link #spans} it. */
+  /** Whether it closes on a day, or covers all of it and goes on. */
   public boolean covers(LocalDate day) {
-    return closed.equals(day) || spans(day);
-  }
-
-  /** Whether one opens where the other closes, and they differ in a balance. */
-  boolean adjoins(StatementHead other) {
-    return (opening == other.closing || closing == other.opening) && !hasSameBalances(other);
+    return closed.equals(day) || (opened.isBefore(day) && closed.isAfter(day));
   }
 }

@@ -10,18 +10,15 @@ import java.util.Optional;
 public record Verdict(Kind kind, Optional<BankPayment> payment) {
   public static final Verdict NEW = new Verdict(Kind.NEW, Optional.empty());
   static final Verdict DOUBTFUL = new Verdict(Kind.DOUBTFUL, Optional.empty());
-  static final Verdict MISSED = new Verdict(Kind.MISSED, Optional.empty());
 
   public enum Kind {
     NEW,
     REPEAT,
     /** It may repeat a booked payment. */
-    DOUBTFUL,
-    /** An earlier load of its statement left it out; operators may have corrected that. */
-    MISSED
+    DOUBTFUL
   }
 
-  static Verdict repeats(BankPayment payment) {
+  public static Verdict repeats(BankPayment payment) {
     return new Verdict(Kind.REPEAT, Optional.of(payment));
   }
 }

@@ -9,7 +9,6 @@ import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.Finding;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
-import io.tallystick.nostro.match.StatementChain;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.Debts;
@@ -123,7 +122,7 @@ public final class BankLedger {
   public Standing standing() {
     Register register = registers.catchUp(nostro);
     long atNs = register.atNs();
-    StatementChain chain = register.books().chain();
+
     List<InFlight> inFlight = inFlight(atNs);
     List<Typed> typed = new ArrayList<>(typedPayIns(atNs));
     typed.addAll(unmatched(money.draws(nostro, firstNs(), atNs)));
@@ -131,11 +130,11 @@ public final class BankLedger {
         pool.stream()
             .takeWhile(one -> !one.equals(nostro))
             .allMatch(one -> register(one).books().statements().isEmpty());
-    long difference = answersForAll ? difference(chain, inFlight, typed, atNs) : 0;
-    List<Finding> findings = new ArrayList<>(register.findings(chain));
+    long difference = answersForAll ? difference(inFlight, typed, atNs) : 0;
+    List<Finding> findings = new ArrayList<>(register.findings());
     inFlight.stream().filter(InFlight::isOpenItem).forEach(order -> findings.add(finding(order)));
     LocalDate today = nostro.dayAt(atNs);
-    if (difference != 0 && !chain.links().isEmpty()) {
+    if (difference != 0 && !register.books().statements().isEmpty()) {
       String key = nostro.name() + "/difference/" + uses("difference") + '/' + difference;
       String what = "members' money differs from the bank's balance";
       findings.add(
@@ -143,7 +142,7 @@ public final class BankLedger {
               money.ids().itemName(key), key, ItemKind.DIFFERENCE, today, difference, what));
     }
     return new Standing(
-        register.books(), chain, findings, inFlight, typed, difference, answersForAll, today);
+        register.books(), findings, inFlight, typed, difference, answersForAll, today);
   }
 
   /** Reads what is new, but no balances of members. */
@@ -151,29 +150,25 @@ public final class BankLedger {
     Register register = registers.catchUp(nostro);
     int inDoubt = (int) inFlight(register.atNs()).stream().filter(InFlight::isOpenItem).count();
     return new Backlog(
-        register.findings(register.books().chain()).size() + inDoubt,
+        register.findings().size() + inDoubt,
         orders.unanswered(nostro),
         register.members().isEmpty() ? List.of() : new Debts(money).of(register.members()));
   }
 
   /** Minor units that the pool's accounts hold beyond members' money and all other items. */
-  private long difference(
-      StatementChain chain, List<InFlight> inFlight, List<Typed> typed, long atNs) {
+  private long difference(List<InFlight> inFlight, List<Typed> typed, long atNs) {
     long difference =
         typed.stream().mapToLong(Typed::amount).sum()
             - (membersMoney(atNs) - membersMoney(firstNs()));
     for (Nostro one : pool) {
-      difference +=
-          one.equals(nostro)
-              ? ofMembers(one, chain, inFlight)
-              : ofMembers(one, register(one).books().chain(), orders.inFlight(one, atNs));
+      difference += ofMembers(one, one.equals(nostro) ? inFlight : orders.inFlight(one, atNs));
     }
     return difference;
   }
 
   /** Members' net inflow to an account since its first day, including orders in flight. */
-  private long ofMembers(Nostro one, StatementChain chain, List<InFlight> orders) {
-    return register(one).books().attributed(chain)
+  private long ofMembers(Nostro one, List<InFlight> orders) {
+    return register(one).books().attributed()
         + orders.stream().mapToLong(InFlight::amount).sum()
         - one.openingBalance()
         - net(List.of(new NostroAccount(money, one).network().name()), register().atNs());

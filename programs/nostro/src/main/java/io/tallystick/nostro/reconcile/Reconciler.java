@@ -8,7 +8,6 @@ import io.tallystick.nostro.match.Findings;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.match.SplitKeys;
 import io.tallystick.nostro.match.Statement;
-import io.tallystick.nostro.match.StatementChain;
 import io.tallystick.nostro.money.MemberMoney.Typed;
 import io.tallystick.nostro.order.OrderName;
 import io.tallystick.nostro.orderbook.OrderBook.InFlight;
@@ -17,7 +16,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -66,7 +64,9 @@ public final class Reconciler {
   }
 
   private Reconciliation on(Standing standing, LocalDate day, boolean isLatest) {
-    List<Statement> ofDay = statements(standing, day);
+    StatementPeriod period =
+        StatementPeriod.until(day, standing.books(), bank.nostro())
+            .orElseThrow(() -> missing(" closes on " + day));
     List<Line> onlyBank = new ArrayList<>();
     List<Line> onlyLedger = new ArrayList<>();
     List<Line> inDoubt = new ArrayList<>();
@@ -76,31 +76,38 @@ public final class Reconciler {
       boolean isDue = isLatest || !item.day().isAfter(day);
       switch (item.kind()) {
         case UNIDENTIFIED, HELD_LINE ->
-            addIf(isStatedBy(finding.payment().orElseThrow(), day), onlyBank, line);
+            addIf(period.isStatedByThen(finding.payment().orElseThrow()), onlyBank, line);
         case GAP -> addIf(isDue, onlyBank, line);
         case UNCONFIRMED ->
             addIf(
                 isDue,
                 finding.payment().orElseThrow().place().isAttributed() ? onlyLedger : inDoubt,
                 line);
-        case CONFLICT, INCOMPLETE -> addIf(isDue, inDoubt, line);
-        // These have lines of their own, or wait for the next statement.
+        case CONFLICT, INCOMPLETE ->
+            addIf(
+                isDue,
+                finding.statement().isPresent() && item.amount() != 0 ? onlyBank : inDoubt,
+                line);
+          // These have lines of their own, or wait for the next statement.
         case ORDER, DIFFERENCE, HELD_NOTICE, UNAPPLIED -> {}
       }
     }
     onlyLedger.addAll(unreported(standing, day));
     List<BankPayment> inOpeningBalance =
-        ofDay.get(0).gapBookings().stream().flatMap(gap -> withParts(standing, gap)).toList();
-    long closing = ofDay.get(ofDay.size() - 1).closing();
+        period.gapsBefore().flatMap(gap -> withParts(standing, gap)).toList();
+    long closing = period.closing();
     long explained = Reconciliation.sum(onlyBank) - Reconciliation.sum(onlyLedger);
     return new Reconciliation(
         bank.nostro().name(),
         bank.nostro().currency(),
         day,
-        ofDay.get(0).head().opening(),
+        period.opening(),
         closing,
         closing - explained - standing.difference(),
-        lines(standing, one -> isMatchedOn(one, day) && !inOpeningBalance.contains(one)),
+        lines(
+            standing,
+            one ->
+                one.place().isAttributed() && period.has(one) && !inOpeningBalance.contains(one)),
         onlyBank,
         onlyLedger,
         inDoubt,
@@ -114,24 +121,6 @@ public final class Reconciler {
         .filter(which)
         .map(one -> new Line(bank.name(one), Findings.describe(one), one.amount()))
         .toList();
-  }
-
-  /** The statements that close on a day, in the bank's order. */
-  private List<Statement> statements(Standing standing, LocalDate day) {
-    Predicate<Statement> closes = one -> one.head().closed().equals(day);
-    List<Statement> chained =
-        standing.chain().links().stream()
-            .map(StatementChain.Link::statement)
-            .filter(closes)
-            .toList();
-    List<Statement> found =
-        chained.isEmpty()
-            ? standing.books().statements().stream().filter(closes).toList()
-            : chained;
-    if (found.isEmpty()) {
-      throw missing(" closes on " + day);
-    }
-    return found;
   }
 
   private static void addIf(boolean condition, List<Line> lines, Line line) {
@@ -148,14 +137,6 @@ public final class Reconciler {
             .flatMap(key -> standing.books().payment(key).stream())
             .flatMap(part -> withParts(standing, part));
     return Stream.concat(Stream.of(payment), parts);
-  }
-
-  private static boolean isMatchedOn(BankPayment payment, LocalDate day) {
-    return payment.place().isAttributed() && payment.statedOn().equals(Optional.of(day));
-  }
-
-  private static boolean isStatedBy(BankPayment payment, LocalDate day) {
-    return payment.statedOn().filter(stated -> !stated.isAfter(day)).isPresent();
   }
 
   /** Orders and manual entries from before the day's statement that the bank has not booked. */

@@ -2,7 +2,6 @@ package io.tallystick.nostro.reconcile;
 
 import io.tallystick.nostro.match.Finding;
 import io.tallystick.nostro.match.NostroBooks;
-import io.tallystick.nostro.match.StatementChain;
 import io.tallystick.nostro.money.MemberMoney.Typed;
 import io.tallystick.nostro.orderbook.OrderBook;
 import java.time.LocalDate;
@@ -21,7 +20,6 @@ import java.util.List;
  */
 public record Standing(
     NostroBooks books,
-    StatementChain chain,
     List<Finding> findings,
     List<OrderBook.InFlight> orders,
     List<Typed> typed,

@@ -1,24 +1,26 @@
 package io.tallystick.nostro.register;
 
 import io.tallystick.nostro.event.entry.AmountExplained;
+import io.tallystick.nostro.event.entry.DayDecided;
 import io.tallystick.nostro.event.entry.DisputeEnded;
 import io.tallystick.nostro.event.entry.EntryBooked;
 import io.tallystick.nostro.event.entry.EntryMoved;
 import io.tallystick.nostro.event.entry.EntryNote;
 import io.tallystick.nostro.event.entry.EntryNote.Wording;
 import io.tallystick.nostro.event.entry.EntryRepeated;
+import io.tallystick.nostro.event.entry.LinesStored;
 import io.tallystick.nostro.event.entry.MoneyMoved;
 import io.tallystick.nostro.event.entry.NoticeUnconfirmed;
 import io.tallystick.nostro.event.entry.PageStored;
 import io.tallystick.nostro.event.entry.StatementBooked;
 import io.tallystick.nostro.event.entry.StatementDisputed;
 import io.tallystick.nostro.match.BankPayment;
+import io.tallystick.nostro.match.DayDecision;
 import io.tallystick.nostro.match.Dispute;
 import io.tallystick.nostro.match.Place;
 import io.tallystick.nostro.match.Placement;
 import io.tallystick.nostro.match.Report;
 import io.tallystick.nostro.match.Source;
-import io.tallystick.nostro.match.Statement;
 import io.tallystick.nostro.match.StatementHead;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.money.NostroAccount;
@@ -29,6 +31,7 @@ import io.tallystick.program.ledger.Posting;
 import io.tallystick.protocol.Id;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The transfers that record a nostro account, as {@link Register} reads them. All run between the
@@ -93,10 +96,32 @@ public final class EntryRows {
   }
 
   /** The head of a statement; its lines follow. */
-  public Posting statement(StatementHead head, List<Statement> replaces, String rowKey) {
-    StatementBooked event =
-        new StatementBooked(head, replaces.stream().map(Statement::number).toList());
+  public Posting statement(StatementHead head, String rowKey) {
+    StatementBooked event = new StatementBooked(head, List.of());
     return row(event.id(account.ids(), rowKey), event, 0);
+  }
+
+  public Posting lines(LinesStored event, String rowKey) {
+    return row(event.id(account.ids(), rowKey), event, 0);
+  }
+
+  /** Fails if what is booked for a day has changed since the register was read. */
+  public Posting change(Register register, LocalDate day, String why) {
+    String key = register.books().dayKey(day);
+    return end(key, Dispute.End.CHANGED, key + '/' + register.uses(key), why);
+  }
+
+  public List<Posting> decision(Register register, DayDecision decision, String why) {
+    String key = register.books().dayKey(decision.day());
+    Stream<Posting> parts =
+        DayDecided.parts(decision).stream()
+            .map(
+                part ->
+                    part.posting(
+                        account.ids(),
+                        key + '/' + register.uses(key),
+                        account.into(account.bank(), 0)));
+    return Stream.concat(parts, Stream.of(change(register, decision.day(), why))).toList();
   }
 
   public Posting dispute(Dispute dispute, String rowKey) {

@@ -177,7 +177,14 @@ public final class FormerEntries {
     List<BankPayment> lines =
         Optional.ofNullable(linesByDay.remove(booked.closed().toString())).orElse(List.of());
     Statement statement = books.add(booked.head(lines.size()), List.of(), timestampNs);
-    lines.forEach(statement::add);
+    for (BankPayment line : lines) {
+      Report first = line.first();
+      statement.add(
+          line,
+          first.source() == Source.STATEMENT
+              ? first
+              : Report.of(Source.STATEMENT, line.amount(), booked.closed(), first.payer()));
+    }
   }
 
   /** Ends an open item. Returns the manual pay-in or draw that it is matched with. */

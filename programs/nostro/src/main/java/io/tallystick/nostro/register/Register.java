@@ -2,6 +2,7 @@ package io.tallystick.nostro.register;
 
 import io.tallystick.base.Checks;
 import io.tallystick.nostro.event.entry.AmountExplained;
+import io.tallystick.nostro.event.entry.DayDecided;
 import io.tallystick.nostro.event.entry.DisputeEnded;
 import io.tallystick.nostro.event.entry.EntryBooked;
 import io.tallystick.nostro.event.entry.EntryEvents;
@@ -12,6 +13,7 @@ import io.tallystick.nostro.event.entry.FormerEntryBooked;
 import io.tallystick.nostro.event.entry.FormerItemEnded;
 import io.tallystick.nostro.event.entry.FormerReferenceStored;
 import io.tallystick.nostro.event.entry.FormerStatementBooked;
+import io.tallystick.nostro.event.entry.LinesStored;
 import io.tallystick.nostro.event.entry.NoticeUnconfirmed;
 import io.tallystick.nostro.event.entry.StatementBooked;
 import io.tallystick.nostro.event.entry.StatementDisputed;
@@ -23,7 +25,6 @@ import io.tallystick.nostro.match.Payer;
 import io.tallystick.nostro.match.Place;
 import io.tallystick.nostro.match.Placement;
 import io.tallystick.nostro.match.Source;
-import io.tallystick.nostro.match.StatementChain;
 import io.tallystick.nostro.money.BankBooks;
 import io.tallystick.nostro.money.MemberMoney.Typed;
 import io.tallystick.nostro.money.NostroAccount;
@@ -35,6 +36,7 @@ import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.KryoFormat;
 import io.tallystick.program.projection.Projection;
 import io.tallystick.program.projection.SnapshotFormat;
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -139,8 +141,8 @@ public final class Register implements Projection.State {
   }
 
   /** The open items that these books show by themselves. */
-  public List<Finding> findings(StatementChain chain) {
-    return new Findings(books, account.nostro().name(), account.ids()::itemName).all(chain);
+  public List<Finding> findings() {
+    return new Findings(books, account.nostro().name(), account.ids()::itemName).all();
   }
 
   /**
@@ -223,6 +225,14 @@ public final class Register implements Projection.State {
       return books.mayLack(statement.head().opened())
           || !statement.replaces().stream().allMatch(books::hasStatement);
     }
+    if (event instanceof LinesStored stored) {
+      return !books.hasStatement(stored.statement())
+          || stored.lines().stream()
+              .anyMatch(line -> books.mayLack(LocalDate.ofEpochDay(line.report().earliestDay())));
+    }
+    if (event instanceof DayDecided decided) {
+      return books.mayLack(decided.decision().day());
+    }
     if (event instanceof NoticeUnconfirmed notice) {
       return !notice.line().isEmpty() && (lacks(notice.line()) || lacks(notice.entry()));
     }
@@ -244,6 +254,7 @@ public final class Register implements Projection.State {
   }
 
   private void take(Settled row, Event event) {
+    books.changed();
     if (event instanceof EntryBooked booked) {
       entry(row, booked.entry());
     } else if (event instanceof EntryRepeated repeated) {
@@ -252,6 +263,12 @@ public final class Register implements Projection.State {
       move(moved);
     } else if (event instanceof StatementBooked statement) {
       books.add(statement.head(), statement.replaces(), row.timestampNs());
+    } else if (event instanceof LinesStored stored) {
+      stored
+          .lines()
+          .forEach(line -> books.store(stored.statement(), line.report(), line.isDetail()));
+    } else if (event instanceof DayDecided decided) {
+      books.add(decided.decision(), decided.part() > 0);
     } else if (event instanceof StatementDisputed disputed) {
       books.add(disputed.dispute());
     } else if (event instanceof DisputeEnded ended) {
@@ -301,8 +318,10 @@ public final class Register implements Projection.State {
   }
 
   private void link(BankPayment payment, EntryNote note) {
-    if (note.statement() != 0) {
-      books.statement(note.statement()).add(payment);
+    if (note.line() != 0) {
+      books.link(note.statement(), note.line() - 1, payment, note.report());
+    } else if (note.statement() != 0) {
+      books.statement(note.statement()).add(payment, note.report());
     }
     if (!note.batch().isEmpty()) {
       payment(note.batch()).addPart(payment);

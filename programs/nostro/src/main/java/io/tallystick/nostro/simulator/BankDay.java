@@ -56,7 +56,9 @@ public final class BankDay {
     this.clock = clock;
     String run = Long.toString(clock.millis(), RADIX).toUpperCase(Locale.ROOT);
     for (Nostro nostro : tables.nostros()) {
-      banks.put(nostro, new SimulatedBank(nostro, books(nostro).standing().chain().closing(), run));
+      banks.put(
+          nostro,
+          new SimulatedBank(nostro, books(nostro).standing().books().days().closing(), run));
     }
   }
 

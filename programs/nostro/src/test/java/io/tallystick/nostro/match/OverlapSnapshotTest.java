@@ -27,9 +27,9 @@ final class OverlapSnapshotTest {
       StatementHead head =
           new StatementHead("", 0, closed.minusDays(1), day - 1, closed, day + 1, 2, day, day);
       Statement statement = books.add(head, List.of(), day);
-      statement.add(repeated);
+      statement.add(repeated, repeated.first());
       repeated = payment(books, day);
-      statement.add(repeated);
+      statement.add(repeated, repeated.first());
     }
     SnapshotFormat<NostroBooks> format =
         KryoFormat.ofParts(
@@ -43,8 +43,8 @@ final class OverlapSnapshotTest {
     BankPayment line = read.payment("line-7").orElseThrow();
     assertThat(read.payments()).hasSize(DAYS + 1);
     assertThat(line.statements()).containsExactly(read.statement(7), read.statement(8));
-    assertThat(read.statement(7).lines()).endsWith(line);
-    assertThat(read.statement(8).lines()).startsWith(line);
+    assertThat(read.statement(7).payments()).endsWith(line);
+    assertThat(read.statement(8).payments()).startsWith(line);
   }
 
   private static BankPayment payment(NostroBooks books, int day) {

@@ -37,6 +37,7 @@ public record DisputeEnded(String key, Dispute.End end, String why) implements E
     return switch (end) {
       case DISMISSED -> "Discards the statement.";
       case ACCEPTED -> "Books the statement once it is delivered again.";
+      case CHANGED -> "Ends other requests about this booking day.";
       case BOOKED -> "The statement is booked.";
     };
   }

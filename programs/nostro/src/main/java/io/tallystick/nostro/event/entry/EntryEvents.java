@@ -27,7 +27,7 @@ public final class EntryEvents {
       case Codes.BANK_REPEAT ->
           Optional.of(new EntryRepeated(EntryNote.read(Notes.read(row.note()), payers)));
       case Codes.BANK_MOVE -> Optional.of(EntryMoved.of(row));
-      case Codes.BANK_RECORD -> Optional.of(record(Notes.read(row.note())));
+      case Codes.BANK_RECORD -> Optional.of(record(Notes.read(row.note()), payers));
       case Codes.BANK_MONEY -> Optional.of(new MoneyMoved(row.note()));
       case Codes.BANK_FORWARD -> Optional.of(ForwardCreditMoved.of(row));
       case Codes.BANK_PAGE -> Optional.of(new PageStored(row.note()));
@@ -59,9 +59,11 @@ public final class EntryEvents {
         : FormerEntryBooked.of(note);
   }
 
-  private static Event record(JsonNode note) {
+  private static Event record(JsonNode note, UnaryOperator<Payer> payers) {
     return switch (note.path("type").asText()) {
       case StatementBooked.TYPE -> StatementBooked.of(note);
+      case LinesStored.TYPE -> LinesStored.of(note, payers);
+      case DayDecided.TYPE -> DayDecided.of(note);
       case StatementDisputed.TYPE -> StatementDisputed.of(note);
       case DisputeEnded.TYPE -> DisputeEnded.of(note);
       case AmountExplained.TYPE -> AmountExplained.of(note);

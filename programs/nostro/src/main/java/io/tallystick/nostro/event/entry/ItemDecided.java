@@ -32,6 +32,8 @@ public record ItemDecided(Kind kind, String item, String argument, String who) i
     MATCH("", " matched with ", ""),
     DISMISS_AS_CORRECTED("", " dismissed as corrected", ""),
     DISMISS("", " dismissed", ""),
+    DECIDE_DAY("", " decided for the booking day ", ""),
+    CONFIRM_COMPLETE("", " confirmed as complete", ""),
     ACCEPT("", " accepted", ""),
     ADVANCE("", " made available before its value date ", ""),
     TAKE_BACK("", " taken back", "");
@@ -103,6 +105,8 @@ public record ItemDecided(Kind kind, String item, String argument, String who) i
           case DISMISS_AS_CORRECTED ->
               "Closes item " + item + ", and leaves the member's account as it is";
           case DISMISS -> "Discards item " + item + ", and reverses whatever it has booked";
+          case DECIDE_DAY -> "Ends item " + item + ", and decides what is booked for " + argument;
+          case CONFIRM_COMPLETE -> "Confirms that no payment is missing in the gap " + item;
           case ACCEPT -> "Accepts item " + item + " as the bank has reported it";
           case ADVANCE ->
               "Makes the credit " + item + " available before its value date " + argument;

@@ -9,7 +9,7 @@ import io.tallystick.protocol.Id;
 import java.util.List;
 
 /**
- * A part of a statement's page that waits for the other pages.
+ * A part of a statement's entries, or of a page that waits for the other pages.
  *
  * @param note one of {@code NoteText.split}
  */
@@ -31,6 +31,6 @@ public record PageStored(String note) implements Event {
 
   @Override
   public String text() {
-    return "A page of a statement waits for the other pages.";
+    return "Stores the entries of a statement, or a page that waits for the other pages.";
   }
 }

@@ -3,7 +3,10 @@ package io.tallystick.nostro.event.entry;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.nostro.event.BankIds;
+import io.tallystick.nostro.match.StatementContent;
 import io.tallystick.nostro.match.StatementHead;
+import io.tallystick.nostro.match.StatementSequence;
+import io.tallystick.nostro.message.ReportFormat;
 import io.tallystick.program.event.Event;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.protocol.Id;
@@ -12,7 +15,7 @@ import java.util.List;
 /**
  * The head of a statement; its lines follow.
  *
- * @param replaces numbers of earlier statements
+ * @param replaces numbers of earlier statements; only releases up to 0.7 replaced any
  */
 public record StatementBooked(StatementHead head, List<Integer> replaces) implements Event {
   static final String TYPE = "statement";
@@ -31,7 +34,25 @@ public record StatementBooked(StatementHead head, List<Integer> replaces) implem
             note.path("count").asInt(),
             note.path("digest").asLong(),
             note.path("split_digest").asLong());
-    return new StatementBooked(head, Notes.numbers(note.path("replaces").asText()));
+    return new StatementBooked(
+        note.has("format") ? withSequence(head, note) : head,
+        Notes.numbers(note.path("replaces").asText()));
+  }
+
+  private static StatementHead withSequence(StatementHead head, JsonNode note) {
+    return head.with(
+        new StatementSequence(
+            ReportFormat.valueOf(note.path("format").asText()),
+            note.path("number").asLong(),
+            note.path("first_page").asInt(),
+            note.path("last_page").asInt(),
+            note.path("follows_page").asBoolean(),
+            note.path("has_next_page").asBoolean(),
+            Notes.date(note, "previous_day").orElseThrow()),
+        new StatementContent(
+            note.path("content").asLong(),
+            note.path("reports").asInt(),
+            note.path("entries").asText()));
   }
 
   public Id id(BankIds ids, String rowKey) {
@@ -57,6 +78,19 @@ public record StatementBooked(StatementHead head, List<Integer> replaces) implem
             .put("count", head.count())
             .put("digest", head.digest())
             .put("split_digest", head.splitDigest());
+    StatementSequence sequence = head.sequence();
+    if (sequence.format() != ReportFormat.UNKNOWN) {
+      note.put("format", sequence.format().name())
+          .put("number", sequence.number())
+          .put("first_page", sequence.firstPage())
+          .put("last_page", sequence.lastPage())
+          .put("follows_page", sequence.followsPage())
+          .put("has_next_page", sequence.hasNextPage())
+          .put("previous_day", sequence.previousDay().toString())
+          .put("content", head.content().digest())
+          .put("reports", head.content().reports())
+          .put("entries", head.content().entries());
+    }
     return note.put("replaces", Notes.ranges(replaces)).toString();
   }
 

@@ -1,4 +1,4 @@
-package io.tallystick.nostro.load;
+package io.tallystick.nostro.booking;
 
 import io.tallystick.nostro.match.Report;
 import io.tallystick.nostro.message.BankEntry;
@@ -20,18 +20,18 @@ import java.util.Optional;
  * A bank's entry as bytes, a quarter of its size as objects. A file is checked whole before any of
  * it is booked, and pages wait in the ledger in this form, so the layout only ever grows.
  */
-final class PackedEntry {
+public final class PackedEntry {
   /** {@link DataOutputStream#writeUTF} takes 65,535 bytes, and a character at most three. */
   private static final int TEXT_MAX = 20_000;
 
   private PackedEntry() {}
 
-  static byte[] pack(BankEntry entry) {
+  public static byte[] pack(BankEntry entry) {
     return pack(entry, /* hasAddresses= */ true);
   }
 
   /** Without what only a return requires, so that a page has the same key in every release. */
-  static byte[] identity(byte[] packed) {
+  public static byte[] identity(byte[] packed) {
     return pack(unpack(packed), /* hasAddresses= */ false);
   }
 
@@ -45,7 +45,7 @@ final class PackedEntry {
     return bytes.toByteArray();
   }
 
-  static BankEntry unpack(byte[] bytes) {
+  public static BankEntry unpack(byte[] bytes) {
     try {
       return read(new DataInputStream(new ByteArrayInputStream(bytes)));
     } catch (IOException e) {

@@ -1,0 +1,250 @@
+package io.tallystick.nostro.match;
+
+import io.tallystick.nostro.message.ReportFormat;
+import io.tallystick.nostro.table.StatementHabits.Coverage;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides a booking day from all its statements: which lines to book, and what to ask.
+ *
+ * <p>Formats are never added together. A format books its surplus only if it has all that is booked
+ * for the day. Nothing here reverses a payment, and a day that people or an earlier release have
+ * decided books nothing by itself.
+ */
+public final class BookingDay {
+  private final LocalDate date;
+  private final List<DayPart> parts;
+  private final List<StoredLine> booked;
+  private final Optional<DayDecision> decision;
+  private final Coverage habit;
+  private final Set<DayPart> excluded;
+  private final Map<ReportFormat, Reading> readings = new LinkedHashMap<>();
+
+  /** The day according to one format, compared with what is booked. */
+  private record Reading(Tally tally, List<StoredLine> surplus, boolean hasAllBooked) {
+    DayPart newest() {
+      return tally.counted().get(tally.counted().size() - 1);
+    }
+  }
+
+  /**
+   * @param newcomer the statement that a plain acceptance declares right; empty if people must name
+   *     the statements
+   */
+  public record Question(String what, Optional<DayPart> newcomer) {
+    static Question about(DayPart part, String what) {
+      return new Question(part.statement().describe() + ' ' + what, Optional.of(part));
+    }
+  }
+
+  /**
+   * @param parts in the order of loading
+   * @param booked one line for each payment of the day
+   */
+  BookingDay(
+      LocalDate date,
+      List<DayPart> parts,
+      List<StoredLine> booked,
+      Optional<DayDecision> decision,
+      Coverage habit) {
+    this.date = date;
+    this.parts = parts;
+    this.booked = booked;
+    this.decision = decision;
+    this.habit = habit;
+    this.excluded =
+        parts.stream()
+            .filter(part -> isSeen(part) && !isNamed(part) && hasSurplus(part.lines()))
+            .collect(Collectors.toSet());
+    parts.stream()
+        .filter(part -> !part.statement().isFormer() && !excluded.contains(part))
+        .sorted(Comparator.comparing(part -> !isNamed(part)))
+        .collect(Collectors.groupingBy(DayPart::format, LinkedHashMap::new, Collectors.toList()))
+        .forEach((format, own) -> readings.put(format, read(Tally.of(own, habit))));
+  }
+
+  private Reading read(Tally tally) {
+    List<StoredLine> lines = tally.least();
+    if (lines.equals(booked)) {
+      return new Reading(tally, List.of(), true);
+    }
+    LinePairs pairs = LinePairs.withBooked(lines, booked);
+    return new Reading(tally, pairs.surplus(), pairs.lacking().isEmpty());
+  }
+
+  private boolean isSeen(DayPart part) {
+    return decision.filter(one -> one.hasSeen(part)).isPresent();
+  }
+
+  private boolean isNamed(DayPart part) {
+    return decision.filter(one -> one.names(part)).isPresent();
+  }
+
+  private boolean hasSurplus(List<StoredLine> lines) {
+    return !LinePairs.withBooked(lines, booked).surplus().isEmpty();
+  }
+
+  public LocalDate date() {
+    return date;
+  }
+
+  public List<DayPart> parts() {
+    return parts;
+  }
+
+  public List<StoredLine> booked() {
+    return booked;
+  }
+
+  boolean isDecided() {
+    return decision.isPresent();
+  }
+
+  /** Whether people have left it out, and it has lines that are not booked. */
+  public boolean isExcluded(DayPart part) {
+    return excluded.contains(part) || (isSeen(part) && !isNamed(part) && contradicts(part));
+  }
+
+  public boolean isHeld(DayPart part) {
+    return !isSeen(part) && contradicts(part);
+  }
+
+  private boolean contradicts(DayPart part) {
+    return readings.values().stream().anyMatch(one -> one.tally.held().containsKey(part));
+  }
+
+  boolean has(ReportFormat format) {
+    return parts.stream().anyMatch(part -> part.format() == format);
+  }
+
+  boolean hasAllBooked(ReportFormat format) {
+    return readings.containsKey(format) ? readings.get(format).hasAllBooked : booked.isEmpty();
+  }
+
+  Stream<Statement> overlapping(Statement statement) {
+    return readings.values().stream().flatMap(one -> one.tally.overlapping(statement));
+  }
+
+  /** The lines to book without asking, in any order. */
+  List<StoredLine> surplus() {
+    if (isDecided() || has(ReportFormat.UNKNOWN)) {
+      return List.of();
+    }
+    return readings.values().stream()
+        .filter(one -> one.hasAllBooked && !one.surplus.isEmpty())
+        .map(Reading::surplus)
+        .findFirst()
+        .orElse(List.of());
+  }
+
+  /** What remains in doubt, provided that no {@link #surplus} is left to book. */
+  Optional<Question> question() {
+    List<Reading> open = readings.values().stream().filter(one -> !isSettled(one)).toList();
+    return Stream.<Function<Reading, Optional<Question>>>of(
+            this::contradiction, this::doubt, this::unbooked)
+        .flatMap(check -> open.stream().flatMap(one -> check.apply(one).stream()))
+        .findFirst()
+        .or(this::overbooked);
+  }
+
+  /** Whether people have decided the day, and the format has brought nothing new since. */
+  private boolean isSettled(Reading reading) {
+    Tally tally = reading.tally;
+    return isDecided()
+        && tally.held().keySet().stream().allMatch(this::isSeen)
+        && tally.most().size()
+            <= Tally.of(tally.counted().stream().filter(this::isSeen).toList(), habit)
+                .most()
+                .size();
+  }
+
+  private Optional<Question> contradiction(Reading reading) {
+    return reading.tally.held().entrySet().stream()
+        .filter(pair -> !isSeen(pair.getKey()))
+        .findFirst()
+        .map(
+            pair ->
+                Question.about(
+                    pair.getKey(),
+                    "is not booked: it contradicts " + pair.getValue().statement().describe()));
+  }
+
+  /** A doubt ends once another statement has booked all that it concerns. */
+  private Optional<Question> doubt(Reading reading) {
+    return reading.tally.doubts().entrySet().stream()
+        .filter(pair -> !isSeen(pair.getKey()))
+        .findFirst()
+        .filter(pair -> hasSurplus(reading.tally.most()))
+        .map(
+            pair ->
+                Question.about(
+                    pair.getKey(),
+                    "may repeat entries of "
+                        + pair.getValue().statement().describe()
+                        + ": they are booked once"));
+  }
+
+  private Optional<Question> unbooked(Reading reading) {
+    boolean extendsNamed =
+        !reading.hasAllBooked && reading.tally.counted().stream().anyMatch(this::isNamed);
+    if (!extendsNamed
+        && !(isDecided() ? hasSurplus(reading.tally.most()) : !reading.surplus.isEmpty())) {
+      return Optional.empty();
+    }
+    String why =
+        isDecided()
+            ? "the day was decided without it"
+            : has(ReportFormat.UNKNOWN)
+                ? "an earlier release has booked this day"
+                : "another format has other entries for this day";
+    Question question = Question.about(reading.newest(), "has entries that are not booked: " + why);
+    boolean isClear = LinePairs.withBooked(reading.tally.most(), booked).lacking().isEmpty();
+    return Optional.of(isClear ? question : new Question(question.what(), Optional.empty()));
+  }
+
+  private Optional<Question> overbooked() {
+    if (isDecided()
+        || readings.isEmpty()
+        || readings.values().stream().anyMatch(Reading::hasAllBooked)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Question(
+            "more is booked for this day than the imported statements of any one format prove",
+            Optional.empty()));
+  }
+
+  /** The statements of the newcomer's format, without those that a newer one contradicts. */
+  public List<DayPart> accepting(DayPart newcomer) {
+    List<DayPart> own =
+        parts.stream()
+            .filter(part -> part.format() == newcomer.format() && !isExcluded(part))
+            .toList();
+    List<DayPart> named = new ArrayList<>();
+    for (DayPart newer : own) {
+      named.removeIf(
+          known -> !isSeen(newer) && new FitRule(known, newer, own).fits(habit).isEmpty());
+      named.add(newer);
+    }
+    return named;
+  }
+
+  /**
+   * For each format that has all that is booked: its lines, with the lines that have booked them.
+   */
+  public Stream<Map<StoredLine, StoredLine>> confirmations() {
+    return readings.values().stream()
+        .filter(Reading::hasAllBooked)
+        .map(one -> LinePairs.withBooked(one.tally.least(), booked).pairs());
+  }
+}

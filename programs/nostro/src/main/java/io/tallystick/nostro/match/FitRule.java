@@ -1,0 +1,339 @@
+package io.tallystick.nostro.match;
+
+import io.tallystick.nostro.table.StatementHabits.Coverage;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Lists the ways in which two statements of one day fit: one <em>after</em> the other, one
+ * <em>inside</em> the other, or <em>across</em>, where the end of one begins the other. Balances
+ * say which fits are possible. Numbers, references and the bank's declared habit narrow them down.
+ */
+final class FitRule {
+  /** Bounds the search where a balance recurs all day. */
+  private static final int STARTS_MAX = 32;
+
+  private final DayPart known;
+  private final DayPart newer;
+  private final List<DayPart> day;
+  private final Fit common;
+
+  /**
+   * @param pairs the shared lines: for each of the known statement's, the newer one's
+   */
+  record Fit(Map<StoredLine, StoredLine> pairs) {
+    static final Fit AFTER = new Fit(Map.of());
+
+    int size() {
+      return pairs.size();
+    }
+
+    long sum() {
+      return pairs.keySet().stream().mapToLong(StoredLine::amount).sum();
+    }
+
+    Fit where(BiPredicate<StoredLine, StoredLine> test) {
+      Map<StoredLine, StoredLine> kept = new HashMap<>(pairs);
+      kept.entrySet().removeIf(pair -> !test.test(pair.getKey(), pair.getValue()));
+      return new Fit(kept);
+    }
+
+    boolean differsInReference() {
+      return where(StoredLine::differsInReference).size() > 0;
+    }
+  }
+
+  /**
+   * @param day all statements that may lie between the two
+   */
+  FitRule(DayPart known, DayPart newer, List<DayPart> day) {
+    this.known = known;
+    this.newer = newer;
+    this.day = day;
+    this.common =
+        arePagesOfOneStatement()
+            ? Fit.AFTER
+            : new Fit(LinePairs.of(known.lines(), newer.lines()).pairs());
+  }
+
+  /** Empty if the statements contradict each other. */
+  List<Fit> fits(Coverage habit) {
+    if (arePagesOfOneStatement()) {
+      return List.of(Fit.AFTER);
+    }
+    if (known.statement().isFormer() && newer.statement().isFormer()) {
+      return List.of(common.where((one, other) -> one.payment().equals(other.payment())));
+    }
+    boolean isConsecutive = mayFollow(known, newer) || mayFollow(newer, known);
+    List<Fit> overlaps = overlaps(isConsecutive);
+    if (areVersions(isConsecutive)) {
+      return ofVersions(overlaps, isConsecutive);
+    }
+    if (habit == Coverage.CUMULATIVE && overlaps.contains(common)) {
+      return List.of(common);
+    }
+    List<Fit> fits = new ArrayList<>(overlaps);
+    if (isConsecutive || (overlaps.isEmpty() && areUnrelated())) {
+      fits.add(Fit.AFTER);
+    }
+    List<Fit> left = byReferences(fits);
+    if (left.contains(Fit.AFTER)) {
+      return habit == Coverage.SEPARATE ? List.of(Fit.AFTER) : left;
+    }
+    return dropsLines(known, newer) || dropsLines(newer, known) ? List.of() : left;
+  }
+
+  private boolean haveOneNumber() {
+    return known.format() == newer.format()
+        && known.sequence().number() == newer.sequence().number();
+  }
+
+  private boolean haveOneUniqueNumber() {
+    return haveOneNumber()
+        && known.statement().hasUniqueNumber()
+        && newer.statement().hasUniqueNumber();
+  }
+
+  private boolean arePagesOfOneStatement() {
+    return haveOneUniqueNumber()
+        && known.sequence().isPage()
+        && newer.sequence().isPage()
+        && !known.sequence().sharesPage(newer.sequence());
+  }
+
+  /**
+   * Two statements of one number that continue each other's balance show that the number is reused.
+   */
+  private boolean areVersions(boolean isConsecutive) {
+    boolean haveSamePages =
+        known.sequence().isPage()
+            || newer.sequence().isPage()
+            || known.sequence().sharesPage(newer.sequence());
+    boolean isReused =
+        isConsecutive
+            && known.opening() != newer.opening()
+            && !known.sequence().followsPage()
+            && !newer.sequence().followsPage();
+    return haveOneUniqueNumber() && haveSamePages && !isReused;
+  }
+
+  /**
+   * A statement may only grow. If a late copy is shorter, the next opening balance shows which is
+   * right.
+   */
+  private List<Fit> ofVersions(List<Fit> overlaps, boolean isConsecutive) {
+    boolean hasGrown = common.size() == known.size();
+    boolean isExcerpt =
+        !newer.sequence().hasPagesOf(known.sequence())
+            || (newer.sequence().isPage() && !known.sequence().isPage())
+            || newer.closing() != known.closing();
+    if (!overlaps.contains(common) || !(hasGrown || (isExcerpt && common.size() == newer.size()))) {
+      return List.of();
+    }
+    return isConsecutive && common.differsInReference()
+        ? List.of(common, Fit.AFTER)
+        : List.of(common);
+  }
+
+  /** Whether a higher number repeats a statement without some lines that cancel out. */
+  private boolean dropsLines(DayPart first, DayPart second) {
+    return second.sequence().isAfter(first.sequence())
+        && !second.sequence().isPage()
+        && second.statement().head().closed().equals(first.statement().head().closed())
+        && common.size() == second.size()
+        && second.size() < first.size()
+        && second.opening() == first.opening()
+        && second.closing() == first.closing();
+  }
+
+  /** Whether only a statement that has yet to arrive may link the two. */
+  private boolean areUnrelated() {
+    return known.opening() != newer.opening()
+        && !known.isWholeDay()
+        && !newer.isWholeDay()
+        && common.where(StoredLine::differsInReference).size() == common.size();
+  }
+
+  /** Directly, or after lines of the day's other statements. */
+  private boolean mayFollow(DayPart first, DayPart second) {
+    if (first.endsDay() || second.beginsDay() || first.sequence().isAfter(second.sequence())) {
+      return false;
+    }
+    Set<Long> reached = new HashSet<>(Set.of(first.closing()));
+    int before = 0;
+    while (!reached.contains(second.opening()) && before < reached.size()) {
+      before = reached.size();
+      for (DayPart other : day) {
+        for (int at = 0; other != first && other != second && at < other.size(); at++) {
+          if (reached.contains(other.balance(at))) {
+            reached.add(other.balance(at + 1));
+          }
+        }
+      }
+    }
+    return reached.contains(second.opening());
+  }
+
+  private List<Fit> overlaps(boolean isConsecutive) {
+    List<Fit> fits = new ArrayList<>();
+    if (isInside(known, newer, isConsecutive)
+        || isInside(newer, known, isConsecutive)
+        || isAcrossInAnyOrder(known, newer)
+        || isAcrossInAnyOrder(newer, known)) {
+      fits.add(common);
+    }
+    if (common.size() > 0) {
+      starts(known, newer).forEach(start -> aligned(start, 0).ifPresent(fits::add));
+      starts(newer, known).forEach(start -> aligned(0, start).ifPresent(fits::add));
+    }
+    return fits;
+  }
+
+  /** In any order, since a bank may sort the lines of each statement. */
+  private boolean isInside(DayPart inner, DayPart outer, boolean isConsecutive) {
+    long before = inner.opening() - outer.opening();
+    long after = outer.closing() - inner.closing();
+    if (common.size() < inner.size()
+        || (inner.beginsDay() && before != 0)
+        || (inner.endsDay() && after != 0)
+        || (inner.isWholeDay() && inner.size() < outer.size())) {
+      return false;
+    }
+    long otherCredits = outer.credits() - inner.credits();
+    boolean isPossible = before <= otherCredits && after <= otherCredits;
+    // Equal amounts alone do not outweigh balances that continue each other.
+    return isPossible
+        && (before == 0
+            || after == 0
+            || !isConsecutive
+            || common.sum() == 0
+            || identified().size() > 0);
+  }
+
+  /** With a sum of 0, the balances would meet without any common line. */
+  private boolean isAcrossInAnyOrder(DayPart first, DayPart second) {
+    return !first.endsDay()
+        && !second.beginsDay()
+        && common.sum() != 0
+        && first.closing() - common.sum() == second.opening();
+  }
+
+  /**
+   * Where the second may begin within the first: at the first places, the last, or by its
+   * reference.
+   */
+  private static IntStream starts(DayPart first, DayPart second) {
+    int[] all =
+        first
+            .positionsOf(second.opening())
+            .filter(at -> at == 0 || !second.beginsDay())
+            .filter(at -> at + second.size() <= first.size() || !first.endsDay())
+            .filter(at -> at + second.size() >= first.size() || !second.endsDay())
+            .toArray();
+    long reference = second.lines().get(0).bankReference();
+    return Stream.of(
+            IntStream.of(all),
+            IntStream.of(all).skip(Math.max(0, all.length - STARTS_MAX)),
+            IntStream.of(all).filter(at -> first.lines().get(at).bankReference() == reference))
+        .flatMapToInt(some -> some.limit(STARTS_MAX))
+        .distinct();
+  }
+
+  /** The fit in which both have the same lines from these positions until one of them ends. */
+  private Optional<Fit> aligned(int ofKnown, int ofNewer) {
+    Map<StoredLine, StoredLine> pairs = new HashMap<>();
+    for (int at = 0; ofKnown + at < known.size() && ofNewer + at < newer.size(); at++) {
+      StoredLine one = known.lines().get(ofKnown + at);
+      StoredLine other = newer.lines().get(ofNewer + at);
+      if (!LinePairs.areAlike(one, other)) {
+        return Optional.empty();
+      }
+      pairs.put(one, other);
+    }
+    return Optional.of(new Fit(pairs));
+  }
+
+  /** The lines that a reference, a UETR or an order shows to be in both statements. */
+  private Fit identified() {
+    return common.where(
+        (one, other) ->
+            haveOneReference(one, other)
+                || one.report().references().sharesUetr(other.report().references()));
+  }
+
+  private static boolean haveOneReference(StoredLine one, StoredLine other) {
+    return one.hasUniqueReference()
+        && other.hasUniqueReference()
+        && one.bankReference() == other.bankReference();
+  }
+
+  private List<Fit> byReferences(List<Fit> fits) {
+    Fit identified = identified();
+    if (fits.equals(List.of(Fit.AFTER))
+        && known.opening() != newer.opening()
+        && identified.sum() != 0) {
+      // The balances have room for both lines, so the reference is reused.
+      return fits;
+    }
+    if (known.opening() == newer.opening() && restatesCredit()) {
+      return List.of();
+    }
+    boolean areStable =
+        identified.size() > 0
+            ? identified.where(FitRule::haveOneReference).size() > 0
+            : fits.contains(Fit.AFTER) && differInNumberAndReferences();
+    return fits.stream()
+        .filter(fit -> fit.pairs().keySet().containsAll(identified.pairs().keySet()))
+        .filter(fit -> !areStable || !fit.differsInReference())
+        .toList();
+  }
+
+  /** Whether a credit's reference recurs with another amount, payer or value date. */
+  private boolean restatesCredit() {
+    Set<Long> changed =
+        known.lines().stream()
+            .filter(
+                line ->
+                    line.amount() > 0
+                        && line.hasUniqueReference()
+                        && !common.pairs().containsKey(line))
+            .map(StoredLine::bankReference)
+            .collect(Collectors.toSet());
+    return newer.lines().stream()
+        .anyMatch(
+            line ->
+                line.amount() > 0
+                    && line.hasUniqueReference()
+                    && changed.contains(line.bankReference()));
+  }
+
+  /**
+   * References that count each statement's lines from 1 also differ where two statements overlap.
+   */
+  private boolean differInNumberAndReferences() {
+    if (haveOneNumber() && known.sequence().sharesPage(newer.sequence())) {
+      return false;
+    }
+    Set<Long> references = creditReferences(known).collect(Collectors.toSet());
+    return creditReferences(newer).noneMatch(references::contains)
+        && Stream.of(known, newer)
+            .noneMatch(one -> one.sequence().followsPage() && one.statement().reusesReferences(1));
+  }
+
+  private static Stream<Long> creditReferences(DayPart part) {
+    List<StoredLine> lines = part.statement().lines();
+    return lines.stream()
+        .filter(line -> line.amount() > 0 || line.position() == 0)
+        .map(StoredLine::bankReference)
+        .filter(one -> one != 0);
+  }
+}

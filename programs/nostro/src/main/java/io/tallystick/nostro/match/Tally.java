@@ -1,0 +1,155 @@
+package io.tallystick.nostro.match;
+
+import io.tallystick.nostro.match.FitRule.Fit;
+import io.tallystick.nostro.table.StatementHabits.Coverage;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** The payments that some statements of one day report, each by one line. */
+final class Tally {
+  private final List<DayPart> counted = new ArrayList<>();
+  private final Map<DayPart, DayPart> held = new LinkedHashMap<>();
+  private final Map<DayPart, DayPart> doubts = new LinkedHashMap<>();
+  private final Set<Set<Statement>> overlapping = new HashSet<>();
+  private final Set<StoredLine> possibleRepeats = new HashSet<>();
+  private final Set<StoredLine> repeats = new HashSet<>();
+
+  private Tally(List<DayPart> parts, Coverage habit, List<Fit> ifContradicting) {
+    List<DayPart> ordered = parts.stream().sorted(DayPart.ORDER).toList();
+    if (isPlainSeries(ordered, habit)) {
+      counted.addAll(parts);
+    } else {
+      parts.forEach(part -> add(part, ordered, habit, ifContradicting));
+    }
+  }
+
+  /** Of one format. A statement that contradicts an earlier one in the list is held. */
+  static Tally of(List<DayPart> parts, Coverage habit) {
+    return new Tally(parts, habit, List.of());
+  }
+
+  /** The lines of statements that people have named: all count, except certain repeats. */
+  static List<StoredLine> ofNamed(List<DayPart> parts) {
+    return new Tally(parts, Coverage.SEPARATE, List.of(Fit.AFTER)).most();
+  }
+
+  /**
+   * Saves comparing each pair: every statement continues the last, and no balance or no reference
+   * recurs.
+   */
+  private static boolean isPlainSeries(List<DayPart> parts, Coverage habit) {
+    boolean isNumbered = habit != Coverage.CUMULATIVE;
+    for (int at = 1; at < parts.size(); at++) {
+      DayPart first = parts.get(at - 1);
+      DayPart second = parts.get(at);
+      if (first.endsDay()
+          || second.beginsDay()
+          || first.closing() != second.opening()
+          || first.size() == 0
+          || second.size() == 0) {
+        return false;
+      }
+      isNumbered &= second.sequence().isAfter(first.sequence());
+    }
+    return parts.size() <= 1
+        || areDistinct(
+            LongStream.concat(
+                LongStream.of(parts.get(0).opening()),
+                parts.stream()
+                    .flatMapToLong(
+                        part -> IntStream.rangeClosed(1, part.size()).mapToLong(part::balance))))
+        || (isNumbered
+            && areDistinct(lines(parts).mapToLong(StoredLine::bankReference))
+            && areDistinct(
+                lines(parts)
+                    .mapToLong(line -> line.report().references().uetr())
+                    .filter(one -> one != 0)));
+  }
+
+  private static boolean areDistinct(LongStream values) {
+    long[] sorted = values.sorted().toArray();
+    return IntStream.range(1, sorted.length).allMatch(at -> sorted[at - 1] != sorted[at]);
+  }
+
+  private static Stream<StoredLine> lines(List<DayPart> parts) {
+    return parts.stream().flatMap(part -> part.lines().stream());
+  }
+
+  private void add(DayPart newer, List<DayPart> day, Coverage habit, List<Fit> ifContradicting) {
+    Map<DayPart, List<Fit>> all = new LinkedHashMap<>();
+    for (DayPart known : counted) {
+      List<Fit> fits = new FitRule(known, newer, day).fits(habit);
+      all.put(known, fits.isEmpty() ? ifContradicting : fits);
+      if (all.get(known).isEmpty()) {
+        held.put(newer, known);
+        return;
+      }
+    }
+    all.forEach((known, fits) -> subtract(known, newer, fits));
+    counted.add(newer);
+  }
+
+  /** A shared line counts in the longer statement. */
+  private void subtract(DayPart known, DayPart newer, List<Fit> fits) {
+    Function<Fit, Collection<StoredLine>> ofShorter =
+        fit -> known.size() < newer.size() ? fit.pairs().keySet() : fit.pairs().values();
+    Set<StoredLine> certain =
+        new HashSet<>(ofShorter.apply(Collections.min(fits, Comparator.comparingInt(Fit::size))));
+    repeats.addAll(certain);
+    possibleRepeats.addAll(certain);
+    for (Fit fit : fits) {
+      if (fit.size() > certain.size()
+          || !LinePairs.of(List.copyOf(ofShorter.apply(fit)), List.copyOf(certain))
+              .surplus()
+              .isEmpty()) {
+        possibleRepeats.addAll(ofShorter.apply(fit));
+        doubts.putIfAbsent(newer, known);
+      }
+    }
+    if (!certain.isEmpty()) {
+      overlapping.add(Set.of(known.statement(), newer.statement()));
+    }
+  }
+
+  List<DayPart> counted() {
+    return counted;
+  }
+
+  /** Each statement that does not count, with one that it contradicts. */
+  Map<DayPart, DayPart> held() {
+    return held;
+  }
+
+  /** Statements that fit another in several ways, with that other one. */
+  Map<DayPart, DayPart> doubts() {
+    return doubts;
+  }
+
+  /** The lines that are payments of their own however the statements fit. */
+  List<StoredLine> least() {
+    return lines(counted).filter(line -> !possibleRepeats.contains(line)).toList();
+  }
+
+  /** The lines that may be payments of their own. */
+  List<StoredLine> most() {
+    return lines(counted).filter(line -> !repeats.contains(line)).toList();
+  }
+
+  /** The statement itself, and those that certainly share lines with it. */
+  Stream<Statement> overlapping(Statement statement) {
+    return Stream.concat(
+        Stream.of(statement),
+        overlapping.stream().filter(pair -> pair.contains(statement)).flatMap(Set::stream));
+  }
+}
