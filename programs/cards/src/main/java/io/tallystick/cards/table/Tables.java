@@ -6,6 +6,7 @@ import io.tallystick.iso8583.Dialect;
 import io.tallystick.nostro.table.BankTableRows;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
+import io.tallystick.nostro.table.StatementHabits;
 import io.tallystick.program.calendar.Calendars;
 import io.tallystick.program.cli.Money;
 import java.time.Instant;
@@ -374,6 +375,10 @@ public final class Tables {
               members.values().stream().allMatch(one -> one.arnDigits().isEmpty()) ? 1 : 0;
           case BINS -> bins.routedIssuers().isEmpty() ? 1 : 0;
           case LINKS -> links.stream().allMatch(LinkRow::hasDefaults) ? 2 : 0;
+          case NOSTROS ->
+              nostros.stream().map(Nostro::habits).allMatch(StatementHabits.UNDECLARED::equals)
+                  ? 2
+                  : 0;
           default -> 0;
         };
     return Plain.table(table, table.columns().size() - unused, rows);

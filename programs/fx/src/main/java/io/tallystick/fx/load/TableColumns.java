@@ -2,6 +2,7 @@ package io.tallystick.fx.load;
 
 import io.tallystick.fx.currency.Scales;
 import io.tallystick.nostro.table.BankTableRows;
+import io.tallystick.nostro.table.HabitColumns;
 import io.tallystick.program.calendar.HolidayTable;
 import io.tallystick.tables.Column;
 import io.tallystick.tables.Row;
@@ -85,7 +86,7 @@ final class TableColumns {
           "currencies",
           Set.of("due_at"),
           TableFiles.NOSTROS,
-          Set.of(CREDIT_LINE),
+          Set.of(CREDIT_LINE, HabitColumns.STATEMENTS, HabitColumns.DUE),
           TableFiles.MATCHING,
           Set.of("tolerance"),
           TableFiles.FIX_SESSIONS,

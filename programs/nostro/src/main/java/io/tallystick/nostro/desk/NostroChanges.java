@@ -12,6 +12,8 @@ import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.table.BankRow;
+import io.tallystick.nostro.table.HabitColumns;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.approval.GuardedChange;
@@ -167,10 +169,18 @@ public final class NostroChanges {
 
   private String text(Nostro nostro) {
     int scale = scales.applyAsInt(nostro.currency());
-    String cells = String.join(",", nostro.texts(scale));
-    return nostro.creditLine() == 0
-        ? cells
-        : cells + ",credit line " + MinorUnits.format(nostro.creditLine(), scale);
+    int firstHabit = BankRow.NOSTRO_COLUMNS.indexOf(HabitColumns.STATEMENTS);
+    return String.join(",", nostro.texts(scale).subList(0, firstHabit))
+        + labelled(
+            "credit line",
+            nostro.creditLine() == 0 ? "" : MinorUnits.format(nostro.creditLine(), scale))
+        + labelled("statements", HabitColumns.statementsText(nostro.habits()))
+        + labelled("statement due", HabitColumns.dueText(nostro.habits()));
+  }
+
+  /** Omits an unused cell, since the id of a request follows from the text of its rows. */
+  private static String labelled(String label, String cell) {
+    return cell.isEmpty() ? "" : ',' + label + ' ' + cell;
   }
 
   private List<Posting> rows(List<NostroChangeRequested> lines, String version, String content) {

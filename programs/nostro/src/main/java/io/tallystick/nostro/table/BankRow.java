@@ -28,7 +28,9 @@ public record BankRow(BankRow.Fields fields) {
           "service",
           "zone",
           "from",
-          "opening_balance");
+          "opening_balance",
+          HabitColumns.STATEMENTS,
+          HabitColumns.DUE);
   public static final List<String> INSTRUCTION_COLUMNS =
       List.of("member", "currency", "bic", "agent", "account");
 
@@ -69,7 +71,9 @@ public record BankRow(BankRow.Fields fields) {
         fields.text("service"),
         zone(),
         date(),
-        openingBalance(scale));
+        openingBalance(scale),
+        /* creditLine= */ 0,
+        HabitColumns.read(fields));
   }
 
   /** A member's settlement instruction. */

@@ -46,7 +46,8 @@ public final class BankTableRows {
       case "currency" -> Column.currency(name);
       case "from" -> Column.date(name);
       case "account" -> Column.name(name);
-      case "service", "zone", "agent" -> Column.text(name).optional();
+      case "service", "zone", "agent", HabitColumns.STATEMENTS, HabitColumns.DUE ->
+          Column.text(name).optional();
       default -> Column.text(name);
     };
   }

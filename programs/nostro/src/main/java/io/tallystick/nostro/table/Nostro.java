@@ -125,7 +125,9 @@ public record Nostro(
         service,
         zone.getId(),
         from.toString(),
-        MinorUnits.format(openingBalance, scale));
+        MinorUnits.format(openingBalance, scale),
+        HabitColumns.statementsText(habits),
+        HabitColumns.dueText(habits));
   }
 
   /**
