@@ -35,6 +35,7 @@ import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
 import java.math.BigDecimal;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,10 +47,24 @@ import java.util.stream.Stream;
 /** Connects card clearing to its settlement banks. A process has one instance. */
 public final class CardBank implements BankProgram {
   private static final Set<TableName> BANK_TABLES =
-      Set.of(TableName.MEMBERS, TableName.NOSTROS, TableName.SETTLEMENT_INSTRUCTIONS);
+      Set.of(
+          TableName.MEMBERS,
+          TableName.NOSTROS,
+          TableName.SETTLEMENT_INSTRUCTIONS,
+          TableName.HOLIDAYS);
 
   private final BankBooks books = new BankBooks();
   private final Catalogue.Parsed parsed = new Catalogue.Parsed();
+  private final InstantSource clock;
+
+  /** For callers that do not list open items. */
+  public CardBank() {
+    this(BankTables.NO_CLOCK);
+  }
+
+  public CardBank(InstantSource clock) {
+    this.clock = clock;
+  }
 
   @Override
   public MemberMoney money(Ledger ledger) {
@@ -66,8 +81,13 @@ public final class CardBank implements BankProgram {
     return ofBanks(catalogue.latest(BANK_TABLES));
   }
 
-  private static BankTables ofBanks(Tables tables) {
-    return new BankTables(tables.nostros(), tables.instructions(), tables.members().keySet());
+  private BankTables ofBanks(Tables tables) {
+    return new BankTables(
+        tables.nostros(),
+        tables.instructions(),
+        tables.members().keySet(),
+        tables.calendars(),
+        clock);
   }
 
   @Override

@@ -52,7 +52,7 @@ public final class CardsCommandLine {
             task("Settle", window(), position(), member()),
             task(
                 "Reconcile",
-                new BankCommands(context, CardBank::new)
+                new BankCommands(context, () -> new CardBank(context.clock()))
                     .create(context.invocation().path("data/cards")),
                 posting()),
             task("Test", context.verb("load-test", DriveCommand::new).alias("drive"))),

@@ -121,7 +121,9 @@ public final class CardsPages {
     Tables latest = catalogue.asOf(Long.MAX_VALUE);
     if (!latest.equals(tables)) {
 
-      nostros = new NostroAccounts(bank.money(ledger), bank.tables(ledger), Money::scale, orders);
+      nostros =
+          new NostroAccounts(
+              bank.money(ledger), bank.tables(ledger).withClock(clock), Money::scale, orders);
       tables = latest;
     }
     long newestNs = ledger.newestNs();

@@ -16,6 +16,7 @@ import io.tallystick.fx.load.TableFiles;
 import io.tallystick.fx.tables.NewTables;
 import io.tallystick.fx.tables.SharedTables;
 import io.tallystick.program.approval.ImportApprovals;
+import io.tallystick.program.calendar.Calendars;
 import io.tallystick.program.calendar.ShippedCalendars;
 import io.tallystick.program.calendar.StatedDay;
 import io.tallystick.program.error.ProgramError;
@@ -134,13 +135,14 @@ final class DeskFolder {
       throws IOException {
     Scales scales = scales(ledger, files);
     DeskTables tables = DeskTables.read(files, scales);
+    Calendars calendars = ShippedCalendars.read().with(DeskHolidays.of(files));
     return new DeskRules(
         tables,
-        ShippedCalendars.read().with(DeskHolidays.of(files)),
+        calendars,
         scales,
         DeskTables.matching(files),
         versions,
-        BankTableFiles.read(files, scales, tables.members().keySet()),
+        BankTableFiles.read(files, scales, tables.members().keySet()).withCalendars(calendars),
         DayTable.read(files),
         FixSessionTable.read(files, tables.members().keySet()));
   }

@@ -40,4 +40,9 @@ final class DeskOfFolder implements DeskBank.Opening {
   public Desk desk(Ledger ledger) throws IOException {
     return Desk.open(ledger, rules(ledger), place.snapshot(), clock);
   }
+
+  @Override
+  public InstantSource clock() {
+    return clock;
+  }
 }

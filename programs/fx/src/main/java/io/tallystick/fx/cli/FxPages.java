@@ -133,7 +133,7 @@ final class FxPages {
       nostros =
           new NostroAccounts(
               bank.with(open).money(ledger),
-              rules.banks(),
+              rules.banks().withClock(clock),
               rules.scales()::of,
               PayOutFolders.ofBank(place.bank()),
               rules.tables().isClub() ? Optional.empty() : Optional.of(this::payingFixing));

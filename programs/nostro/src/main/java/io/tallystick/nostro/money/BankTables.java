@@ -5,7 +5,9 @@ import io.tallystick.nostro.match.PayerRule;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
-import java.time.DayOfWeek;
+import io.tallystick.program.calendar.Calendars;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
@@ -16,9 +18,33 @@ import java.util.Optional;
  *
  * @param nostros empty if the program works without bank files
  * @param members short names of all members
+ * @param calendars as the table {@code holidays} corrects them
+ * @param clock decides whether a statement is overdue while the ledger is idle, since the ledger's
+ *     time is that of its newest transfer
  */
 public record BankTables(
-    List<Nostro> nostros, List<Instruction> instructions, Collection<String> members) {
+    List<Nostro> nostros,
+    List<Instruction> instructions,
+    Collection<String> members,
+    Calendars calendars,
+    InstantSource clock) {
+  /** Is never ahead of the ledger, so only the ledger's time counts. */
+  public static final InstantSource NO_CLOCK = InstantSource.fixed(Instant.EPOCH);
+
+  /** Tables in which every weekday is a business day. */
+  public BankTables(
+      List<Nostro> nostros, List<Instruction> instructions, Collection<String> members) {
+    this(nostros, instructions, members, new Calendars(List.of()), NO_CLOCK);
+  }
+
+  public BankTables withCalendars(Calendars other) {
+    return new BankTables(nostros, instructions, members, other, clock);
+  }
+
+  public BankTables withClock(InstantSource other) {
+    return new BankTables(nostros, instructions, members, calendars, other);
+  }
+
   /** The nostro account of a statement or notice. */
   public Nostro ofAccount(String account, String currency) {
     for (Nostro nostro : nostros) {
@@ -60,8 +86,11 @@ public record BankTables(
         instructions.stream().filter(one -> one.currency().equals(currency)).toList(), members);
   }
 
-  /** Whether the bank of an account books on a day. */
+  /**
+   * Whether the bank of an account books on a day. Without a calendar for the currency or year, it
+   * books on weekdays, apart from stated days.
+   */
   public boolean isBusinessDay(Nostro nostro, LocalDate day) {
-    return day.getDayOfWeek().compareTo(DayOfWeek.FRIDAY) <= 0;
+    return calendars.businessDayFrom(nostro.currency(), day).equals(day);
   }
 }

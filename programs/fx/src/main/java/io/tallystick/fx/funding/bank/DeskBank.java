@@ -32,6 +32,7 @@ import io.tallystick.queue.settle.QueueFunding;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,11 @@ public final class DeskBank implements BankProgram {
     DeskRules rules(Ledger ledger) throws IOException;
 
     Desk desk(Ledger ledger) throws IOException;
+
+    /** See {@link BankTables#clock}. */
+    default InstantSource clock() {
+      return BankTables.NO_CLOCK;
+    }
   }
 
   /** A process calls this once, and {@link #with} for its other desks. */
@@ -92,7 +98,7 @@ public final class DeskBank implements BankProgram {
 
   @Override
   public BankTables tables(Ledger ledger) {
-    return rules(ledger).banks();
+    return rules(ledger).banks().withClock(opening.clock());
   }
 
   @Override
