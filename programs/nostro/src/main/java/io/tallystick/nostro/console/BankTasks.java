@@ -109,7 +109,12 @@ public final class BankTasks {
     Task task =
         new Task(
             isWaiting ? Tone.INFO : item.isAlarm() ? Tone.BAD : Tone.WARN,
-            kind + (item.amount() == 0 ? "" : " of " + amount) + " is open in " + nostro.name(),
+            item.kind() == ItemKind.OVERDUE
+                ? "A statement of " + nostro.name() + " is overdue"
+                : kind
+                    + (item.amount() == 0 ? "" : " of " + amount)
+                    + " is open in "
+                    + nostro.name(),
             "Item " + item.name() + " of " + item.day() + ": " + item.what() + '.' + text);
     return isWaiting
         ? task.awaitsApproval("A decision")

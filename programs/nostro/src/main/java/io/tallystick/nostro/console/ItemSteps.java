@@ -57,6 +57,7 @@ final class ItemSteps {
       case DIFFERENCE -> task.step("Once its cause is known", assign());
         // The program offers its own steps.
       case UNAPPLIED -> task;
+      case OVERDUE -> task;
       case ORDER ->
           accounts
               .order(item.name())

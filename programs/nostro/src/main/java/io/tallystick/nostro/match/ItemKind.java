@@ -21,7 +21,9 @@ public enum ItemKind {
   /** Members' money differs from the bank's balance by more than all other items. */
   DIFFERENCE("assign"),
   /** An entry of a bank's counterparty that settles no receivable or payable. */
-  UNAPPLIED("fx receipt apply, repay or write-off");
+  UNAPPLIED("fx receipt apply, repay or write-off"),
+  /** A statement that has missed the account's schedule. */
+  OVERDUE("bank import");
 
   private final String commands;
 
