@@ -29,8 +29,10 @@ import io.tallystick.program.event.Evidence;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.protocol.Id;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -133,6 +135,7 @@ public final class BankLedger {
     long difference = answersForAll ? difference(inFlight, typed, atNs) : 0;
     List<Finding> findings = new ArrayList<>(register.findings());
     inFlight.stream().filter(InFlight::isOpenItem).forEach(order -> findings.add(finding(order)));
+    overdue(register).ifPresent(findings::add);
     LocalDate today = nostro.dayAt(atNs);
     if (difference != 0 && !register.books().statements().isEmpty()) {
       String key = nostro.name() + "/difference/" + uses("difference") + '/' + difference;
@@ -150,9 +153,25 @@ public final class BankLedger {
     Register register = registers.catchUp(nostro);
     int inDoubt = (int) inFlight(register.atNs()).stream().filter(InFlight::isOpenItem).count();
     return new Backlog(
-        register.findings().size() + inDoubt,
+        register.findings().size() + inDoubt + (overdue(register).isPresent() ? 1 : 0),
         orders.unanswered(nostro),
         register.members().isEmpty() ? List.of() : new Debts(money).of(register.members()));
+  }
+
+  /** Reads what is new, and finds the first statement that has missed the account's schedule. */
+  public Optional<Finding> overdue() {
+    return overdue(registers.catchUp(nostro));
+  }
+
+  private Optional<Finding> overdue(Register register) {
+    Optional<LocalDate> latestClosed =
+        register.books().statements().stream()
+            .map(one -> one.head().closed())
+            .max(LocalDate::compareTo);
+    Instant now =
+        Collections.max(
+            List.of(tables.clock().instant(), Instant.ofEpochSecond(0, register.atNs())));
+    return OverdueStatement.find(money.ids(), tables, nostro, latestClosed, now);
   }
 
   /** Minor units that the pool's accounts hold beyond members' money and all other items. */

@@ -83,12 +83,14 @@ public final class Reconciler {
                 isDue,
                 finding.payment().orElseThrow().place().isAttributed() ? onlyLedger : inDoubt,
                 line);
+        case OVERDUE -> addIf(isLatest, inDoubt, line);
         case CONFLICT, INCOMPLETE ->
             addIf(
                 isDue,
                 finding.statement().isPresent() && item.amount() != 0 ? onlyBank : inDoubt,
                 line);
-          // These have lines of their own, or wait for the next statement.
+        // These have lines of their own, or wait for the next statement.
+
         case ORDER, DIFFERENCE, HELD_NOTICE, UNAPPLIED -> {}
       }
     }
