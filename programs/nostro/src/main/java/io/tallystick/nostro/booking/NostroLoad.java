@@ -157,7 +157,7 @@ public final class NostroLoad {
     NoticeRule rule = new NoticeRule(batch().books(), amounts);
     entries().listen(rule::add);
     for (Supplier<Stream<ReportedEntry>> message : messages) {
-      rule.beginMessage();
+      rule.beginMessage(message.get().map(ReportedEntry::report));
       Set<Long> done = addIdentified(rule, message.get());
       message.get().filter(one -> !done.contains(one.number())).forEach(one -> notice(rule, one));
     }

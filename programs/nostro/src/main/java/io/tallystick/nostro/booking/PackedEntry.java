@@ -5,6 +5,7 @@ import io.tallystick.nostro.message.BankEntry;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.message.PostalAddress;
 import io.tallystick.nostro.message.Side;
+import io.tallystick.nostro.message.TimeSpan;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -23,6 +24,11 @@ import java.util.Optional;
 public final class PackedEntry {
   /** {@link DataOutputStream#writeUTF} takes 65,535 bytes, and a character at most three. */
   private static final int TEXT_MAX = 20_000;
+
+  private static final int REVERSAL = 1;
+
+  /** Flags a booking time. Only intraday entries have one, and their pages are never stored. */
+  private static final int TIMED = 2;
 
   private PackedEntry() {}
 
@@ -58,7 +64,11 @@ public final class PackedEntry {
     List<String> seen = new ArrayList<>();
     out.writeBoolean(entry.side() == Side.CREDIT);
     out.writeLong(entry.amount());
-    out.writeBoolean(entry.isReversal());
+    boolean isTimed = entry.bookingTime().isKnown();
+    out.writeByte((entry.isReversal() ? REVERSAL : 0) | (isTimed ? TIMED : 0));
+    if (isTimed) {
+      out.writeLong(entry.bookingTime().fromMs());
+    }
     out.writeInt(Report.day(entry.bookingDate()));
     out.writeInt(Report.day(entry.valueDate()));
     Counterparty party = entry.counterparty();
@@ -105,7 +115,9 @@ public final class PackedEntry {
     List<String> seen = new ArrayList<>();
     Side side = in.readBoolean() ? Side.CREDIT : Side.DEBIT;
     long amount = in.readLong();
-    boolean isReversal = in.readBoolean();
+    int flags = in.readByte();
+    boolean isReversal = (flags & REVERSAL) != 0;
+    TimeSpan bookingTime = (flags & TIMED) != 0 ? TimeSpan.at(in.readLong()) : TimeSpan.UNKNOWN;
     Optional<LocalDate> bookingDate = Report.date(in.readInt());
     Optional<LocalDate> valueDate = Report.date(in.readInt());
     List<String> fields = texts(in, seen);
@@ -122,6 +134,7 @@ public final class PackedEntry {
         /* isBooked= */ true,
         isReversal,
         bookingDate,
+        bookingTime,
         valueDate,
         fields.get(0),
         fields.get(1),

@@ -259,11 +259,8 @@ final class AccountLoading {
     for (NoticeMessage notice : NoticeMessage.of(notices)) {
       int first = position;
       position += notice.packed().size();
-      messages.add(
-          () ->
-              notice
-                  .entries(first, this::unpack, today, members)
-                  .filter(one -> !isEarly(one.entry())));
+      Supplier<Stream<ReportedEntry>> entries = notice.entries(first, this::unpack, today, members);
+      messages.add(() -> entries.get().filter(one -> !isEarly(one.entry())));
       for (byte[] packed : notice.packed()) {
         BankEntry entry = unpack(packed);
         if (isEarly(entry)) {

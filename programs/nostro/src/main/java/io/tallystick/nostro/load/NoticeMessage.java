@@ -3,6 +3,7 @@ package io.tallystick.nostro.load;
 import io.tallystick.nostro.booking.ReportedEntry;
 import io.tallystick.nostro.booking.ReportedEntry.Message;
 import io.tallystick.nostro.match.Hashes;
+import io.tallystick.nostro.match.Listing;
 import io.tallystick.nostro.match.PayerRule;
 import io.tallystick.nostro.match.Source;
 import io.tallystick.nostro.message.BankEntry;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -26,20 +28,25 @@ import java.util.stream.Stream;
  *
  * @param head of the first page
  * @param packed the booked entries
+ * @param isWhole whether it has all its pages
  */
-record NoticeMessage(ReportHead head, List<byte[]> packed) {
+record NoticeMessage(ReportHead head, List<byte[]> packed, boolean isWhole) {
   /**
    * Joins the pages of a camt.052 that follow each other in a file. Each MT942 stands alone, since
    * nothing in it tells a further page from the next cumulative report.
    */
   static List<NoticeMessage> of(List<Page> pages) {
     List<NoticeMessage> messages = new ArrayList<>();
-    for (int at = 0; at < pages.size(); at++) {
-      Page page = pages.get(at);
-      if (at == 0 || !continues(pages.get(at - 1).head(), page.head())) {
-        messages.add(new NoticeMessage(page.head(), new ArrayList<>()));
+    int first = 0;
+    for (int end = 1; end <= pages.size(); end++) {
+      ReportHead last = pages.get(end - 1).head();
+      if (end == pages.size() || !continues(last, pages.get(end).head())) {
+        ReportHead head = pages.get(first).head();
+        List<byte[]> packed =
+            pages.subList(first, end).stream().flatMap(page -> page.entries().stream()).toList();
+        messages.add(new NoticeMessage(head, packed, head.page() <= 1 && !last.hasMorePages()));
+        first = end;
       }
-      messages.get(messages.size() - 1).packed.addAll(page.entries());
     }
     return messages;
   }
@@ -63,9 +70,20 @@ record NoticeMessage(ReportHead head, List<byte[]> packed) {
   /**
    * @param first position of the first entry in its file
    */
-  Stream<ReportedEntry> entries(
+  Supplier<Stream<ReportedEntry>> entries(
       int first, Function<byte[], BankEntry> unpack, LocalDate today, PayerRule members) {
     Message message = new Message(source(head), today, members);
+    Map<Long, Listing> listings =
+        head.kind() == ReportKind.INTRADAY
+            ? Listings.of(read(first, unpack, message), head.period(), isWhole)
+            : Map.of();
+    return () ->
+        read(first, unpack, message)
+            .map(one -> one.with(listings.getOrDefault(one.number(), Listing.NONE)));
+  }
+
+  private Stream<ReportedEntry> read(
+      int first, Function<byte[], BankEntry> unpack, Message message) {
     IntStream positions = IntStream.range(0, packed.size());
     if (head.kind() == ReportKind.NOTICE) {
       long id = Hashes.of(Hashes.of(head.id()), head.page());

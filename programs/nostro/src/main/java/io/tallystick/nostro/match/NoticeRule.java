@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a notice reports a new payment. A notice taken for a repeat by mistake is booked
@@ -42,6 +43,8 @@ public final class NoticeRule {
   /** Two entries of one message are two payments. */
   private final Set<BankPayment> ofMessage = new HashSet<>();
 
+  private ChangedReferences changed = new ChangedReferences(byDay, Stream.empty());
+
   /** The rule for notices with the given amounts, in minor units. */
   public NoticeRule(NostroBooks books, Set<Long> amounts) {
     FORMATS.forEach(format -> unnoticed.put(format, new PaymentIndex(PaymentIndex::amount)));
@@ -54,8 +57,9 @@ public final class NoticeRule {
     books.payments().stream().filter(one -> one.place().isBooked()).forEach(payIns::add);
   }
 
-  public void beginMessage() {
+  public void beginMessage(Stream<Report> entries) {
     ofMessage.clear();
+    changed = new ChangedReferences(byDay, entries.takeWhile(one -> one.source().isIntraday()));
   }
 
   /** Records what an entry of the current message has become. */
@@ -104,9 +108,13 @@ public final class NoticeRule {
   public Verdict decide(Report notice, Supplier<List<String>> payOuts) {
     Optional<BankPayment> same = identified(notice).or(() -> repeated(notice));
     if (same.isEmpty()) {
-      return isDoubtful(notice) ? Verdict.DOUBTFUL : Verdict.NEW;
+      return changed.pair(notice, ofMessage) || isDoubtful(notice) ? Verdict.DOUBTFUL : Verdict.NEW;
     }
     BankPayment payment = same.get();
+    if (!payment.place().isBooked()) {
+      // An entry that was held before still accounts for its missing reference.
+      changed.pair(notice, ofMessage);
+    }
     return isRecorded(payment, notice) || !PayeeRule.differ(notice, payOuts.get(), payment)
         ? Verdict.repeats(payment)
         : Verdict.DOUBTFUL;

@@ -81,6 +81,7 @@ final class CamtEntry {
   private final List<Map<String, String>> details = new ArrayList<>();
   private boolean hasMoreDetails;
   private ZoneId zone = ZoneOffset.UTC;
+  private TimeSpan bookingTime = TimeSpan.UNKNOWN;
 
   CamtEntry(MessageSource source, Optional<String> accountCurrency) {
     this.source = source;
@@ -124,9 +125,14 @@ final class CamtEntry {
     }
   }
 
-  /** The entry, with the days that its times in UTC have in a zone. */
-  BankEntry read(ZoneId ofDays) {
+  /** The entry with its booking time, and with the days that its times in UTC have in a zone. */
+  BankEntry readIntraday(ZoneId ofDays) {
     zone = ofDays;
+    bookingTime = MessageDates.bookingTime(first(values, "BookgDt/DtTm"), zone);
+    return read();
+  }
+
+  BankEntry read() {
     Side side = side(values).orElseThrow(() -> source.malformed("an entry has no CdtDbtInd"));
     long amount =
         amount(values, "Amt")
@@ -164,6 +170,7 @@ final class CamtEntry {
         isBooked(),
         isReversal,
         date("BookgDt/Dt", "BookgDt/DtTm"),
+        bookingTime,
         date("ValDt/Dt", "ValDt/DtTm"),
         bankReference.flatMap(References::stated).orElse(""),
         uetr.orElse(""),

@@ -5,8 +5,6 @@ import static io.tallystick.nostro.message.ElementTexts.first;
 import io.tallystick.nostro.message.StatementBalances.Balance;
 import io.tallystick.nostro.message.XmlDocument.Element;
 import java.time.LocalDate;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -103,8 +101,9 @@ final class CamtReader {
     }
     begin();
     // Stored notices and statements are recognised by their days as written, so these must stay.
-    ZoneId zone = kind == ReportKind.INTRADAY ? source.messages().zone() : ZoneOffset.UTC;
-    source.messages().entry(entry.read(zone));
+    BankMessages messages = source.messages();
+    messages.entry(
+        kind == ReportKind.INTRADAY ? entry.readIntraday(messages.zone()) : entry.read());
   }
 
   /** The header is complete at the first entry or at the end of the report. */
@@ -126,9 +125,21 @@ final class CamtReader {
     String number = first(head, "LglSeqNb", "ElctrncSeqNb").orElse("");
     int page = ReportHead.pageNumber(ownPage.or(() -> first(messagePage, "PgNb")));
     boolean hasMore = isLast.filter(text -> text.matches("(?i)false|0|no")).isPresent();
+    TimeSpan period =
+        kind == ReportKind.INTRADAY
+            ? MessageDates.period(first(head, "FrToDt/FrDtTm"), first(head, "FrToDt/ToDtTm"))
+            : TimeSpan.UNKNOWN;
     ReportHead report =
         new ReportHead(
-            kind, id, account, currency().orElse(""), page, number, hasMore, ReportFormat.ISO);
+            kind,
+            id,
+            account,
+            currency().orElse(""),
+            page,
+            number,
+            hasMore,
+            ReportFormat.ISO,
+            period);
     source.messages().begin(report);
   }
 

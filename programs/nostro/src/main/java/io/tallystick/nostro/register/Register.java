@@ -20,6 +20,7 @@ import io.tallystick.nostro.event.entry.StatementDisputed;
 import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.Finding;
 import io.tallystick.nostro.match.Findings;
+import io.tallystick.nostro.match.Listing;
 import io.tallystick.nostro.match.NostroBooks;
 import io.tallystick.nostro.match.Payer;
 import io.tallystick.nostro.match.Place;
@@ -56,7 +57,7 @@ public final class Register implements Projection.State {
   static final SnapshotFormat<Register> FORMAT =
       KryoFormat.ofParts(
               Saved.class, (Register register) -> Stream.of(register.saved()), Register::restore)
-          .sharing(Payer.class, Placement.class);
+          .sharing(Payer.class, Placement.class, Listing.class);
 
   private final NostroAccount account;
   private final boolean isWhole;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.Checks;
 import io.tallystick.nostro.event.order.OrderNote;
+import io.tallystick.nostro.match.Listing;
 import io.tallystick.nostro.match.Payer;
 import io.tallystick.nostro.match.Placement;
 import io.tallystick.nostro.match.ReferenceSet;
@@ -13,6 +14,7 @@ import io.tallystick.nostro.match.Source;
 import io.tallystick.nostro.message.BankEntry;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.message.Side;
+import io.tallystick.nostro.message.TimeSpan;
 import io.tallystick.program.file.IsoText;
 import java.time.LocalDate;
 import java.util.Arrays;
@@ -108,7 +110,8 @@ public record EntryNote(
       ObjectNode note = write(divisor);
       String plain = note.toString();
       if (Notes.fits(plain)) {
-        return wording.party().address().isEmpty() ? plain : withAddress(note).orElse(plain);
+        String full = wording.party().address().isEmpty() ? plain : withAddress(note).orElse(plain);
+        return report.listing().equals(Listing.NONE) ? full : withListing(full).orElse(full);
       }
       Checks.that(divisor <= TEXT_MAX, "a note without wording fits");
     }
@@ -118,6 +121,36 @@ public record EntryNote(
   private Optional<String> withAddress(ObjectNode note) {
     ArrayNode address = note.putArray("address");
     wording.party().address().parts().forEach(part -> address.add(line(part, TEXT_MAX)));
+    return fitted(note);
+  }
+
+  /** A listing comes last, since a return requires the payer's name, account and address. */
+  private Optional<String> withListing(String note) {
+    Listing listing = report.listing();
+    LongStream numbers =
+        LongStream.of(
+            listing.booked().fromMs(),
+            listing.booked().toMs(),
+            listing.covered().fromMs(),
+            listing.covered().toMs(),
+            listing.first(),
+            listing.previous(),
+            listing.next(),
+            listing.last());
+    return fitted(((ObjectNode) Notes.read(note)).put("listing", hex(numbers)));
+  }
+
+  private static Listing listing(JsonNode note) {
+    if (!note.has("listing")) {
+      return Listing.NONE;
+    }
+    long[] numbers = numbers(note.path("listing"));
+    TimeSpan booked = new TimeSpan(numbers[0], numbers[1]);
+    TimeSpan covered = new TimeSpan(numbers[2], numbers[3]);
+    return new Listing(booked, covered, numbers[4], numbers[5], numbers[6], numbers[7]);
+  }
+
+  private Optional<String> fitted(ObjectNode note) {
     if (!Notes.fits(note.toString())) {
       Notes.put(note, "text", line(wording.text(), TEXT_MAX / 4));
     }
@@ -141,7 +174,7 @@ public record EntryNote(
     if (report.isReversal()) {
       note.put("reversal", true);
     }
-    note.put("hashes", hashes());
+    note.put("hashes", hex(hashes()));
     int fieldMax = FIELD_MAX / divisor;
     Notes.put(note, "bank_reference", line(wording.bankReference(), fieldMax));
     Notes.put(note, "name", line(wording.party().name(), fieldMax));
@@ -158,19 +191,27 @@ public record EntryNote(
   /**
    * Fingerprint, payer's account and bank, the bank's reference, the UETR, then other references.
    */
-  private String hashes() {
+  private LongStream hashes() {
     ReferenceSet references = report.references();
     Payer payer = report.payer();
     return LongStream.concat(
-            LongStream.of(
-                report.fingerprint(),
-                payer.account(),
-                payer.bank(),
-                references.bank(),
-                references.uetr()),
-            references.all().filter(one -> one != references.bank() && one != references.uetr()))
-        .mapToObj(Long::toHexString)
-        .collect(Collectors.joining(" "));
+        LongStream.of(
+            report.fingerprint(),
+            payer.account(),
+            payer.bank(),
+            references.bank(),
+            references.uetr()),
+        references.all().filter(one -> one != references.bank() && one != references.uetr()));
+  }
+
+  private static String hex(LongStream numbers) {
+    return numbers.mapToObj(Long::toHexString).collect(Collectors.joining(" "));
+  }
+
+  private static long[] numbers(JsonNode hex) {
+    return Arrays.stream(hex.asText().split(" ", -1))
+        .mapToLong(number -> Long.parseUnsignedLong(number, 16))
+        .toArray();
   }
 
   private static String date(int day) {
@@ -179,10 +220,7 @@ public record EntryNote(
 
   /** Reads what {@link #write} has written; {@code payers} may replace a payer by an equal one. */
   static EntryNote read(JsonNode note, UnaryOperator<Payer> payers) {
-    long[] hashes =
-        Arrays.stream(note.path("hashes").asText().split(" ", -1))
-            .mapToLong(hash -> Long.parseUnsignedLong(hash, 16))
-            .toArray();
+    long[] hashes = numbers(note.path("hashes"));
     Wording wording = wording(note);
     Report report =
         new Report(
@@ -196,7 +234,8 @@ public record EntryNote(
                 new Payer(
                     hashes[1], hashes[2], wording.party().name(), note.path("member").asText())),
             note.path("reversal").asBoolean(),
-            hashes[0]);
+            hashes[0],
+            listing(note));
     return new EntryNote(
         note.path("entry").asText(),
         Notes.placement(note),
