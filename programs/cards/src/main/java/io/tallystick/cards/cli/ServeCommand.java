@@ -23,6 +23,7 @@ import io.tallystick.cards.window.WindowReads;
 import io.tallystick.cards.window.WindowRound;
 import io.tallystick.nostro.cli.BankLog;
 import io.tallystick.nostro.desk.BankDesk;
+import io.tallystick.nostro.desk.OverdueAlarms;
 import io.tallystick.options.lease.LeasedProgram;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.ForeignView;
@@ -162,11 +163,14 @@ final class ServeCommand extends LedgerCommand {
     AutomaticPayOuts payOuts =
         new AutomaticPayOuts(ledger, bank, folder, context.clock(), new DayLog(log), who());
     Attempts files = Attempts.part(banks::run, log);
+    Attempts overdue =
+        Attempts.part(new OverdueAlarms(ledger, bank, context.clock(), log)::run, log);
     Attempts approved = Attempts.part(payOuts::finish, log);
     return inFolder(
         () -> {},
         () -> {
           files.run();
+          overdue.run();
           approved.run();
           payOuts.run();
         });

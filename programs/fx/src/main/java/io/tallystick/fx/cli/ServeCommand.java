@@ -21,6 +21,7 @@ import io.tallystick.fx.report.WaitingView;
 import io.tallystick.fx.settle.SettlementRun;
 import io.tallystick.nostro.cli.BankLog;
 import io.tallystick.nostro.desk.BankDesk;
+import io.tallystick.nostro.desk.OverdueAlarms;
 import io.tallystick.options.lease.LeasedProgram;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.LedgerCommand;
@@ -74,6 +75,7 @@ final class ServeCommand extends LedgerCommand {
 
   private DeskBank bank;
   private BankDesk banks;
+  private OverdueAlarms overdue;
 
   /** When the latest round began that left no complete file of trades. */
   private Instant tradeFilesRead = Instant.MIN;
@@ -147,6 +149,7 @@ final class ServeCommand extends LedgerCommand {
     bank = new DeskBank(new DeskOfFolder(place, context.clock()));
     service = open(ledger);
     banks = new BankDesk(ledger, bank, place.bank(), context.clock(), new BankLog(log));
+    overdue = new OverdueAlarms(ledger, bank, context.clock(), log);
     health.gauge(
         "pay_outs_undecided",
         "pay-outs that wait for a person after a recovery",
@@ -262,6 +265,7 @@ final class ServeCommand extends LedgerCommand {
   private void serveBanks() throws IOException {
     synchronized (bankLock) {
       banks.run();
+      overdue.run();
     }
   }
 

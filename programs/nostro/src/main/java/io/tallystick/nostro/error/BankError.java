@@ -91,6 +91,8 @@ public enum BankError implements ErrorCode {
   STATEMENT_DATE_WRONG(UNPROCESSABLE, "A bank statement is dated in the future."),
   STATEMENT_INCOMPLETE(UNPROCESSABLE, "A bank statement lacks its opening or closing balance."),
   STATEMENT_MISSING(NOT_FOUND, "No statement is loaded for the account or day."),
+  STATEMENT_OVERDUE(
+      UNPROCESSABLE, "Alarm: a bank statement has not arrived by the account's `statement_due`."),
   STATEMENT_SUM_WRONG(
       UNPROCESSABLE,
       "The entries of a bank statement do not lead from its opening to its closing balance."),
