@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -27,6 +28,8 @@ import org.junit.jupiter.api.io.TempDirFactory;
 final class BankModelTest {
   @TempDir(factory = InMemory.class)
   Path folder;
+
+  private final AtomicInteger runsBegun = new AtomicInteger();
 
   /** Each order is forced to disk, which would take most of the time. */
   static final class InMemory implements TempDirFactory {
@@ -94,7 +97,11 @@ final class BankModelTest {
           731_001_607,
           731_001_652,
           731_002_457,
-          1_004_052_727
+          1_004_052_727,
+          666_000_076,
+          720_001_615,
+          721_000_598,
+          731_002_755
         },
         ModelRun::new);
     runSeeds(
@@ -112,7 +119,11 @@ final class BankModelTest {
           642_000_141,
           661_000_026,
           711_002_682,
-          721_000_138
+          721_000_138,
+          666_000_076,
+          720_001_615,
+          721_000_598,
+          731_002_755
         },
         ModelRun::withIntradayReports);
   }
@@ -141,7 +152,7 @@ final class BankModelTest {
   }
 
   private Optional<Failure> run(int seed, BiFunction<Integer, Path, Run> runs) {
-    Path own = folder.resolve(Integer.toString(seed));
+    Path own = folder.resolve(seed + "-" + runsBegun.incrementAndGet());
     Run run = runs.apply(seed, own);
     try {
       Files.createDirectory(own);

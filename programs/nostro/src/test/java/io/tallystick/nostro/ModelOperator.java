@@ -110,18 +110,19 @@ final class ModelOperator {
     bank.take(OrderBook.of(books.money).called(item.name() + "-1").orElseThrow());
   }
 
-  /** Ends all doubts about statements in the same way. */
-  void endConflicts(boolean areNew) {
-    for (OpenItem item : items.list()) {
-      if (item.kind() == ItemKind.CONFLICT) {
-        decide(
-            (areNew ? "accept " : "dismiss ") + item,
-            () ->
-                areNew
-                    ? ends.accept(item.name())
-                    : ends.dismiss(item.name(), /* isCorrected= */ false));
-      }
-    }
+  /**
+   * Names the newest statement that has as many lines as the bank's book has for the item's day.
+   */
+  void nameWholeDay(OpenItem item) {
+    String label =
+        items.bank().standing().books().days().on(item.day()).orElseThrow().parts().stream()
+            .filter(part -> part.lines().size() == bank.bank.on(item.day()).size())
+            .reduce((older, newer) -> newer)
+            .orElseThrow()
+            .statement()
+            .label();
+    decide("accept " + item + ' ' + label, () -> ends.accept(item.name(), List.of(label)));
+    books.bookDue();
   }
 
   /** Ends everything that is open once all files have arrived. */
@@ -152,7 +153,7 @@ final class ModelOperator {
 
   private void end(OpenItem item, List<OpenItem> open) {
     switch (item.kind()) {
-      case UNCONFIRMED, HELD_NOTICE, CONFLICT ->
+      case UNCONFIRMED, HELD_NOTICE ->
           decide("dismiss " + item, () -> ends.dismiss(item.name(), /* isCorrected= */ false));
       case HELD_LINE, UNIDENTIFIED -> place(item, open);
       case INCOMPLETE -> {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.desk.Booker;
 import io.tallystick.nostro.item.OpenItems;
-import io.tallystick.nostro.load.LoadedFile;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.order.OrderState;
@@ -32,12 +31,11 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -71,11 +69,9 @@ final class ModelRun implements BankModelTest.Run {
   private final ModelOperator operator;
   private final List<Supplier<String>> log = new ArrayList<>();
   private final Map<String, Integer> references = new HashMap<>();
-  private final Map<Path, Letter> statements = new LinkedHashMap<>();
+  private final List<Path> statements = new ArrayList<>();
 
-  /** Entries of the statements that the books have taken. */
-  private final Set<BankBooking> taken = new HashSet<>();
-
+  private final Set<LocalDate> asked = new HashSet<>();
   private int files;
   private boolean hasDropped;
 
@@ -176,13 +172,10 @@ final class ModelRun implements BankModelTest.Run {
     }
     stateAndDeliverAll();
     int lastDay = days * (1 + pauseDays) + ModelBank.FORWARD_DAYS_MAX;
-    if (hasConflict()) {
-      // That statement may be the one in doubt, and then shows nothing.
-      bank.nextDay();
-      lastDay++;
-      stateAndDeliverAll();
+    for (Optional<OpenItem> item = dayItem(); item.isPresent(); item = dayItem()) {
+      answer(item.get());
     }
-    if (hasConflict() || random.nextInt(10) == 0) {
+    if (!asked.isEmpty() || random.nextInt(10) == 0) {
       loadAgain();
     }
     passTo(lastDay);
@@ -231,82 +224,36 @@ final class ModelRun implements BankModelTest.Run {
     if (usesSnapshots && (pauseDays > 0 || files % 3 != 0)) {
       hasDropped |= books.saveBooks().isShortened();
     }
-    boolean hasAlarms = !load(file, letter).alarms().isEmpty();
+    boolean hasAlarms = !books.load(file).alarms().isEmpty();
     boolean isStatement = letter.reports().stream().anyMatch(BankReport::isStatement);
-    bank.truth.arrived(letter, isStatement && hasAlarms && hasConflict());
+    bank.truth.arrived(letter, isStatement && hasAlarms && dayItem().isPresent());
     if (isStatement) {
-      statements.put(file, letter);
+      statements.add(file);
     }
     check();
   }
 
-  private LoadedFile load(Path file, Letter letter) throws IOException {
-    LoadedFile loaded = books.load(file);
-    if (loaded.statements() > 0) {
-      bookings(letter).forEach(taken::add);
-      pagesKeptFor(letter).flatMap(page -> page.bookings().stream()).forEach(taken::add);
+  private Optional<OpenItem> dayItem() {
+    return items.list().stream().filter(item -> item.kind() == ItemKind.CONFLICT).findFirst();
+  }
+
+  /** The bank sends a statement of the whole day, and operators name it unless it ends the item. */
+  private void answer(OpenItem item) throws IOException {
+    assertThat(asked.add(item.day())).as("a day asks once: %s", item).isTrue();
+    System.err.println("ASK " + folder.getFileName() + " " + item.what());
+    log.add(() -> "whole day for " + item);
+    books.load(
+        Files.write(folder.resolve("day-" + item.day()), bank.post.wholeDay(item.day()).bytes()));
+    if (items.find(item.name()).isPresent()) {
+      operator.nameWholeDay(item);
     }
-    return loaded;
   }
 
-  /** Pages without balances are booked together, by the one that arrives last. */
-  private Stream<BankReport> pagesKeptFor(Letter last) {
-    if (!last.isIso() || !bank.bank.has(Habit.NO_INTERMEDIATE_BALANCES)) {
-      return Stream.of();
-    }
-    return statements.values().stream()
-        .filter(Letter::isIso)
-        .flatMap(letter -> letter.reports().stream())
-        .filter(page -> last.reports().stream().anyMatch(own -> own.number() == page.number()));
-  }
-
-  private static Stream<BankBooking> bookings(Letter letter) {
-    return letter.reports().stream().flatMap(report -> report.bookings().stream());
-  }
-
-  private boolean hasConflict() {
-    return items.list().stream().anyMatch(item -> item.kind() == ItemKind.CONFLICT);
-  }
-
-  /** A statement that came before its predecessor may be in doubt until it is loaded again. */
   private void loadAgain() throws IOException {
-    List<Path> inOrder = new ArrayList<>(statements.keySet());
-    inOrder.sort(
-        Comparator.comparing(
-            file -> statements.get(file).reports().get(0),
-            Comparator.comparingInt(BankReport::number).thenComparingInt(BankReport::page)));
-    for (Path file : inOrder) {
+    for (Path file : statements) {
       log.add(() -> "again " + file.getFileName());
-      load(file, statements.get(file));
+      assertThat(books.load(file).entries()).as("entries of a repeated file").isEmpty();
       check();
-    }
-    if (hasConflict()) {
-      for (Path file : inOrder) {
-        acceptIfNew(file, statements.get(file));
-      }
-    }
-  }
-
-  /** Operators accept a statement in doubt if the bank says that none of its entries is booked. */
-  private void acceptIfNew(Path file, Letter letter) throws IOException {
-    if (bookings(letter).noneMatch(taken::contains)) {
-      operator.endConflicts(/* areNew= */ false);
-      load(file, letter);
-      operator.endConflicts(/* areNew= */ true);
-      loadBookedAgain();
-      log.add(() -> "again " + file.getFileName());
-      load(file, letter);
-    }
-  }
-
-  /** Operators may import the whole folder again, and not only the file that they have accepted. */
-  private void loadBookedAgain() throws IOException {
-    for (Map.Entry<Path, Letter> file : statements.entrySet()) {
-      if (bookings(file.getValue()).allMatch(taken::contains)) {
-        log.add(() -> "again " + file.getKey().getFileName());
-        load(file.getKey(), file.getValue());
-        check();
-      }
     }
   }
 

@@ -8,7 +8,6 @@ import io.tallystick.nostro.simulator.BankPost.Letter;
 import io.tallystick.nostro.simulator.BankReport;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -33,8 +32,6 @@ final class ModelTruth {
 
   /** Pages that have arrived, by statement and format. */
   private final Map<String, Map<Integer, BankReport>> pages = new HashMap<>();
-
-  private final Set<LocalDate> statementDays = new HashSet<>();
 
   /** By pay-out, the most that any message so far gives back. */
   private final Map<String, Long> refundable = new HashMap<>();
@@ -90,9 +87,7 @@ final class ModelTruth {
 
   private void arrived(BankReport report, boolean isIso, boolean isDisputed) {
     numbers(report).forEach((report.isStatement() ? paged : noticed)::add);
-    if (report.isStatement()) {
-      statementDays.add(report.day());
-    }
+
     if (report.isStatement() && !isDisputed) {
       Map<Integer, BankReport> known =
           pages.computeIfAbsent(report.number() + "/" + isIso, key -> new HashMap<>());
@@ -129,46 +124,19 @@ final class ModelTruth {
 
   /**
    * Amounts that need not be booked yet: the lines of a statement that lacks pages or is an open
-   * item, and notices that may pass for a repeat of another payment. A complete statement that has
+   * item, and notices that may pass for a repeat of an equal payment. A complete statement that has
    * them leaves no such excuse.
    */
   List<Long> excusable() {
     return reported()
         .filter(one -> !stated.contains(one.payment().number()))
-        .filter(
-            one ->
-                !noticed.contains(one.payment().number())
-                    || hasTwin(one)
-                    || mayPassForRestatement(one))
+        .filter(one -> !noticed.contains(one.payment().number()) || hasTwin(one))
         .map(one -> one.payment().signed())
         .toList();
   }
 
   boolean hasTwin(Fact fact) {
     return facts().filter(other -> other.payment().signed() == fact.payment().signed()).count() > 1;
-  }
-
-  /**
-   * The bank gave the reference of this credit to another one of that member with the same booking
-   * or value date. Its notice is then held, and is an open item only until a statement or a page of
-   * that day or later lacks it.
-   */
-  private boolean mayPassForRestatement(Fact fact) {
-    BankBooking credit = fact.payment();
-    return credit.signed() > 0
-        && statementDays.stream().anyMatch(day -> !day.isBefore(credit.day()))
-        && reported()
-            .filter(other -> other.owner().equals(fact.owner()))
-            .map(Fact::payment)
-            .filter(other -> other.number() != credit.number() && other.signed() > 0)
-            .anyMatch(
-                other ->
-                    other.reference().equals(credit.reference())
-                        && !Collections.disjoint(days(other), days(credit)));
-  }
-
-  private static List<LocalDate> days(BankBooking payment) {
-    return List.of(payment.day(), payment.valueDay());
   }
 
   long refundable(Placed order) {

@@ -90,7 +90,7 @@ final class SweptBankModelTest {
   private static final List<Bank> MISHAPS =
       List.of(
           bank(LOST),
-          bank(LOST, NO_NUMBERS),
+          bank(LOST, NO_NUMBERS, WEEKENDS),
           bank(LOST, CYCLES, PAGES),
           bank(LOST, WEEKENDS, NEW_YEAR),
           bank(LOST, NO_RESEND),

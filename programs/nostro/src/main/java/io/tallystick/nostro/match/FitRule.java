@@ -65,8 +65,20 @@ final class FitRule {
             : new Fit(LinePairs.of(known.lines(), newer.lines()).pairs());
   }
 
-  /** Empty if the statements contradict each other. */
+  /**
+   * Empty if the statements contradict each other, as they do if a line must have changed its value
+   * date.
+   */
   List<Fit> fits(Coverage habit) {
+    List<Fit> fits = fitsOfAnyValueDate(habit);
+    return fits.contains(Fit.AFTER)
+        ? fits
+        : fits.stream()
+            .filter(fit -> fit.where(StoredLine::differsInValueDate).size() == 0)
+            .toList();
+  }
+
+  private List<Fit> fitsOfAnyValueDate(Coverage habit) {
     if (arePagesOfOneStatement()) {
       return List.of(Fit.AFTER);
     }
@@ -160,7 +172,11 @@ final class FitRule {
     return known.opening() != newer.opening()
         && !known.isWholeDay()
         && !newer.isWholeDay()
-        && common.where(StoredLine::differsInReference).size() == common.size();
+        && common
+                .where(
+                    (one, other) -> one.differsInReference(other) || one.differsInValueDate(other))
+                .size()
+            == common.size();
   }
 
   /** Directly, or after lines of the day's other statements. */
@@ -185,15 +201,17 @@ final class FitRule {
 
   private List<Fit> overlaps(boolean isConsecutive) {
     List<Fit> fits = new ArrayList<>();
+
+    if (common.size() > 0) {
+      starts(known, newer).forEach(start -> aligned(start, 0).ifPresent(fits::add));
+      starts(newer, known).forEach(start -> aligned(0, start).ifPresent(fits::add));
+    }
+    // Last, since only an aligned fit shows which of two equal lines is shared.
     if (isInside(known, newer, isConsecutive)
         || isInside(newer, known, isConsecutive)
         || isAcrossInAnyOrder(known, newer)
         || isAcrossInAnyOrder(newer, known)) {
       fits.add(common);
-    }
-    if (common.size() > 0) {
-      starts(known, newer).forEach(start -> aligned(start, 0).ifPresent(fits::add));
-      starts(newer, known).forEach(start -> aligned(0, start).ifPresent(fits::add));
     }
     return fits;
   }
@@ -297,7 +315,7 @@ final class FitRule {
         .toList();
   }
 
-  /** Whether a credit's reference recurs with another amount, payer or value date. */
+  /** Whether a credit's reference recurs with another amount or payer. */
   private boolean restatesCredit() {
     Set<Long> changed =
         known.lines().stream()

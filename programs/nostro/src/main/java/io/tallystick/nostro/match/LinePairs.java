@@ -54,9 +54,8 @@ final class LinePairs {
 
   /** An absent payer, UETR or list of details contradicts nothing. */
   static boolean areAlike(StoredLine one, StoredLine other) {
-    boolean isOneFormat = one.statement().format() == other.statement().format();
+
     return !one.report().contradicts(other.report())
-        && (!isOneFormat || one.report().valueDay() == other.report().valueDay())
         && (one.details().isEmpty()
             || other.details().isEmpty()
             || of(one.split(), other.split()).left.isEmpty());
@@ -65,7 +64,9 @@ final class LinePairs {
   private static boolean reports(StoredLine line, StoredLine booked) {
     Optional<BankPayment> payment = booked.payment();
     return (payment.isPresent() && payment.equals(line.payment()))
-        || (areAlike(line, booked) && payment.map(one -> one.admits(line.report())).orElse(true));
+        || (areAlike(line, booked)
+            && !line.differsInValueDate(booked)
+            && payment.map(one -> one.admits(line.report())).orElse(true));
   }
 
   private static long payer(StoredLine line) {

@@ -131,4 +131,10 @@ public final class StoredLine {
     return statement.format() == other.statement.format()
         && report.references().differsInBankReference(other.report.references());
   }
+
+  boolean differsInValueDate(StoredLine other) {
+    return statement.format() == other.statement.format()
+        && !statement.isFormer()
+        && report.valueDay() != other.report.valueDay();
+  }
 }

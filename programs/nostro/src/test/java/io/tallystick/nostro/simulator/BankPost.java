@@ -89,6 +89,11 @@ public final class BankPost {
     sendPages(pages(ReportKind.INTRADAY, ++notices, new Start(first, day, 0), day), isIso);
   }
 
+  /** An unnumbered statement of one whole day, which the bank sends on request. */
+  public Letter wholeDay(LocalDate day) {
+    return letter(BankReport.statement(bank, 0, day), bank.has(Habit.ISO_STATEMENTS));
+  }
+
   private List<BankReport> pages(ReportKind kind, int number, Start start, LocalDate day) {
     List<BankBooking> all = bank.bookings();
     int entries = all.size() - start.entry();

@@ -111,19 +111,26 @@ public enum Trait {
         || (overlapsInPart && all.contains(SORTED) && lacksStableReferences(all));
   }
 
-  /** No number reveals the loss of December's last statement either. */
+  /**
+   * No number reveals the loss of December's last statement, and no calendar that of a Saturday's.
+   */
   private static boolean hidesMishaps(Set<Trait> all) {
     boolean hidesLoss =
-        any(all, NO_NUMBERS, NEW_YEAR) && any(all, CYCLES, SLIDING, PAGES, CUMULATIVE);
+        any(all, NO_NUMBERS, NEW_YEAR)
+            && (any(all, CYCLES, SLIDING, PAGES, CUMULATIVE) || !all.contains(WEEKENDS));
     boolean hidesCorrection =
         all.contains(LOST) || (any(all, RENUMBERED, NO_NUMBERS) && lacksStableReferences(all));
     return (all.contains(LOST) && hidesLoss) || (all.contains(CORRECTED) && hidesCorrection);
   }
 
-  /** Nothing dates a line in a download of several days, or links a total to its notices. */
+  /**
+   * Nothing dates a line in a download of several days, or links a total to its notices. An MT942
+   * with new references that follows its statement is an alarm only on the next day.
+   */
   private static boolean hidesEntries(Set<Trait> all) {
     return all.containsAll(List.of(WINDOWS, NO_BOOKING_DATES, VALUE_DATES))
-        || all.containsAll(List.of(BATCHES, NOTICES));
+        || all.containsAll(List.of(BATCHES, NOTICES))
+        || all.containsAll(List.of(NOTICES, NEW_REFERENCES, SHUFFLED));
   }
 
   private static boolean lacksStableReferences(Set<Trait> all) {
