@@ -33,6 +33,8 @@ final class ModelTruth {
   /** Pages that have arrived, by statement and format. */
   private final Map<String, Map<Integer, BankReport>> pages = new HashMap<>();
 
+  private LocalDate lastStatementDay = LocalDate.MIN;
+
   /** By pay-out, the most that any message so far gives back. */
   private final Map<String, Long> refundable = new HashMap<>();
 
@@ -88,6 +90,9 @@ final class ModelTruth {
   private void arrived(BankReport report, boolean isIso, boolean isDisputed) {
     numbers(report).forEach((report.isStatement() ? paged : noticed)::add);
 
+    if (report.isStatement() && report.day().isAfter(lastStatementDay)) {
+      lastStatementDay = report.day();
+    }
     if (report.isStatement() && !isDisputed) {
       Map<Integer, BankReport> known =
           pages.computeIfAbsent(report.number() + "/" + isIso, key -> new HashMap<>());
@@ -130,13 +135,18 @@ final class ModelTruth {
   List<Long> excusable() {
     return reported()
         .filter(one -> !stated.contains(one.payment().number()))
-        .filter(one -> !noticed.contains(one.payment().number()) || hasTwin(one))
+        .filter(one -> !noticed.contains(one.payment().number()) || hasTwin(one) || isRefuted(one))
         .map(one -> one.payment().signed())
         .toList();
   }
 
   boolean hasTwin(Fact fact) {
     return facts().filter(other -> other.payment().signed() == fact.payment().signed()).count() > 1;
+  }
+
+  /** The bank never booked it, and has since sent the statement of a later day. */
+  private boolean isRefuted(Fact notice) {
+    return !notice.isBooked() && lastStatementDay.isAfter(notice.payment().day());
   }
 
   long refundable(Placed order) {

@@ -31,7 +31,8 @@ public final class BookingDay {
   private final Map<ReportFormat, Reading> readings = new LinkedHashMap<>();
 
   /** The day according to one format, compared with what is booked. */
-  private record Reading(Tally tally, List<StoredLine> surplus, boolean hasAllBooked) {
+  private record Reading(
+      List<DayPart> parts, Tally tally, List<StoredLine> surplus, boolean hasAllBooked) {
     DayPart newest() {
       return tally.counted().get(tally.counted().size() - 1);
     }
@@ -70,16 +71,17 @@ public final class BookingDay {
         .filter(part -> !part.statement().isFormer() && !excluded.contains(part))
         .sorted(Comparator.comparing(part -> !isNamed(part)))
         .collect(Collectors.groupingBy(DayPart::format, LinkedHashMap::new, Collectors.toList()))
-        .forEach((format, own) -> readings.put(format, read(Tally.of(own, habit))));
+        .forEach((format, own) -> readings.put(format, read(own)));
   }
 
-  private Reading read(Tally tally) {
+  private Reading read(List<DayPart> own) {
+    Tally tally = Tally.of(own, habit);
     List<StoredLine> lines = tally.least();
     if (lines.equals(booked)) {
-      return new Reading(tally, List.of(), true);
+      return new Reading(own, tally, List.of(), true);
     }
     LinePairs pairs = LinePairs.withBooked(lines, booked);
-    return new Reading(tally, pairs.surplus(), pairs.lacking().isEmpty());
+    return new Reading(own, tally, pairs.surplus(), pairs.lacking().isEmpty());
   }
 
   private boolean isSeen(DayPart part) {
@@ -163,9 +165,7 @@ public final class BookingDay {
     return isDecided()
         && tally.held().keySet().stream().allMatch(this::isSeen)
         && tally.most().size()
-            <= Tally.of(tally.counted().stream().filter(this::isSeen).toList(), habit)
-                .most()
-                .size();
+            <= Tally.of(reading.parts.stream().filter(this::isSeen).toList(), habit).most().size();
   }
 
   private Optional<Question> contradiction(Reading reading) {
@@ -231,12 +231,12 @@ public final class BookingDay {
             .filter(part -> part.format() == newcomer.format() && !isExcluded(part))
             .toList();
     List<DayPart> named = new ArrayList<>();
-    for (DayPart newer : own) {
+    for (DayPart newer : DayPart.joinPages(own)) {
       named.removeIf(
           known -> !isSeen(newer) && new FitRule(known, newer, own).fits(habit).isEmpty());
       named.add(newer);
     }
-    return named;
+    return named.stream().flatMap(DayPart::pages).toList();
   }
 
   /**

@@ -108,7 +108,7 @@ public final class BookingDays {
       faults.put(date, new Fault(ItemKind.INCOMPLETE, what + ": run bank import", first));
     } else {
       late.or(day::question)
-          .or(() -> takeover(day))
+          .or(() -> FormatChange.question(day, missing))
           .ifPresent(
               question -> {
                 questions.put(date, question);
@@ -139,54 +139,6 @@ public final class BookingDays {
         day.parts().stream().filter(one -> one.statement() == statement).findFirst().orElseThrow();
     return Question.about(
         part, "is not booked: operators have confirmed that nothing is missing here");
-  }
-
-  /**
-   * On the day on which one format ends and another begins, equal lines may be further payments.
-   */
-  private Optional<Question> takeover(BookingDay day) {
-    for (DayPart first : day.parts()) {
-      if (day.isDecided()
-          || first.statement().isFormer()
-          || !missing.firstDay(first.format()).equals(day.date())) {
-        continue;
-      }
-      List<DayPart> newer =
-          day.parts().stream().filter(part -> part.format() == first.format()).toList();
-      for (DayPart old : day.parts()) {
-        if (hasEnded(old.format(), first.format(), day.date())
-            && old.size() > 0
-            && first.size() > 0
-            && old.closing() == first.opening()
-            && newer.stream().noneMatch(part -> isSameReport(old, part))) {
-          return Optional.of(
-              new Question(
-                  "the format changes on this day: %s may repeat or follow %s"
-                      .formatted(first.statement().describe(), old.statement().describe()),
-                  Optional.empty()));
-        }
-      }
-    }
-    return Optional.empty();
-  }
-
-  private boolean hasEnded(ReportFormat old, ReportFormat next, LocalDate day) {
-    return missing.lastDay(old).equals(day)
-        && (old == ReportFormat.UNKNOWN
-            || (missing.firstDay(old).isBefore(day) && missing.lastDay(next).isAfter(day)));
-  }
-
-  private static boolean isSameReport(DayPart old, DayPart part) {
-    Map<StoredLine, StoredLine> pairs = LinePairs.of(old.lines(), part.lines()).pairs();
-    boolean isSameNumber = old.statement().head().name().equals(part.statement().head().name());
-    return (pairs.size() == old.size()
-            && (isSameNumber
-                || (old.opening() == part.opening() && old.opening() != old.closing())))
-        || pairs.entrySet().stream()
-            .anyMatch(
-                pair ->
-                    pair.getKey().hasUniqueReference()
-                        && pair.getKey().bankReference() == pair.getValue().bankReference());
   }
 
   private void addGaps() {
@@ -273,6 +225,6 @@ public final class BookingDays {
       return on(date).filter(day -> day.has(ReportFormat.UNKNOWN)).isEmpty();
     }
     return !days.get(next).has(ReportFormat.UNKNOWN)
-        && !faults.subMap(date.minusDays(Report.LAG_DAYS_MAX), true, next, true).isEmpty();
+        && faults.ceilingKey(date.minusDays(Report.LAG_DAYS_MAX)) != null;
   }
 }

@@ -35,7 +35,7 @@ public record DayBalance(long opening, long closing, long explained, long gap, S
           Optional.ofNullable(days.higherEntry(day.date()))
               .map(one -> one.getValue().parts())
               .orElse(List.of());
-      long closing = closing(day, previous + change, next, isOpen.test(day));
+      long closing = closing(day, previous, previous + change, next, isOpen.test(day));
       balances.put(
           day.date(),
           new DayBalance(
@@ -90,7 +90,8 @@ public record DayBalance(long opening, long closing, long explained, long gap, S
   /**
    * If the next day continues a statement that is not booked, the difference belongs to this day.
    */
-  private static long closing(BookingDay day, long expected, List<DayPart> next, boolean isOpen) {
+  private static long closing(
+      BookingDay day, long previous, long expected, List<DayPart> next, boolean isOpen) {
     Set<Long> openings = next.stream().map(DayPart::opening).collect(Collectors.toSet());
     Optional<Long> continued =
         day.parts().stream().map(DayPart::closing).filter(openings::contains).findFirst();
@@ -98,7 +99,13 @@ public record DayBalance(long opening, long closing, long explained, long gap, S
       return continued.get();
     }
     List<DayPart> parts = counted(day);
-    if (parts.stream().anyMatch(part -> part.closing() == expected)) {
+    // A statement that nets to zero shows a gap before it only by its opening balance.
+    boolean isUnbroken =
+        openings.contains(expected)
+            || unreached(parts, previous)
+                .filter(part -> part.opening() == part.closing())
+                .isEmpty();
+    if (isUnbroken && parts.stream().anyMatch(part -> part.closing() == expected)) {
       return expected;
     }
     return Collections.max(

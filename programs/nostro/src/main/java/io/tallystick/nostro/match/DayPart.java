@@ -3,8 +3,12 @@ package io.tallystick.nostro.match;
 import io.tallystick.nostro.message.ReportFormat;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The lines that one statement has of one booking day. Balances are in minor units. */
 public final class DayPart {
@@ -17,6 +21,9 @@ public final class DayPart {
   private final boolean beginsDay;
   private final boolean endsDay;
 
+  /** Empty unless it joins several pages. */
+  private final List<DayPart> pages;
+
   /**
    * @param beginsDay whether the statement also has an earlier day
    * @param endsDay whether it also has a later day
@@ -27,6 +34,17 @@ public final class DayPart {
       long opening,
       boolean beginsDay,
       boolean endsDay) {
+    this(statement, lines, opening, beginsDay, endsDay, List.of());
+  }
+
+  private DayPart(
+      Statement statement,
+      List<StoredLine> lines,
+      long opening,
+      boolean beginsDay,
+      boolean endsDay,
+      List<DayPart> pages) {
+    this.pages = pages;
     this.statement = statement;
     this.lines = lines;
     this.beginsDay = beginsDay;
@@ -38,12 +56,76 @@ public final class DayPart {
     }
   }
 
+  /**
+   * Joins the pages that clearly continue each other, so that it does not matter in which files
+   * they came.
+   */
+  static List<DayPart> joinPages(List<DayPart> parts) {
+    List<DayPart> pages = parts.stream().filter(part -> part.sequence().isPage()).toList();
+    Map<DayPart, DayPart> next = new HashMap<>();
+    Map<DayPart, DayPart> previous = new HashMap<>();
+    for (DayPart page : pages) {
+      List<DayPart> after = pages.stream().filter(page::isContinuedBy).toList();
+      if (after.size() == 1
+          && pages.stream().filter(one -> one.isContinuedBy(after.get(0))).count() == 1) {
+        next.put(page, after.get(0));
+        previous.put(after.get(0), page);
+      }
+    }
+    return parts.stream()
+        .map(
+            part ->
+                Stream.iterate(part, Objects::nonNull, previous::get)
+                    .reduce((later, first) -> first)
+                    .orElseThrow())
+        .distinct()
+        .map(
+            first ->
+                next.containsKey(first)
+                    ? join(Stream.iterate(first, Objects::nonNull, next::get).toList())
+                    : first)
+        .toList();
+  }
+
+  /** Without a number, the next page may be that of an overlapping statement. */
+  private boolean isContinuedBy(DayPart page) {
+    return !endsDay
+        && !page.beginsDay
+        && closing() == page.opening()
+        && sequence().isContinuedBy(page.sequence())
+        && (statement.hasUniqueNumber()
+            || !new FitRule.Fit(LinePairs.of(lines, page.lines).pairs()).sharesReference());
+  }
+
+  private static DayPart join(List<DayPart> pages) {
+    Statement newest =
+        pages.stream()
+            .map(DayPart::statement)
+            .max(Comparator.comparingInt(Statement::number))
+            .orElseThrow();
+    List<StoredLine> lines = pages.stream().flatMap(page -> page.lines.stream()).toList();
+    return new DayPart(
+        newest,
+        lines,
+        pages.get(0).opening(),
+        pages.get(0).beginsDay,
+        pages.get(pages.size() - 1).endsDay,
+        pages);
+  }
+
+  Stream<DayPart> pages() {
+    return pages.isEmpty() ? Stream.of(this) : pages.stream();
+  }
+
+  /** Of joined pages, the one that was loaded last. */
   public Statement statement() {
     return statement;
   }
 
   StatementSequence sequence() {
-    return statement.sequence();
+    return pages.isEmpty()
+        ? statement.sequence()
+        : pages.get(0).sequence().through(pages.get(pages.size() - 1).sequence());
   }
 
   ReportFormat format() {
@@ -63,7 +145,7 @@ public final class DayPart {
   }
 
   public long closing() {
-    return endsDay ? balances[lines.size()] : statement.closing();
+    return endsDay || statement.addsUp() ? balances[lines.size()] : statement.closing();
   }
 
   public long credits() {

@@ -47,6 +47,10 @@ final class FitRule {
       return new Fit(kept);
     }
 
+    boolean sharesReference() {
+      return where(FitRule::haveOneReference).size() > 0;
+    }
+
     boolean differsInReference() {
       return where(StoredLine::differsInReference).size() > 0;
     }
@@ -298,7 +302,9 @@ final class FitRule {
     Fit identified = identified();
     if (fits.equals(List.of(Fit.AFTER))
         && known.opening() != newer.opening()
-        && identified.sum() != 0) {
+        && identified.sum() != 0
+        && !known.sequence().isPage()
+        && !newer.sequence().isPage()) {
       // The balances have room for both lines, so the reference is reused.
       return fits;
     }
@@ -307,7 +313,7 @@ final class FitRule {
     }
     boolean areStable =
         identified.size() > 0
-            ? identified.where(FitRule::haveOneReference).size() > 0
+            ? identified.sharesReference()
             : fits.contains(Fit.AFTER) && differInNumberAndReferences();
     return fits.stream()
         .filter(fit -> fit.pairs().keySet().containsAll(identified.pairs().keySet()))
@@ -335,7 +341,8 @@ final class FitRule {
   }
 
   /**
-   * References that count each statement's lines from 1 also differ where two statements overlap.
+   * References that count a statement's lines from 1 differ in an overlap too, but not on first
+   * pages.
    */
   private boolean differInNumberAndReferences() {
     if (haveOneNumber() && known.sequence().sharesPage(newer.sequence())) {
@@ -343,13 +350,12 @@ final class FitRule {
     }
     Set<Long> references = creditReferences(known).collect(Collectors.toSet());
     return creditReferences(newer).noneMatch(references::contains)
-        && Stream.of(known, newer)
-            .noneMatch(one -> one.sequence().followsPage() && one.statement().reusesReferences(1));
+        && Stream.of(known, newer).noneMatch(one -> one.sequence().followsPage());
   }
 
   private static Stream<Long> creditReferences(DayPart part) {
-    List<StoredLine> lines = part.statement().lines();
-    return lines.stream()
+    return part.pages()
+        .flatMap(page -> page.statement().lines().stream())
         .filter(line -> line.amount() > 0 || line.position() == 0)
         .map(StoredLine::bankReference)
         .filter(one -> one != 0);

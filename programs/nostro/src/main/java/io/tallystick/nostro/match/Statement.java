@@ -174,7 +174,7 @@ public final class Statement {
 
   /** For the lines on the side of an amount: a bank may give all its sweeps one reference. */
   boolean reusesReferences(long amount) {
-    return amount < 0 ? reusesDebitReferences : reusesCreditReferences;
+    return reusesCreditReferences || (amount < 0 && reusesDebitReferences);
   }
 
   boolean isNear(Statement other) {
@@ -185,8 +185,11 @@ public final class Statement {
   void markReuse(Collection<Statement> all) {
     Map<Long, StoredLine> own = new HashMap<>();
     for (StoredLine line : lines) {
-      if (line.bankReference() != 0 && own.put(referenceKey(line), line) != null) {
-        markReused(line);
+      if (hasOwnReference(line)) {
+        StoredLine same = own.put(line.bankReference(), line);
+        if (same != null && Long.signum(same.amount()) == Long.signum(line.amount())) {
+          markReused(line, same);
+        }
       }
     }
     for (Statement other : all) {
@@ -195,6 +198,19 @@ public final class Statement {
           && !other.head.closed().equals(head.closed())) {
         markReuse(other, own);
       }
+    }
+    // The higher values of a count recur only in statements that are as long.
+    List<Statement> pages =
+        all.stream()
+            .filter(
+                other ->
+                    sequence().isPage()
+                        && other.format() == format()
+                        && isNear(other)
+                        && other.sequence().number() == sequence().number())
+            .toList();
+    if (pages.stream().anyMatch(page -> page.reusesCreditReferences)) {
+      pages.forEach(page -> page.reusesCreditReferences = true);
     }
   }
 
@@ -206,10 +222,10 @@ public final class Statement {
       other.reusesNumber = true;
     }
     for (StoredLine line : other.lines.subList(0, Math.min(SAMPLE_LINES, other.lines.size()))) {
-      StoredLine same = own.get(referenceKey(line));
-      if (same != null && same.report().day() != line.report().day()) {
-        markReused(line);
-        other.markReused(line);
+      StoredLine same = own.get(line.bankReference());
+      if (same != null && hasOwnReference(line) && same.report().day() != line.report().day()) {
+        markReused(line, same);
+        other.markReused(line, same);
       }
     }
   }
@@ -220,13 +236,14 @@ public final class Statement {
     return firstDay > other.head.closed().toEpochDay();
   }
 
-  private static long referenceKey(StoredLine line) {
-    return Hashes.of(line.bankReference(), Long.signum(line.amount()));
+  /** A reversal may have the reference of the entry that it takes back. */
+  private static boolean hasOwnReference(StoredLine line) {
+    return line.bankReference() != 0 && !line.report().isReversal();
   }
 
-  private void markReused(StoredLine line) {
-    reusesDebitReferences |= line.amount() < 0;
-    reusesCreditReferences |= line.amount() >= 0;
+  private void markReused(StoredLine line, StoredLine same) {
+    reusesDebitReferences = true;
+    reusesCreditReferences |= line.amount() > 0 || same.amount() > 0;
   }
 
   /** Whether it reports all of a statement whose load was interrupted. */

@@ -59,4 +59,17 @@ public record StatementSequence(
         && other.number != 0
         && (number > other.number || (number == other.number && firstPage > other.lastPage));
   }
+
+  boolean isContinuedBy(StatementSequence next) {
+    return format == next.format
+        && number == next.number
+        && hasNextPage
+        && next.followsPage
+        && next.firstPage == lastPage + 1;
+  }
+
+  StatementSequence through(StatementSequence last) {
+    return new StatementSequence(
+        format, number, firstPage, last.lastPage, followsPage, last.hasNextPage, previousDay);
+  }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -36,12 +37,12 @@ final class Tally {
 
   /** Of one format. A statement that contradicts an earlier one in the list is held. */
   static Tally of(List<DayPart> parts, Coverage habit) {
-    return new Tally(parts, habit, List.of());
+    return new Tally(DayPart.joinPages(parts), habit, List.of());
   }
 
   /** The lines of statements that people have named: all count, except certain repeats. */
   static List<StoredLine> ofNamed(List<DayPart> parts) {
-    return new Tally(parts, Coverage.SEPARATE, List.of(Fit.AFTER)).most();
+    return new Tally(DayPart.joinPages(parts), Coverage.SEPARATE, List.of(Fit.AFTER)).most();
   }
 
   /**
@@ -92,16 +93,16 @@ final class Tally {
       List<Fit> fits = new FitRule(known, newer, day).fits(habit);
       all.put(known, fits.isEmpty() ? ifContradicting : fits);
       if (all.get(known).isEmpty()) {
-        held.put(newer, known);
+        newer.pages().forEach(page -> held.put(page, known));
         return;
       }
     }
-    all.forEach((known, fits) -> subtract(known, newer, fits));
+    all.forEach((known, fits) -> subtract(known, newer, fits, habit));
     counted.add(newer);
   }
 
   /** A shared line counts in the longer statement. */
-  private void subtract(DayPart known, DayPart newer, List<Fit> fits) {
+  private void subtract(DayPart known, DayPart newer, List<Fit> fits, Coverage habit) {
     Function<Fit, Collection<StoredLine>> ofShorter =
         fit -> known.size() < newer.size() ? fit.pairs().keySet() : fit.pairs().values();
     Set<StoredLine> certain =
@@ -117,13 +118,20 @@ final class Tally {
         doubts.putIfAbsent(newer, known);
       }
     }
-    if (!certain.isEmpty()) {
-      overlapping.add(Set.of(known.statement(), newer.statement()));
+    // Balances alone also suggest an overlap where a statement between the two is missing.
+    if (!certain.isEmpty()
+        && (habit == Coverage.CUMULATIVE
+            || known.sequence().number() == newer.sequence().number()
+            || fits.get(0).sharesReference())) {
+      overlapping.add(
+          Stream.concat(known.pages(), newer.pages())
+              .map(DayPart::statement)
+              .collect(Collectors.toSet()));
     }
   }
 
   List<DayPart> counted() {
-    return counted;
+    return counted.stream().flatMap(DayPart::pages).toList();
   }
 
   /** Each statement that does not count, with one that it contradicts. */
