@@ -240,7 +240,7 @@ final class ModelRun implements BankModelTest.Run {
   /** The bank sends a statement of the whole day, and operators name it unless it ends the item. */
   private void answer(OpenItem item) throws IOException {
     assertThat(asked.add(item.day())).as("a day asks once: %s", item).isTrue();
-    System.err.println("ASK " + folder.getFileName() + " " + item.what());
+
     log.add(() -> "whole day for " + item);
     books.load(
         Files.write(folder.resolve("day-" + item.day()), bank.post.wholeDay(item.day()).bytes()));

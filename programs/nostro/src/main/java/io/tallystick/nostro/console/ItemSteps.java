@@ -55,7 +55,7 @@ final class ItemSteps {
               .or("If the bank names other statements for the day", acceptDay());
       case INCOMPLETE -> task.step("If the bank cannot send the whole statement", dismiss());
       case DIFFERENCE -> task.step("Once its cause is known", assign());
-        // The program offers its own steps.
+      // The program offers its own steps.
       case UNAPPLIED -> task;
       case OVERDUE -> task;
       case ORDER ->

@@ -211,12 +211,15 @@ final class FitRule {
       starts(newer, known).forEach(start -> aligned(0, start).ifPresent(fits::add));
     }
     // Last, since only an aligned fit shows which of two equal lines is shared.
-    if (isInside(known, newer, isConsecutive)
-        || isInside(newer, known, isConsecutive)
-        || isAcrossInAnyOrder(known, newer)
-        || isAcrossInAnyOrder(newer, known)) {
+    if (isInside(known, newer, isConsecutive) || isInside(newer, known, isConsecutive)) {
       fits.add(common);
     }
+    Stream.of(identified(), common)
+        .filter(
+            shared ->
+                isAcrossInAnyOrder(known, newer, shared)
+                    || isAcrossInAnyOrder(newer, known, shared))
+        .forEach(fits::add);
     return fits;
   }
 
@@ -242,11 +245,11 @@ final class FitRule {
   }
 
   /** With a sum of 0, the balances would meet without any common line. */
-  private boolean isAcrossInAnyOrder(DayPart first, DayPart second) {
+  private static boolean isAcrossInAnyOrder(DayPart first, DayPart second, Fit shared) {
     return !first.endsDay()
         && !second.beginsDay()
-        && common.sum() != 0
-        && first.closing() - common.sum() == second.opening();
+        && shared.sum() != 0
+        && first.closing() - shared.sum() == second.opening();
   }
 
   /**
