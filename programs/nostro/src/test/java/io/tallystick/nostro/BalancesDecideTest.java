@@ -14,7 +14,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tallystick.client.RowResult;
 import io.tallystick.nostro.load.BankFileLoading;
 import io.tallystick.nostro.match.ItemKind;
-import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
@@ -292,7 +291,7 @@ final class BalancesDecideTest {
 
   @ParameterizedTest
   @Tag("ci")
-  @CsvSource({"0, true", "1, true", "0, false", "1, false"})
+  @CsvSource({"1, true", "2, true", "3, true", "1, false", "2, false", "3, false"})
   void anInterruptedLoadIsAnAlarmUntilEitherFormatCompletesIt(int requests, boolean isIso)
       throws IOException {
     TestBank bank = new TestBank(folder);
@@ -303,16 +302,12 @@ final class BalancesDecideTest {
     assertThat(bank.reconcile().isEven()).isFalse();
 
     bank.load(longStatement(isIso));
-    for (OpenItem rest : bank.items()) {
-      assertThat(rest.what()).contains("rest of a batch");
-      bank.approve(bank.decisions().assign(rest.name(), "SOUTH"));
-    }
 
     bank.assertReconciled(600_00, 600_00);
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0, 1, 2})
+  @ValueSource(ints = {0, 1, 2, 3, 4})
   void aSecondProgramMayLoadTheSameFileMeanwhile(int requests) throws IOException {
     TestBank bank = new TestBank(folder);
     Path file = Files.writeString(folder.resolve("long"), longStatement(true));

@@ -130,13 +130,13 @@ final class FormerEntriesTest {
     load(statement("1", 140, 165, "1 C25 SOUTH"));
     load(statement("1", 140, 165, "1 C25 SOUTH"));
 
-    assertThat(bank.kinds()).containsExactly(ItemKind.HELD_LINE);
+    assertThat(bank.kinds()).containsExactly(ItemKind.CONFLICT);
     assertThat(bank.has("SOUTH")).isEqualTo(wasCorrected ? 25_00 : 0);
-    String item = bank.item(25_00).name();
-    bank.approve(
-        wasCorrected
-            ? bank.decisions().match(item, List.of("missing"))
-            : bank.decisions().accept(item));
+    bank.approve(bank.decisions().accept(bank.item(ItemKind.CONFLICT).name()));
+    bank.bookDue();
+    if (wasCorrected) {
+      bank.approve(bank.decisions().match(bank.item(25_00).name(), List.of("missing")));
+    }
     bank.assertReconciled(40_00, 25_00);
   }
 
@@ -155,7 +155,12 @@ final class FormerEntriesTest {
     load(statement("0", 100, 140, "0 C40 NORTH"));
 
     assertThat(bank.has("NORTH")).isEqualTo(wasCorrected ? 40_00 : 80_00);
-    bank.approve(bank.decisions().dismiss(bank.item(ItemKind.UNCONFIRMED).name(), wasCorrected));
+    bank.decisions().accept(bank.item(ItemKind.CONFLICT).name(), List.of("S3"));
+    assertThat(bank.ledger.approveAll()).containsExactly("created");
+    bank.bookDue();
+    if (wasCorrected) {
+      bank.approve(bank.decisions().assign(bank.item(ItemKind.DIFFERENCE).name(), "NORTH"));
+    }
     bank.assertReconciled(40_00, 0);
   }
 

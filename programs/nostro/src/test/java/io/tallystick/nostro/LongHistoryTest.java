@@ -130,7 +130,9 @@ final class LongHistoryTest {
     Path own = Files.createDirectory(folder.resolve("days-" + days));
     TestBank bank = TestBank.droppingOrders(own);
     PayingBank program = new PayingBank(bank, own);
-    bank.load(TestBank.statement("0", 100, 1_007, "0 C900 NORTH FIRST", "0 C7 - STRAY"));
+    bank.load(
+        TestBank.numbered(
+            1, TestBank.statement("0", 100, 1_007, "0 C900 NORTH FIRST", "0 C7 - STRAY")));
     for (int day = 1; day <= days; day++) {
       bank.passTo(day * DAYS_APART);
       bank.saveBooks();
@@ -142,13 +144,15 @@ final class LongHistoryTest {
 
   private static String statement(int number, Placed order) {
     int day = number * DAYS_APART;
-    return TestBank.statement(
-        Integer.toString(day),
-        1_007,
-        1_007,
-        "%d C1 NORTH A-%d".formatted(day, number),
-        "%d C2 SOUTH B-%d".formatted(day, number),
-        "%d D3 - %s".formatted(day, order.name().instruction()));
+    return TestBank.numbered(
+        number + 1,
+        TestBank.statement(
+            Integer.toString(day),
+            1_007,
+            1_007,
+            "%d C1 NORTH A-%d".formatted(day, number),
+            "%d C2 SOUTH B-%d".formatted(day, number),
+            "%d D3 - %s".formatted(day, order.name().instruction())));
   }
 
   private static List<Integer> kept(TestBank bank) {

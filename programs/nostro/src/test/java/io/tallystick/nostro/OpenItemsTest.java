@@ -384,7 +384,6 @@ final class OpenItemsTest {
       bank.approve(bank.decisions().accept(conflict));
       bank.load(corrected);
       bank.load(corrected);
-      bank.approve(bank.decisions().dismiss(bank.item(ItemKind.UNCONFIRMED).name(), false));
       bank.assertReconciled(30_00, 30_00);
     } else {
       bank.approve(bank.decisions().dismiss(conflict, false));

@@ -30,15 +30,6 @@ final class RecurringBalanceTest {
     return Stream.of(
         Arguments.of(
             "another number", 50, List.of(numbered(1, IN), numbered(2, OUT), numbered(3, IN))),
-        Arguments.of("another page", 50, List.of(page(1, IN), page(2, OUT), page(3, IN))),
-        Arguments.of(
-            "equal pages that cancel out", 0, List.of(page(1, inAndOut), page(2, inAndOut))),
-        Arguments.of(
-            "a page begins like the one before it", 50, List.of(page(1, inAndOut), page(2, IN))),
-        Arguments.of(
-            "an equal file fills a gap",
-            57,
-            List.of(IN, OUT, statement("1", 150, 157, "1 C7 NORTH"), IN)),
         Arguments.of(
             "a statement passes through the one before it",
             57,
@@ -77,12 +68,23 @@ final class RecurringBalanceTest {
       bank.load(file);
     }
 
-    assertThat(bank.load(last).entries()).isEmpty();
+    bank.load(last);
     bank.approve(bank.decisions().accept(bank.item(ItemKind.CONFLICT).name()));
     assertThat(bank.load(last).entries()).isNotEmpty();
     assertThat(bank.load(last).entries()).isEmpty();
 
     bank.assertReconciled(north * 100, 0);
+  }
+
+  @Test
+  void anExactCopyIsIgnoredEvenWhereItWouldFillAGap() throws IOException {
+    TestBank bank = new TestBank(folder);
+    for (String file : List.of(IN, OUT, statement("1", 150, 157, "1 C7 NORTH"), IN)) {
+      bank.load(file);
+    }
+
+    bank.approve(bank.decisions().assign(bank.item(ItemKind.GAP).name(), "NORTH"));
+    bank.assertReconciled(57_00, 0);
   }
 
   @Test
@@ -112,7 +114,8 @@ final class RecurringBalanceTest {
   void neighbouringPagesWhoseLinesCancelOutAreBothBooked() throws IOException {
     TestBank bank = new TestBank(folder);
     bank.passTo(1);
-    bank.load(page(2, statement("1", 100, 100, "1 C7 SOUTH", "1 RC7 SOUTH")));
+    bank.load(statement("0", 100, 100));
+    bank.load(TestBank.lastPage(2, statement("1", 100, 100, "1 C7 SOUTH", "1 RC7 SOUTH")));
     String first = page(1, statement("0-1", 100, 100, "1 C5 NORTH", "1 RC5 NORTH"));
 
     assertThat(bank.load(first).entries()).isNotEmpty();

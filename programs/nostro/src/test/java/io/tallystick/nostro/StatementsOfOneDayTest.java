@@ -69,7 +69,9 @@ final class StatementsOfOneDayTest {
         files.add(
             form == Form.STATEMENTS_WITH_REFERENCES
                 ? TestBank.numbered(number, text)
-                : TestBank.page(number, text));
+                : number == parts.size()
+                    ? TestBank.lastPage(number, text)
+                    : TestBank.page(number, text));
       }
       return files;
     }
@@ -102,13 +104,8 @@ final class StatementsOfOneDayTest {
     }
   }
 
-  /**
-   * Leaves out contradictions: accepting one replaces a statement, and the bank has replaced none.
-   */
   private static List<OpenItem> doubts(TestBank bank) {
-    return bank.items().stream()
-        .filter(item -> item.what().contains("may repeat earlier entries"))
-        .toList();
+    return bank.items().stream().filter(item -> item.kind() == ItemKind.CONFLICT).toList();
   }
 
   @ParameterizedTest(name = "{0}, last file first: {1}")
@@ -117,9 +114,10 @@ final class StatementsOfOneDayTest {
     "PAGES, true",
     "PAGES_WITH_REFERENCES, false",
     "PAGES_WITH_REFERENCES, true",
-    "STATEMENTS_WITH_REFERENCES, false"
+    "STATEMENTS_WITH_REFERENCES, false",
+    "STATEMENTS_WITH_REFERENCES, true"
   })
-  void acceptingEveryStatementInDoubtBooksEachCreditOnce(Form form, boolean isReversed)
+  void theDaysPartsBookEachCreditOnceWithoutAQuestion(Form form, boolean isReversed)
       throws IOException {
     for (Day day : days()) {
       TestBank bank = newBank();
@@ -129,10 +127,7 @@ final class StatementsOfOneDayTest {
       }
 
       load(bank, files);
-      for (int round = 0; round < files.size() && !doubts(bank).isEmpty(); round++) {
-        doubts(bank).forEach(item -> bank.approve(bank.decisions().accept(item.name())));
-        load(bank, files);
-      }
+
       load(bank, files);
 
       assertThat(bank.has("NORTH")).as("%s", day).isEqualTo(day.credits());

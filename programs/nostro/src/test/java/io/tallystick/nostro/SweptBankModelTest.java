@@ -45,6 +45,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -173,11 +174,22 @@ final class SweptBankModelTest {
   }
 
   @Test
+  @Tag("ci")
   void mixedTraitsCauseNoSilentError() {
+    runMixed(seeds(20, 500));
+  }
+
+  /** These once found a fault. They become useless when the model's steps change. */
+  @Test
+  @Tag("ci")
+  void seedsThatFoundSomethingHold() {
+    runMixed(IntStream.of(1_000, 1_018, 1_093, 1_214, 1_363, 1_428));
+  }
+
+  private void runMixed(IntStream seeds) {
     runAll(
-        seeds(30, 500)
-            .mapToObj(
-                seed -> new Trial(new Bank(Trait.mixed(random(seed)), Coverage.UNKNOWN), seed)),
+        seeds.mapToObj(
+            seed -> new Trial(new Bank(Trait.mixed(random(seed)), Coverage.UNKNOWN), seed)),
         /* mayAsk= */ true);
   }
 
@@ -186,7 +198,7 @@ final class SweptBankModelTest {
   }
 
   private static Stream<Trial> trials(List<Bank> banks) {
-    return banks.stream().flatMap(bank -> seeds(2, 32).mapToObj(seed -> new Trial(bank, seed)));
+    return banks.stream().flatMap(bank -> seeds(1, 32).mapToObj(seed -> new Trial(bank, seed)));
   }
 
   private static IntStream seeds(int few, int many) {

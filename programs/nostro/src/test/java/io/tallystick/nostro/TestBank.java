@@ -299,6 +299,10 @@ final class TestBank {
     return page == 1 ? text : text.replace(":60F:", ":60M:");
   }
 
+  static String lastPage(int page, String statement) {
+    return page(page, statement).replace(":62M:", ":62F:");
+  }
+
   private static String swift(String daysLater) {
     return swift(DAY.plusDays(Integer.parseInt(daysLater)));
   }

@@ -55,7 +55,9 @@ final class LinePairs {
   /** An absent payer, UETR or list of details contradicts nothing. */
   static boolean areAlike(StoredLine one, StoredLine other) {
 
+    boolean isOneFormat = one.statement().format() == other.statement().format();
     return !one.report().contradicts(other.report())
+        && (!isOneFormat || one.report().isReversal() == other.report().isReversal())
         && (one.details().isEmpty()
             || other.details().isEmpty()
             || of(one.split(), other.split()).left.isEmpty());

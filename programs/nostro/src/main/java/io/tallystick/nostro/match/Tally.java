@@ -61,7 +61,10 @@ final class Tally {
           || second.size() == 0) {
         return false;
       }
-      isNumbered &= second.sequence().isAfter(first.sequence());
+      isNumbered &=
+          second.sequence().isAfter(first.sequence())
+              && !first.sequence().followsPage()
+              && !second.sequence().followsPage();
     }
     return parts.size() <= 1
         || areDistinct(

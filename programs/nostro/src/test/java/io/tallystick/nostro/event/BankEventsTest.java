@@ -52,6 +52,12 @@ class BankEventsTest {
           911; EUR; 0; {"why":"w","type":"end","key":"k","end":"DISMISSED"}; Discards the statement
           911; EUR; 0; {"why":"w","type":"use","key":"difference"}; unexplained difference
           911; EUR; 0; {"type":"unconfirmed","entry":"e","line":"l"}; a part of a statement
+          911; EUR; 0; {"type":"statement","name":"s","opened":"2026-11-09","opening":0,"closed":"2026-11-10","closing":5,"page":2,"count":1,"digest":-1,"split_digest":2,"format":"MT950","number":42,"first_page":2,"last_page":3,"follows_page":true,"has_next_page":false,"previous_day":"2026-11-09","content":7,"reports":1,"entries":"k","replaces":""}; Statement s,
+          911; EUR; 0; {"type":"lines","statement":7,"lines":"AAAAAAAAAAAB9AAAUR8AAFEgAABRHwAAAAAAAAABAAAAAAAAAAIAAU4AAUEBAAAAAAAAAAUAAAAAAAAAAwAAAAAAAAAE"}; lines of the statement S7
+          911; EUR; 0; {"type":"day","day":"2026-11-10","seen":7,"part":0,"steps":[["NAME",7,0,0],["REVERSE",6,1,3],["DROP",5,0,1],["BOOK",7,1,2]]}; Lines to book: 1. Lines to reverse: 2.
+          911; EUR; 0; {"why":"w","type":"end","key":"k","end":"CHANGED"}; Ends other requests
+          906; OPS; 0; f79e decided for the booking day 2026-11-10 by anna; booked for 2026-11-10.
+          906; OPS; 0; f79e confirmed as complete by anna; missing in the gap f79e
           912; EUR; 0; any text; waits for the other pages
           913; OPS; 2; {"pay_out":"A/EUR/r","state":"REJECTED","refunded":"5","facts":[],"why":"rejected by anna"}; A/EUR/r as rejected
           915; OPS; 3; A/EUR/r; is order 3
