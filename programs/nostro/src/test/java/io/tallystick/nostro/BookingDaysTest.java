@@ -83,6 +83,7 @@ final class BookingDaysTest {
           it arrives late                      | 41 0 50a, 43 2 7b, 42 1 9c                  | -             |  66 | ''
           it arrives in another format         | 41 0 50a, 43 2 7b, T9 1 9c                  | -             |  66 | ''
           the bank skips numbers               | 41 0 50a, 45 1 7b                           | skips-numbers |  57 | ''
+          the numbers are codes                | 17501 0 50a, 17601 1 7b                     | -             |  57 | ''
           a skipped page                       | 41/1+ 0 50a, 41/3 0 7b                      | -             |  57 | GAP 0
           no last page                         | 41/1+ 0 50a                                 | -             |  50 | GAP 0
           a skipped day                        | 0 0 50a, 0 2 7b                             | -             |  57 | GAP 2

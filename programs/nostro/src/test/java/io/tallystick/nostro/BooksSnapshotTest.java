@@ -3,6 +3,7 @@ package io.tallystick.nostro;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.SeedSource;
+import io.tallystick.nostro.match.Finding;
 import io.tallystick.nostro.register.Register;
 import io.tallystick.nostro.register.Registers;
 import io.tallystick.program.ledger.ForwardingLedger;
@@ -57,8 +58,11 @@ final class BooksSnapshotTest {
     assertThat(restored.books().awaitingStatement())
         .hasSameSizeAs(replayed.books().awaitingStatement());
     assertThat(restored.books().heldLines()).hasSameSizeAs(replayed.books().heldLines());
+    assertThat(restored.findings().stream().map(Finding::item).toList())
+        .isEqualTo(replayed.findings().stream().map(Finding::item).toList());
     assertThat(restored)
         .usingRecursiveComparison()
+        .ignoringFieldsMatchingRegexes(".*books[.](days|agreed)")
         .ignoringFields("account", "payers", "placements", "former.account", "former.payers")
         .isEqualTo(replayed);
   }

@@ -1,5 +1,6 @@
 package io.tallystick.nostro.match;
 
+import io.tallystick.base.Lazy;
 import io.tallystick.nostro.message.ReportFormat;
 import io.tallystick.nostro.table.StatementHabits.Coverage;
 import java.time.LocalDate;
@@ -8,10 +9,12 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -28,7 +31,8 @@ public final class BookingDay {
   private final Optional<DayDecision> decision;
   private final Coverage habit;
   private final Set<DayPart> excluded;
-  private final Map<ReportFormat, Reading> readings = new LinkedHashMap<>();
+  private final Lazy<Map<ReportFormat, Reading>> readings = new Lazy<>(this::read);
+  private final boolean isAgreed;
 
   /** The day according to one format, compared with what is booked. */
   private record Reading(
@@ -51,13 +55,16 @@ public final class BookingDay {
   /**
    * @param parts in the order of loading
    * @param booked one line for each payment of the day
+   * @param agreed by day, the {@link #state} in which it last had nothing to book, hold or ask.
+   *     This spares an import the comparisons of the days that it does not touch
    */
   BookingDay(
       LocalDate date,
       List<DayPart> parts,
       List<StoredLine> booked,
       Optional<DayDecision> decision,
-      Coverage habit) {
+      Coverage habit,
+      Map<LocalDate, Long> agreed) {
     this.date = date;
     this.parts = parts;
     this.booked = booked;
@@ -67,11 +74,40 @@ public final class BookingDay {
         parts.stream()
             .filter(part -> isSeen(part) && !isNamed(part) && hasSurplus(part.lines()))
             .collect(Collectors.toSet());
-    parts.stream()
+    long state = state();
+    this.isAgreed = Objects.equals(agreed.get(date), state);
+    if (!isAgreed && !isDecided() && surplus().isEmpty() && question().isEmpty()) {
+      agreed.put(date, state);
+    }
+  }
+
+  /** A hash of all that the rule reads. Stored lines never change. */
+  private long state() {
+    LongStream statements =
+        parts.stream()
+            .flatMapToLong(
+                part ->
+                    LongStream.of(
+                        part.statement().number(),
+                        part.size(),
+                        part.opening(),
+                        part.statement().reuse()));
+    long reports =
+        booked.stream().mapToLong(line -> line.payment().orElseThrow().reports().size()).sum();
+    return LongStream.concat(
+            statements, LongStream.of(booked.size(), reports, Boolean.hashCode(isDecided())))
+        .reduce(Hashes.of(habit.name()), Hashes::of);
+  }
+
+  private Map<ReportFormat, Reading> read() {
+    return parts.stream()
         .filter(part -> !part.statement().isFormer() && !excluded.contains(part))
         .sorted(Comparator.comparing(part -> !isNamed(part)))
-        .collect(Collectors.groupingBy(DayPart::format, LinkedHashMap::new, Collectors.toList()))
-        .forEach((format, own) -> readings.put(format, read(own)));
+        .collect(
+            Collectors.groupingBy(
+                DayPart::format,
+                LinkedHashMap::new,
+                Collectors.collectingAndThen(Collectors.toList(), this::read)));
   }
 
   private Reading read(List<DayPart> own) {
@@ -122,7 +158,8 @@ public final class BookingDay {
   }
 
   private boolean contradicts(DayPart part) {
-    return readings.values().stream().anyMatch(one -> one.tally.held().containsKey(part));
+    return !isAgreed
+        && readings.get().values().stream().anyMatch(one -> one.tally.held().containsKey(part));
   }
 
   boolean has(ReportFormat format) {
@@ -130,19 +167,21 @@ public final class BookingDay {
   }
 
   boolean hasAllBooked(ReportFormat format) {
-    return readings.containsKey(format) ? readings.get(format).hasAllBooked : booked.isEmpty();
+    return readings.get().containsKey(format)
+        ? readings.get().get(format).hasAllBooked
+        : booked.isEmpty();
   }
 
   Stream<Statement> overlapping(Statement statement) {
-    return readings.values().stream().flatMap(one -> one.tally.overlapping(statement));
+    return readings.get().values().stream().flatMap(one -> one.tally.overlapping(statement));
   }
 
   /** The lines to book without asking, in any order. */
   List<StoredLine> surplus() {
-    if (isDecided() || has(ReportFormat.UNKNOWN)) {
+    if (isAgreed || isDecided() || has(ReportFormat.UNKNOWN)) {
       return List.of();
     }
-    return readings.values().stream()
+    return readings.get().values().stream()
         .filter(one -> one.hasAllBooked && !one.surplus.isEmpty())
         .map(Reading::surplus)
         .findFirst()
@@ -151,7 +190,10 @@ public final class BookingDay {
 
   /** What remains in doubt, provided that no {@link #surplus} is left to book. */
   Optional<Question> question() {
-    List<Reading> open = readings.values().stream().filter(one -> !isSettled(one)).toList();
+    if (isAgreed) {
+      return Optional.empty();
+    }
+    List<Reading> open = readings.get().values().stream().filter(one -> !isSettled(one)).toList();
     return Stream.<Function<Reading, Optional<Question>>>of(
             this::contradiction, this::doubt, this::unbooked)
         .flatMap(check -> open.stream().flatMap(one -> check.apply(one).stream()))
@@ -214,8 +256,8 @@ public final class BookingDay {
 
   private Optional<Question> overbooked() {
     if (isDecided()
-        || readings.isEmpty()
-        || readings.values().stream().anyMatch(Reading::hasAllBooked)) {
+        || readings.get().isEmpty()
+        || readings.get().values().stream().anyMatch(Reading::hasAllBooked)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -243,7 +285,7 @@ public final class BookingDay {
    * For each format that has all that is booked: its lines, with the lines that have booked them.
    */
   public Stream<Map<StoredLine, StoredLine>> confirmations() {
-    return readings.values().stream()
+    return readings.get().values().stream()
         .filter(Reading::hasAllBooked)
         .map(one -> LinePairs.withBooked(one.tally.least(), booked).pairs());
   }

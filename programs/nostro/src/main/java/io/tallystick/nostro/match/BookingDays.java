@@ -47,7 +47,8 @@ public final class BookingDays {
    */
   record Fault(ItemKind kind, String what, Statement statement) {}
 
-  BookingDays(NostroBooks books, Nostro nostro, Optional<DroppedPast> past) {
+  BookingDays(
+      NostroBooks books, Nostro nostro, Optional<DroppedPast> past, Map<LocalDate, Long> agreed) {
     List<Statement> statements =
         books.statements().stream()
             .filter(one -> one.isComplete() || (one.isFormer() && !one.lines().isEmpty()))
@@ -69,7 +70,12 @@ public final class BookingDays {
                 days.put(
                     date,
                     new BookingDay(
-                        date, parts, booked, books.decision(date), nostro.habits().coverage()));
+                        date,
+                        parts,
+                        booked,
+                        books.decision(date),
+                        nostro.habits().coverage(),
+                        agreed));
               }
             });
     this.opening = past.map(DroppedPast::closing).orElse(nostro.openingBalance());

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -21,8 +22,10 @@ import java.util.stream.Stream;
  * zero.
  */
 final class MissingStatements {
-  /** A larger step from a number of unknown format is the numbering of another format. */
-  private static final int FORMER_STEP_MAX = 10;
+  /**
+   * In a series without any consecutive numbers, a larger step shows that they are dates or codes.
+   */
+  private static final int STEP_MAX = 20;
 
   /** Some banks put the year before a number of three digits. */
   private static final int NUMBERS_A_YEAR = 1_000;
@@ -174,11 +177,17 @@ final class MissingStatements {
     }
     Optional<Statement> before =
         number(next) <= 1 || habits.skipsNumbers() ? Optional.empty() : beforeSkip(next, earlier);
-    if (before.isPresent()) {
+    if (before.isPresent()
+        && (number(next) - number(before.get()) <= STEP_MAX || counts(series.get(next.format())))) {
       addSkip(before.get(), next);
     } else {
       checkDays(next);
     }
+  }
+
+  private static boolean counts(List<Statement> own) {
+    return IntStream.range(1, own.size())
+        .anyMatch(at -> number(own.get(at)) == number(own.get(at - 1)) + 1);
   }
 
   private boolean hasPredecessor(Statement next, Optional<Statement> previous) {
@@ -201,7 +210,7 @@ final class MissingStatements {
               one ->
                   number(one) != 0
                       && number(one) < number(next) - 1
-                      && number(next) - number(one) <= FORMER_STEP_MAX);
+                      && number(next) - number(one) <= STEP_MAX);
     }
     Statement previous = earlier.get(earlier.size() - 1);
     if (number(previous) == number(next)

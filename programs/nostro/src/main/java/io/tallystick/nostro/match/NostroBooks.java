@@ -46,6 +46,10 @@ public final class NostroBooks {
 
   private int nextStatement = 1;
   private Optional<DroppedPast> past = Optional.empty();
+
+  /** A cache of {@link BookingDay}, which snapshots keep. */
+  private final Map<LocalDate, Long> agreed = new TreeMap<>();
+
   private Optional<BookingDays> days = Optional.empty();
 
   /** The books in a snapshot. It leaves out the account, whose row in the tables may change. */
@@ -60,7 +64,8 @@ public final class NostroBooks {
       List<BankPayment> unconfirmed,
       List<BankPayment> held,
       int nextStatement,
-      Optional<DroppedPast> past) {}
+      Optional<DroppedPast> past,
+      Map<LocalDate, Long> agreed) {}
 
   /** A payment with the numbers of its statements. */
   record SavedPayment(BankPayment payment, List<Integer> statements) {
@@ -262,7 +267,7 @@ public final class NostroBooks {
 
   public BookingDays days() {
     if (days.isEmpty()) {
-      days = Optional.of(new BookingDays(this, nostro, past));
+      days = Optional.of(new BookingDays(this, nostro, past, agreed));
     }
     return days.get();
   }
@@ -289,6 +294,7 @@ public final class NostroBooks {
       if (!day.date().isAfter(cut.day())) {
         day.parts().forEach(part -> part.lines().forEach(line -> line.pinTo(day.date())));
         decisions.remove(day.date());
+        agreed.remove(day.date());
       }
     }
     changed();
@@ -379,6 +385,8 @@ public final class NostroBooks {
 
   /** A view for a snapshot, valid until the books change. */
   public Saved saved() {
+    // Brings the agreed days up to date.
+    days();
     return new Saved(
         payments.values().stream().map(SavedPayment::of).toList(),
         List.copyOf(statements.values()),
@@ -390,7 +398,8 @@ public final class NostroBooks {
         unconfirmed,
         held,
         nextStatement,
-        past);
+        past,
+        agreed);
   }
 
   /** Fills empty books from a snapshot. */
@@ -409,5 +418,6 @@ public final class NostroBooks {
     held.addAll(saved.held);
     nextStatement = saved.nextStatement;
     past = saved.past;
+    agreed.putAll(saved.agreed);
   }
 }

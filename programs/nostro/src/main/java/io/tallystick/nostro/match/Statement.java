@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** A stored statement, or a page with its own balances. Storing it books none of its lines. */
@@ -177,6 +178,11 @@ public final class Statement {
     return reusesCreditReferences || (amount < 0 && reusesDebitReferences);
   }
 
+  /** Changes whenever its number or references are found to recur. */
+  int reuse() {
+    return Objects.hash(reusesNumber, reusesCreditReferences, reusesDebitReferences);
+  }
+
   boolean isNear(Statement other) {
     return Math.abs(head.closed().toEpochDay() - other.head.closed().toEpochDay()) <= REUSE_DAYS;
   }
@@ -194,6 +200,7 @@ public final class Statement {
     }
     for (Statement other : all) {
       if (other.format() == format()
+          && sequence().firstPage() == other.sequence().firstPage()
           && isNear(other)
           && !other.head.closed().equals(head.closed())) {
         markReuse(other, own);
@@ -216,7 +223,6 @@ public final class Statement {
 
   private void markReuse(Statement other, Map<Long, StoredLine> own) {
     if (sequence().number() == other.sequence().number()
-        && sequence().firstPage() == other.sequence().firstPage()
         && (beginsAfter(other) || other.beginsAfter(this))) {
       reusesNumber = true;
       other.reusesNumber = true;

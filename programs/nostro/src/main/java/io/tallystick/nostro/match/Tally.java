@@ -26,6 +26,9 @@ final class Tally {
   private final Set<StoredLine> possibleRepeats = new HashSet<>();
   private final Set<StoredLine> repeats = new HashSet<>();
 
+  /** Statements that lie wholly inside a longer one, which stands for them in comparisons. */
+  private final Set<DayPart> contained = new HashSet<>();
+
   private Tally(List<DayPart> parts, Coverage habit, List<Fit> ifContradicting) {
     List<DayPart> ordered = parts.stream().sorted(DayPart.ORDER).toList();
     if (isPlainSeries(ordered, habit)) {
@@ -93,6 +96,9 @@ final class Tally {
   private void add(DayPart newer, List<DayPart> day, Coverage habit, List<Fit> ifContradicting) {
     Map<DayPart, List<Fit>> all = new LinkedHashMap<>();
     for (DayPart known : counted) {
+      if (contained.contains(known) && known.sequence().number() != newer.sequence().number()) {
+        continue;
+      }
       List<Fit> fits = new FitRule(known, newer, day).fits(habit);
       all.put(known, fits.isEmpty() ? ifContradicting : fits);
       if (all.get(known).isEmpty()) {
@@ -110,6 +116,12 @@ final class Tally {
         fit -> known.size() < newer.size() ? fit.pairs().keySet() : fit.pairs().values();
     Set<StoredLine> certain =
         new HashSet<>(ofShorter.apply(Collections.min(fits, Comparator.comparingInt(Fit::size))));
+    if (known.size() > 0
+        && known.size() < newer.size()
+        && certain.size() == known.size()
+        && fits.get(0).sharesReference()) {
+      contained.add(known);
+    }
     repeats.addAll(certain);
     possibleRepeats.addAll(certain);
     for (Fit fit : fits) {
