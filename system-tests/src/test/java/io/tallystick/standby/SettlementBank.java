@@ -66,7 +66,6 @@ final class SettlementBank {
               Nostro.USUAL_SERVICE,
               ZoneOffset.UTC,
               today,
-              0,
               0);
       accounts.put(currency, new SimulatedBank(nostro));
       nostros.add(

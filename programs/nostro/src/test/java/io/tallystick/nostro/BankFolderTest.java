@@ -25,6 +25,7 @@ class BankFolderTest {
 
   @TempDir Path folder;
   private final List<String> reasons = new ArrayList<>();
+  private final List<String> alarms = new ArrayList<>();
 
   private Runnable afterLoad = () -> {};
 
@@ -39,6 +40,7 @@ class BankFolderTest {
             new BankFolder.Results() {
               @Override
               public void loaded(String file, LoadedFile result) {
+                alarms.addAll(result.alarms());
                 afterLoad.run();
               }
 
@@ -87,5 +89,16 @@ class BankFolderTest {
     assertThat(folder.resolve("refused/day.sta.reason.txt")).hasContent(reasons.get(0));
     assertThat(folder.resolve("refused/1000-day.sta")).hasContent("<Document");
     assertThat(folder.resolve("refused/1000-day.sta.reason.txt")).hasContent(reasons.get(1));
+  }
+
+  @Test
+  void onlyAlarmsThatOutlastTheFoldersFilesAreReported() throws IOException {
+    Path first = Files.createDirectories(folder.resolve("in")).resolve("first.sta");
+    Files.setLastModifiedTime(
+        Files.writeString(first, BookingDaysTest.swept("41/1+ 0 50a")), FileTime.fromMillis(0));
+
+    deliver(List.of(BookingDaysTest.swept("41/2+ 0 7b")));
+
+    assertThat(alarms).singleElement().asString().contains("the page after S2");
   }
 }

@@ -78,6 +78,7 @@ final class BookingDaysTest {
           a second format has more             | 41 0 50a, T9 0 50x 7y                       | -             |  57 | ''
           formats disagree                     | 41 0 50a, T9 0 7y                           | -             |  50 | CONFLICT 0
           the format may have changed          | 41 0 9a, 42 1 50b, T9 1 50x                 | -             |  59 | CONFLICT 1
+          it does so on the first day          | 41 0 50a, T42 0 50x                         | -             |  50 | CONFLICT 0
           the old format goes on               | 41 0 9a, 42 1 50b, T9 1 50x, 43 2           | -             |  59 | ''
           a skipped number                     | 41 0 50a, 43 2 7b                           | -             |  57 | GAP 2
           it arrives late                      | 41 0 50a, 43 2 7b, 42 1 9c                  | -             |  66 | ''

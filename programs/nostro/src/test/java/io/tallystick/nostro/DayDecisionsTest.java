@@ -226,4 +226,49 @@ final class DayDecisionsTest {
     assertThatThrownBy(() -> bank.decisions().dismiss(gap(), /* isCorrected= */ false))
         .hasMessageContaining("assign");
   }
+
+  @Test
+  void aGapsAssignmentFailsIfItsStatementArrivedWhileItWaited() throws IOException {
+    load("41 0 100a", "43 2 200c");
+    bank.decisions().assign(gap(), "NORTH", 700_00);
+    load("42 1 700b");
+
+    assertThat(bank.ledger.approveAll()).singleElement().isNotEqualTo("created");
+    assertState(1000, "");
+  }
+
+  @Test
+  void aGapsAssignmentOutlastsTheNextDaysStatement() throws IOException {
+    load("41 0 100a", "43 2 200c");
+    PaymentOutcome request = bank.decisions().assign(gap(), "NORTH", 700_00);
+    load("44 3");
+
+    approve(request);
+    assertState(1000, "GAP 2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {42, 43})
+  void aCorrectionThatWithdrawsACreditIsHeld(int number) throws IOException {
+    bank.load(
+        numbered(
+            42, statement("0", 100, 950, "0 C100 NORTH a", "0 C700 NORTH b", "0 C50 NORTH c")));
+    bank.load(numbered(number, statement("0", 100, 250, "0 C100 NORTH a", "0 C50 NORTH c")));
+    assertState(850, "CONFLICT 0");
+
+    approve(bank.decisions().accept(day()));
+    bank.assertReconciled(150_00, 0);
+  }
+
+  @Test
+  void theApproverIsWarnedOfAPageThatIsLeftOut() throws IOException {
+    load("41/1+ 0 50a", "41/2 0 70b", "41/1+ 0 50a", "41/2 0 7b");
+    assertThat(bank.decisions().difference(day(), List.of("S3")))
+        .anyMatch(line -> line.contains("lacks pages"));
+    assertThat(bank.decisions().difference(day(), List.of()))
+        .noneMatch(line -> line.contains("Warning"));
+
+    approve(bank.decisions().accept(day()));
+    assertState(57, "");
+  }
 }

@@ -45,8 +45,6 @@ final class NostroHabitsTest {
           skips-numbers          | 8:00       | skips-numbers         | 08:00
           ''                     | 08:30:00   | ''                    | 08:30
           ''                     | 0.375      | ''                    | 09:00
-          ''                     | 2:30:00 PM | ''                    | 14:30
-          ''                     | 12:15 AM   | ''                    | 00:15
           ''                     | 12pm       | ''                    | 12:00
           """)
   void habitsAreStoredInOneFormAndReadBack(

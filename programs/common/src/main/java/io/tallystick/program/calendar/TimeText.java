@@ -7,8 +7,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
-import java.util.Objects;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Parses times as people and spreadsheets write them. Fails with a {@link DateTimeException}. */
@@ -17,25 +15,17 @@ public final class TimeText {
   private static final Pattern PART_OF_DAY = Pattern.compile("0?\\.[0-9]+");
 
   private static final Pattern SHORT_HOUR = Pattern.compile("^([0-9]:)");
-  private static final Pattern TWELVE_HOURS =
-      Pattern.compile("(?i)(0?[1-9]|1[0-2])(:[0-9:]+)?\\h*([AP])M");
   private static final Pattern NO_SECONDS = Pattern.compile("(T[0-9]{2}:[0-9]{2})(Z|[+-][0-9:]+)$");
   private static final BigDecimal MINUTES_OF_DAY = BigDecimal.valueOf(1_440);
 
   private TimeText() {}
 
-  /** A time of the day, such as {@code 9:00} or {@code 2:30 PM}. */
+  /** A time of the day, such as {@code 9:00}. */
   public static LocalTime time(String text) {
     if (PART_OF_DAY.matcher(text).matches()) {
       BigDecimal minutes = new BigDecimal(text).multiply(MINUTES_OF_DAY);
       return LocalTime.MIDNIGHT.plusMinutes(
           minutes.setScale(0, RoundingMode.HALF_EVEN).longValue());
-    }
-    Matcher twelve = TWELVE_HOURS.matcher(text);
-    if (twelve.matches()) {
-      int hour =
-          Integer.parseInt(twelve.group(1)) % 12 + (twelve.group(3).equalsIgnoreCase("P") ? 12 : 0);
-      return time(hour + Objects.requireNonNullElse(twelve.group(2), ":00"));
     }
     return LocalTime.parse(SHORT_HOUR.matcher(text).replaceFirst("0$1"));
   }

@@ -42,6 +42,7 @@ abstract class BankedDesk {
       InMemoryLedger.unsigned(row -> isQueue ? QueueCode.isOurs(row) : Code.isOurs(row));
 
   private final Map<String, Long> atBank = new HashMap<>();
+  private final Map<String, Integer> statements = new HashMap<>();
   private int serial;
 
   /** The last command's output, with single spaces. */
@@ -170,10 +171,11 @@ abstract class BankedDesk {
     LongFunction<String> balance =
         sum -> (sum < 0 ? "D" : "C") + day + currency + Math.abs(sum) + ',';
     String statement =
-        ":20:S%d\n:25:%s\n:28C:%1$d/1\n:60F:%s\n:61:%s%s%d,NTRF%s\n:62F:%s\n-\n"
+        ":20:S%d\n:25:%s\n:28C:%d/1\n:60F:%s\n:61:%s%s%d,NTRF%s\n:62F:%s\n-\n"
             .formatted(
                 ++serial,
                 ACCOUNTS.get(currency),
+                statements.merge(currency, 1, Integer::sum),
                 balance.apply(before),
                 day,
                 mark,

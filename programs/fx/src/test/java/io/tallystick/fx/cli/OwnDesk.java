@@ -56,6 +56,7 @@ abstract class OwnDesk {
   @TempDir Path folder;
   final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
   private final Map<String, Long> atBank = new HashMap<>();
+  private final Map<String, Integer> statements = new HashMap<>();
   private int serial;
   private String output;
 
@@ -322,10 +323,11 @@ abstract class OwnDesk {
     ok(
         "bank import "
             + file(
-                ":20:S%d\n:25:%s\n:28C:%1$d/1\n:60F:%s\n:61:%s%s%d,NTRF%s\n:62F:%s\n-\n"
+                ":20:S%d\n:25:%s\n:28C:%d/1\n:60F:%s\n:61:%s%s%d,NTRF%s\n:62F:%s\n-\n"
                     .formatted(
                         ++serial,
                         ACCOUNTS.get(currency),
+                        statements.merge(currency, 1, Integer::sum),
                         balance.apply(before),
                         day,
                         mark,

@@ -8,6 +8,7 @@ import io.tallystick.nostro.match.StatementSequence;
 import io.tallystick.program.ledger.KeyedIds;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -50,5 +51,15 @@ public record ReadStatement(
                     Stream.of(new LinesStored.Line(line.report(), false)),
                     line.details().stream().map(detail -> new LinesStored.Line(detail, true))))
         .toList();
+  }
+
+  /** The first day whose gap it may fill. A page may continue one of the previous day. */
+  LocalDate firstDay() {
+    return sequence.followsPage()
+        ? sequence.previousDay()
+        : LocalDate.ofEpochDay(
+            lines.stream()
+                .mapToLong(line -> line.report().earliestDay())
+                .reduce(head.closed().toEpochDay(), Math::min));
   }
 }

@@ -1,5 +1,6 @@
 package io.tallystick.nostro.booking;
 
+import io.tallystick.base.Lazy;
 import io.tallystick.nostro.event.entry.LinesStored;
 import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.BookingDay;
@@ -18,10 +19,12 @@ import io.tallystick.nostro.match.StoredLine;
 import io.tallystick.nostro.match.Verdict;
 import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.table.Nostro;
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -37,11 +40,15 @@ final class StatementBook {
   private final Nostro nostro;
   private final OrderBook orders;
 
+  /** The days of the gaps that were open before this load, and whose requests still stand. */
+  private final Lazy<NavigableSet<LocalDate>> gaps;
+
   StatementBook(EntryBatch batch, EntryBook entries, StoredTexts texts) {
     this.batch = batch;
     this.entries = entries;
     this.texts = texts;
     this.books = batch.books();
+    this.gaps = new Lazy<>(() -> books.days().gapDays());
     this.nostro = batch.register().account().nostro();
     this.orders = OrderBook.of(batch.register().account().money());
   }
@@ -87,6 +94,10 @@ final class StatementBook {
   }
 
   private Statement begin(ReadStatement read, StatementContent content) {
+    // A waiting assignment of a gap that this statement may fill would credit its money again.
+    Set<LocalDate> mayFill = gaps.get().tailSet(read.firstDay());
+    mayFill.forEach(this::change);
+    mayFill.clear();
     int number = books.nextStatement();
     batch.record(key -> batch.records().statement(read.head().with(read.sequence(), content), key));
     return books.statement(number);
@@ -114,7 +125,7 @@ final class StatementBook {
    * @param loaded statements whose days may have learnt more about their payments
    */
   void bookDue(Collection<Statement> loaded) {
-    new LinkedHashMap<>(books.toReverse()).forEach(entries::reverse);
+    new LinkedHashMap<>(books.decided().toReverse()).forEach(entries::reverse);
     boolean hasNews = !loaded.isEmpty() || !books.days().due().isEmpty();
     while (!books.days().due().isEmpty()) {
       books.days().due().forEach(this::book);
@@ -133,11 +144,15 @@ final class StatementBook {
     batch.flush();
   }
 
+  /** Fails the decisions about a day that still wait for approval. */
+  private void change(LocalDate day) {
+    batch.record(
+        batch.records().change(batch.register(), day, "by the bank's report"), EntryBatch.NO_ENTRY);
+  }
+
   private void book(BookingDays.Due due) {
     if (due.day().parts().size() > 1) {
-      batch.record(
-          batch.records().change(batch.register(), due.day().date(), "by the bank's report"),
-          EntryBatch.NO_ENTRY);
+      change(due.day().date());
     }
     entries.caution(
         due.isInAssignedGap()

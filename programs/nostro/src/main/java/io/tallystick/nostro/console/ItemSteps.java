@@ -1,5 +1,6 @@
 package io.tallystick.nostro.console;
 
+import io.tallystick.nostro.match.DayPart;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.money.MemberMoney.Typed;
@@ -13,10 +14,12 @@ import io.tallystick.program.console.action.Term;
 import io.tallystick.program.ledger.Codes;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The decisions that can end an open item. Only those that its commands accept are offered. */
 final class ItemSteps {
+  private static final int STATEMENTS_MAX = 12;
   private static final String NETWORK = "NETWORK";
   private static final Field CORRECTED =
       Field.flag("--corrected", "The member's account was corrected manually", false);
@@ -45,18 +48,15 @@ final class ItemSteps {
       case UNCONFIRMED ->
           task.step("If the statement has it under another reference", match(""))
               .or("If the bank did not book it", dismiss().asks(CORRECTED));
-      case GAP ->
-          item.amount() == 0
-              ? task.step("If the bank confirms that nothing is missing", dismiss())
-                  .or("If it names a missing credit, and cannot send the statement", assign())
-              : task.step("If the bank cannot send the missing statement", assign());
+      case GAP -> gap(task);
       case CONFLICT ->
-          task.step("If the day is booked correctly", dismiss())
-              .or("If the bank names other statements for the day", acceptDay());
+          task.step("Once the bank has said which statements are right", acceptDay())
+              .or("If the day is booked correctly", dismiss());
       case INCOMPLETE -> task.step("If the bank cannot send the whole statement", dismiss());
       case DIFFERENCE -> task.step("Once its cause is known", assign());
       // The program offers its own steps.
       case UNAPPLIED -> task;
+      // Only an import ends it.
       case OVERDUE -> task;
       case ORDER ->
           accounts
@@ -64,6 +64,13 @@ final class ItemSteps {
               .map(order -> new OrderSteps(accounts).inDoubt(task, order))
               .orElse(task);
     };
+  }
+
+  private Task gap(Task task) {
+    task.step("Import what is missing. If the bank cannot send it", assign());
+    return item.amount() == 0
+        ? task.or("If the bank confirms that nothing is missing", dismiss())
+        : task;
   }
 
   private Task unidentified(Task task) {
@@ -174,12 +181,27 @@ final class ItemSteps {
   }
 
   private Action acceptDay() {
-    return decision(
-            "Accept",
-            "States which statements make up %s, and books or reverses the difference. Without any, the newcomer is right."
-                .formatted(item.day()),
-            "accept")
-        .asks(Field.list("statements", "All statements that count, such as S7, S9", "").optional());
+    List<DayPart> parts = accounts.statements(nostro, item.day());
+    String stored =
+        parts.size() > STATEMENTS_MAX
+            ? " The command bank statement list shows them."
+            : parts.stream().map(this::describe).collect(Collectors.joining());
+    String effect = "States which statements make up %s, and books or reverses the difference.";
+    return decision("Accept", effect.formatted(item.day()) + stored, "accept")
+        .asks(
+            Field.list(
+                    "statements",
+                    "All that count, such as S7, S9; blank if the newcomer is right",
+                    "")
+                .optional());
+  }
+
+  private String describe(DayPart part) {
+    return " %s has credits of %s, and closes at %s."
+        .formatted(
+            part.statement().describe(),
+            accounts.money(part.credits(), nostro.currency()).phrase(),
+            accounts.money(part.closing(), nostro.currency()).phrase());
   }
 
   private Action dismiss() {

@@ -6,6 +6,8 @@ import io.tallystick.nostro.event.BankEvents;
 import io.tallystick.nostro.event.entry.ItemDecided;
 import io.tallystick.nostro.event.order.OrderApproved;
 import io.tallystick.nostro.item.OpenItems;
+import io.tallystick.nostro.match.BookingDay;
+import io.tallystick.nostro.match.DayPart;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.Debts;
@@ -270,5 +272,17 @@ public final class NostroAccounts {
     return OrderLine.all(money, orders, all()).stream()
         .sorted(Comparator.comparing(OrderLine::isOpen).thenComparing(OrderLine::timeNs).reversed())
         .toList();
+  }
+
+  /** The statements of a booking day, in the order of loading. */
+  List<DayPart> statements(Nostro nostro, LocalDate day) {
+    return openItems(nostro)
+        .bank()
+        .register()
+        .books()
+        .days()
+        .on(day)
+        .map(BookingDay::parts)
+        .orElse(List.of());
   }
 }

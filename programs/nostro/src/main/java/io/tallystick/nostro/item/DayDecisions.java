@@ -60,8 +60,8 @@ final class DayDecisions {
     return DayDifference.of(day, day.parts().stream().filter(named::contains).toList());
   }
 
-  DayDifference dismissing() {
-    return DayDifference.none(day);
+  PaymentOutcome dismiss(ItemRequests requests) {
+    return request(requests, DayDifference.none(day));
   }
 
   private DayPart part(String label) {
@@ -96,15 +96,7 @@ final class DayDecisions {
     if (!others.isEmpty()) {
       lines.add("Not counted: " + list(others) + '.');
     }
-    if (difference.named().stream().map(part -> part.statement().format()).distinct().count() > 1
-        && !difference.toBook().isEmpty()) {
-      lines.add(
-          "Warning: statements of different formats are added together. If they report the same payments, these are booked twice.");
-    }
-    if (difference.hasContradiction()) {
-      lines.add(
-          "Warning: statements that contradict each other are added together. If one corrects the other, name only the right one.");
-    }
+    lines.addAll(warnings(difference));
     List<Change> changes =
         Stream.concat(
                 difference.toReverse().stream().flatMap(DayDecisions::reversed),
@@ -136,11 +128,29 @@ final class DayDecisions {
             (member, sum) ->
                 lines.add(
                     sum < 0
-                        ? "The day has %s less for %s. What it has spent becomes a debt."
+                        ? "The day has %s less for %s. Any part that its balance does not cover becomes a debt."
                             .formatted(text(-sum), member)
                         : "The day has %s more for %s.".formatted(text(sum), member)));
     if (changes.isEmpty()) {
       lines.add("Nothing is booked or reversed.");
+    }
+    return lines;
+  }
+
+  private List<String> warnings(DayDifference difference) {
+    List<String> lines = new ArrayList<>();
+    if (difference.named().stream().map(part -> part.statement().format()).distinct().count() > 1
+        && !difference.toBook().isEmpty()) {
+      lines.add(
+          "Warning: statements of different formats are added together. If they report the same payments, these are booked twice.");
+    }
+    if (difference.hasContradiction()) {
+      lines.add(
+          "Warning: statements that contradict each other are added together. If one corrects the other, name only the right one.");
+    }
+    if (!difference.toReverse().isEmpty() && difference.lacksPage(day)) {
+      lines.add(
+          "Warning: a named statement lacks pages that are stored. A page that a correction leaves unchanged is stored only once: name it too.");
     }
     return lines;
   }

@@ -32,7 +32,9 @@ public final class ExcludedPayments {
       rows.internal(payment.key() + "/excluded", -payment.amount(), open, day);
     } else {
       rows.release(payment, day);
-      rows.move(payment, Placement.VOID);
+      // As in a load, the record of the move follows its money: see TakenBack.
+      rows.money(payment.key(), payment.amount(), payment.placement(), Placement.VOID);
+      rows.record(payment, Placement.VOID);
     }
     return rows.all();
   }

@@ -16,7 +16,6 @@ import io.tallystick.nostro.event.entry.ItemDecided.Kind;
 import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.Dispute;
 import io.tallystick.nostro.match.Finding;
-import io.tallystick.nostro.match.Findings;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.match.Place;
@@ -24,7 +23,6 @@ import io.tallystick.nostro.match.Placement;
 import io.tallystick.nostro.match.SplitKeys;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.money.MemberMoney;
-import io.tallystick.nostro.money.MemberMoney.Typed;
 import io.tallystick.nostro.reconcile.BankLedger;
 import io.tallystick.nostro.reconcile.Standing;
 import io.tallystick.nostro.table.Nostro.Use;
@@ -234,8 +232,7 @@ public final class ItemDecisions {
   private PaymentOutcome dismissDay(Finding finding) {
     OpenItem item = finding.item();
     if (item.kind() != GAP) {
-      DayDecisions day = new DayDecisions(bank, item.day());
-      return day.request(requests, day.dismissing());
+      return new DayDecisions(bank, item.day()).dismiss(requests);
     }
     if (item.amount() != 0) {
       throw endsOtherwise(item);
@@ -257,7 +254,7 @@ public final class ItemDecisions {
                 () ->
                     BankError.ITEM_ENDS_OTHERWISE.error(
                         name
-                            + " takes no statements: bank statement list shows the item of each booking day"));
+                            + " is not the item of a booking day, which bank statement list shows. If release 0.7 or earlier has opened it, accept it without statements"));
     return day.request(requests, day.accepting(statements));
   }
 
@@ -347,54 +344,9 @@ public final class ItemDecisions {
         rows -> rows.advance(credit));
   }
 
-  /**
-   * Puts a pay-in, an assigned or a matched entry back into suspense, or cancels a manual pay-in.
-   */
+  /** Makes an entry an open item again, or cancels a manual pay-in. */
   public PaymentOutcome takeBack(String name) {
-    Standing standing = items.standingWith(List.of(name));
-    Optional<BankPayment> named = items.payment(standing, name);
-    if (named.isEmpty()) {
-      return takeBack(typedPayIn(standing, name));
-    }
-    BankPayment payment = named.get();
-    if (!payment.place().isAttributed() || payment.place() == Place.CLOSED) {
-      throw BankError.ENTRY_NOT_ATTRIBUTED.error(
-          name + " cannot be taken back: " + Findings.describe(payment));
-    }
-    String was = Findings.describe(payment.placement(), payment.amount() > 0);
-    return requests.submit(
-        decided(Kind.TAKE_BACK, bank.name(payment), ""),
-        Evidence.NONE,
-        rows -> {
-          rows.move(payment, Placement.SUSPENSE.because("taken back: " + was));
-          rows.release(payment, standing.today());
-        });
-  }
-
-  private static Typed typedPayIn(Standing standing, String name) {
-    List<Typed> all =
-        standing.typed().stream()
-            .filter(one -> one.kind().equals(Typed.PAY_IN) && OpenItems.isCalled(one, name))
-            .toList();
-    if (all.size() > 1) {
-      throw BankError.PAY_IN_AMBIGUOUS.error(
-          "several pay-ins have the reference " + name + ": write MEMBER/" + name);
-    }
-    return all.stream().findFirst().orElseThrow(() -> OpenItems.notFound(name));
-  }
-
-  private PaymentOutcome takeBack(Typed typed) {
-    return requests.submit(
-        decided(Kind.CANCEL_PAY_IN, "", typed.member() + '/' + typed.reference()),
-        Evidence.NONE,
-        rows -> {
-          rows.use(typed, bank);
-          rows.money(
-              typed.reference(),
-              typed.amount(),
-              Placement.of(Place.PAID_IN, typed.member()),
-              Placement.VOID);
-        });
+    return new ItemReopening(items, requests).takeBack(name);
   }
 
   private static Finding item(Standing standing, String name, ItemKind... kinds) {

@@ -107,6 +107,7 @@ final class ItemRows {
       return finding.payment().get();
     }
     OpenItem gap = finding.item();
+    rows.add(records.change(register, gap.day(), why));
     Report report =
         Report.of(
             Source.GAP, gap.amount(), gap.day(), new Payer(0, 0, "gap between statements", ""));

@@ -9,7 +9,6 @@ import io.tallystick.nostro.booking.ReportedEntry.Message;
 import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.match.Dispute;
 import io.tallystick.nostro.match.ItemKind;
-import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.match.PayerRule;
 import io.tallystick.nostro.match.Report;
 import io.tallystick.nostro.match.Source;
@@ -118,11 +117,18 @@ final class AccountLoading {
       }
     }
     pages.waiting().forEach(this::keep);
-    for (OpenItem alarm : load.alarms()) {
-      result.addAlarm(
-          "%s %s %s: %s"
-              .formatted(nostro.name(), alarm.name(), amounts.apply(alarm.amount()), alarm.what()));
-    }
+    result.addAlarms(
+        nostro,
+        load.alarms().stream()
+            .map(
+                alarm ->
+                    "%s %s %s: %s"
+                        .formatted(
+                            nostro.name(),
+                            alarm.name(),
+                            amounts.apply(alarm.amount()),
+                            alarm.what()))
+            .toList());
   }
 
   private void keep(String key, Page page) {

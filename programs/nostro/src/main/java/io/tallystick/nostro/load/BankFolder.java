@@ -46,6 +46,8 @@ public final class BankFolder {
     void refused(String file, TallystickException reason);
   }
 
+  private record Loaded(Path file, MemberFile.Version read, LoadedFile result) {}
+
   private final Path folder;
   private final BankFileLoading loading;
   private final QuietFiles quiet;
@@ -76,11 +78,15 @@ public final class BankFolder {
       }
     }
     files.sort(Comparator.comparing(BankFolder::time));
-    for (Path file : files) {
-      try {
-        take(file);
-      } catch (NoSuchFileException ignored) {
-        // Another copy of the server has moved it.
+    // Reported at the end, so that a page does not raise an alarm for the next one in the folder.
+    List<Loaded> loaded = new ArrayList<>();
+    try {
+      for (Path file : files) {
+        take(file, loaded);
+      }
+    } finally {
+      for (Loaded one : loaded) {
+        finish(one);
       }
     }
   }
@@ -110,23 +116,44 @@ public final class BankFolder {
     }
   }
 
-  private void take(Path file) throws IOException {
-    String name = file.getFileName().toString();
-    MemberFile.Version read = MemberFile.Version.of(MemberFile.attributes(file));
-    Path target;
+  private void take(Path file, List<Loaded> loaded) throws IOException {
     try {
-      results.loaded(name, load(file));
-      target = unused(file, "done");
-    } catch (TallystickException e) {
-      if (!isRefusal(e)) {
-        throw e;
+      MemberFile.Version read = MemberFile.Version.of(MemberFile.attributes(file));
+      try {
+        LoadedFile result = load(file);
+        loaded.forEach(earlier -> earlier.result.supersedeAlarms(result));
+        loaded.add(new Loaded(file, read, result));
+      } catch (TallystickException e) {
+        if (!isRefusal(e)) {
+          throw e;
+        }
+        refuse(file, read, e);
       }
-      results.refused(name, e);
-      target = unused(file, "refused");
-      byte[] text = (e.getMessage() + '\n').getBytes(StandardCharsets.UTF_8);
-      WholeFile.write(reasonOf(target), out -> out.write(text));
+    } catch (NoSuchFileException ignored) {
+      // Another copy of the server has moved it.
     }
-    // The bank may have sent another file under this name while the server was paused.
+  }
+
+  private void refuse(Path file, MemberFile.Version read, TallystickException reason)
+      throws IOException {
+    results.refused(file.getFileName().toString(), reason);
+    Path target = unused(file, "refused");
+    byte[] text = (reason.getMessage() + '\n').getBytes(StandardCharsets.UTF_8);
+    WholeFile.write(reasonOf(target), out -> out.write(text));
+    move(file, read, target);
+  }
+
+  private void finish(Loaded loaded) throws IOException {
+    results.loaded(loaded.file.getFileName().toString(), loaded.result);
+    try {
+      move(loaded.file, loaded.read, unused(loaded.file, "done"));
+    } catch (NoSuchFileException ignored) {
+      // Another copy of the server has moved it.
+    }
+  }
+
+  /** The bank may have sent another file under this name while the server was paused. */
+  private static void move(Path file, MemberFile.Version read, Path target) throws IOException {
     if (read.isAt(file)) {
       Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
     }

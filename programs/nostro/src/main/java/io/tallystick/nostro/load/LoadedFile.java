@@ -3,16 +3,20 @@ package io.tallystick.nostro.load;
 import io.tallystick.nostro.event.entry.EntryNote.Purpose;
 import io.tallystick.nostro.money.Debts.Debt;
 import io.tallystick.nostro.orderbook.OrderAnswers.OrderAnswer;
+import io.tallystick.nostro.table.Nostro;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Counts the content of a bank's file while it is loaded. Not thread-safe. */
 public final class LoadedFile {
   private final Map<Purpose, Integer> entries = new EnumMap<>(Purpose.class);
   private final List<String> alarms = new ArrayList<>();
+  private final Map<Nostro, List<String>> accountAlarms = new LinkedHashMap<>();
   private int repeated;
   private int statements;
   private int answers;
@@ -33,8 +37,13 @@ public final class LoadedFile {
     repeated += Math.max(0, count);
   }
 
-  void addAlarm(String alarm) {
-    alarms.add(alarm);
+  void addAlarms(Nostro nostro, List<String> open) {
+    accountAlarms.put(nostro, open);
+  }
+
+  /** Leaves the alarms of an account to a later file, which reports all that are still open. */
+  void supersedeAlarms(LoadedFile later) {
+    accountAlarms.keySet().removeAll(later.accountAlarms.keySet());
   }
 
   void addEarly() {
@@ -85,7 +94,8 @@ public final class LoadedFile {
    * accounts.
    */
   public List<String> alarms() {
-    return Collections.unmodifiableList(alarms);
+    return Stream.concat(accountAlarms.values().stream().flatMap(List::stream), alarms.stream())
+        .toList();
   }
 
   public int statements() {

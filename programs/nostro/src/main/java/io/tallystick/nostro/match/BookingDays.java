@@ -13,9 +13,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -73,7 +75,7 @@ public final class BookingDays {
                         date,
                         parts,
                         booked,
-                        books.decision(date),
+                        books.decided().decision(date),
                         nostro.habits().coverage(),
                         agreed));
               }
@@ -97,7 +99,7 @@ public final class BookingDays {
         byStatement(
             day.parts().stream()
                 .flatMap(part -> part.lines().stream())
-                .filter(line -> books.isApproved(line) || isHalfBooked(line)));
+                .filter(line -> books.decided().isApproved(line) || isHalfBooked(line)));
     List<List<StoredLine>> surplus = byStatement(day.surplus().stream());
     Optional<Question> late =
         surplus.stream()
@@ -106,7 +108,7 @@ public final class BookingDays {
             .map(lines -> late(day, lines.get(0).statement()));
     List<List<StoredLine>> toBook = approved.isEmpty() && late.isEmpty() ? surplus : approved;
     toBook.forEach(lines -> due.add(new Due(day, lines, gaps.isAssigned(date, lines))));
-    if (!toBook.isEmpty() || books.toReverse().containsValue(date)) {
+    if (!toBook.isEmpty() || books.decided().toReverse().containsValue(date)) {
       String what =
           day.isDecided()
               ? "the approved difference is not booked yet"
@@ -198,6 +200,12 @@ public final class BookingDays {
 
   public Optional<Question> question(LocalDate date) {
     return Optional.ofNullable(questions.get(date));
+  }
+
+  public NavigableSet<LocalDate> gapDays() {
+    return faults.keySet().stream()
+        .filter(day -> faults.get(day).kind() == ItemKind.GAP)
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   NavigableMap<LocalDate, Fault> faults() {

@@ -31,7 +31,10 @@ public record DayDifference(
         LinePairs.withBooked(
             placed.surplus(),
             Stream.concat(placed.lacking().stream(), byOpen.get(true).stream()).toList());
-    return new DayDifference(day.date(), named, all.surplus(), all.lacking());
+    // Releases up to 0.7 did not store the entries that booking a line again would require.
+    List<StoredLine> toBook =
+        all.surplus().stream().filter(line -> !line.statement().isFormer()).toList();
+    return new DayDifference(day.date(), named, toBook, all.lacking());
   }
 
   /** Leaves a day as it is booked. */
@@ -83,5 +86,18 @@ public record DayDifference(
     return !toBook.isEmpty()
         && named.stream().collect(Collectors.groupingBy(DayPart::format)).values().stream()
             .anyMatch(own -> !Tally.of(own, StatementHabits.Coverage.SEPARATE).held().isEmpty());
+  }
+
+  /** Whether it leaves out a page that continues a named statement, or leads to one. */
+  public boolean lacksPage(BookingDay stored) {
+    return DayPart.joinPages(named).stream()
+        .anyMatch(
+            run ->
+                stored.parts().stream()
+                    .filter(page -> !named.contains(page))
+                    .anyMatch(
+                        page ->
+                            run.sequence().isContinuedBy(page.sequence())
+                                || page.sequence().isContinuedBy(run.sequence())));
   }
 }

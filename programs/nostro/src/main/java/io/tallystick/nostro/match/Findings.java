@@ -32,7 +32,7 @@ public final class Findings {
     this.nostro = nostro;
     this.names = names;
     this.isOverdue = books.overdue();
-    this.toReverse = books.toReverse().keySet();
+    this.toReverse = books.decided().toReverse().keySet();
     this.bookedAmounts =
         new Lazy<>(
             () ->

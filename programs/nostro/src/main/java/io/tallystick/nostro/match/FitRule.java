@@ -142,16 +142,12 @@ final class FitRule {
     return haveOneUniqueNumber() && haveSamePages && !isReused;
   }
 
-  /**
-   * A statement may only grow. If a late copy is shorter, the next opening balance shows which is
-   * right.
-   */
+  /** A statement may only grow, or arrive again in pages. */
   private List<Fit> ofVersions(List<Fit> overlaps, boolean isConsecutive) {
     boolean hasGrown = common.size() == known.size();
     boolean isExcerpt =
         !newer.sequence().hasPagesOf(known.sequence())
-            || (newer.sequence().isPage() && !known.sequence().isPage())
-            || newer.closing() != known.closing();
+            || (newer.sequence().isPage() && !known.sequence().isPage());
     if (!overlaps.contains(common) || !(hasGrown || (isExcerpt && common.size() == newer.size()))) {
       return List.of();
     }
@@ -160,15 +156,14 @@ final class FitRule {
         : List.of(common);
   }
 
-  /** Whether a higher number repeats a statement without some lines that cancel out. */
+  /** Whether a higher number repeats a statement without some of its lines. */
   private boolean dropsLines(DayPart first, DayPart second) {
     return second.sequence().isAfter(first.sequence())
         && !second.sequence().isPage()
         && second.statement().head().closed().equals(first.statement().head().closed())
         && common.size() == second.size()
         && second.size() < first.size()
-        && second.opening() == first.opening()
-        && second.closing() == first.closing();
+        && second.opening() == first.opening();
   }
 
   /** Whether only a statement that has yet to arrive may link the two. */

@@ -24,12 +24,15 @@ final class FormatChange {
             .collect(Collectors.groupingBy(DayPart::format, TreeMap::new, Collectors.toList()));
     LocalDate date = day.date();
     for (ReportFormat old : formats.keySet()) {
-      boolean ends =
-          series.lastDay(old).equals(date)
-              && (old == ReportFormat.UNKNOWN || series.firstDay(old).isBefore(date));
+      boolean ends = series.lastDay(old).equals(date);
+      boolean isEstablished = old == ReportFormat.UNKNOWN || series.firstDay(old).isBefore(date);
       for (ReportFormat next : formats.keySet()) {
         boolean begins = next != ReportFormat.UNKNOWN && series.firstDay(next).equals(date);
-        if (!day.isDecided() && ends && begins && mayFollow(formats.get(old), formats.get(next))) {
+        if (!day.isDecided()
+            && ends
+            && begins
+            && (isEstablished || continuesNumbers(formats.get(old), formats.get(next)))
+            && mayFollow(formats.get(old), formats.get(next))) {
           String what =
               "the format changes on this day: %s may repeat or follow the statements in %s"
                   .formatted(formats.get(next).get(0).statement().describe(), old.statement());
@@ -38,6 +41,12 @@ final class FormatChange {
       }
     }
     return Optional.empty();
+  }
+
+  /** On an account's first day, nothing else tells a new format from a second one. */
+  private static boolean continuesNumbers(List<DayPart> old, List<DayPart> next) {
+    long last = old.get(old.size() - 1).sequence().number();
+    return last != 0 && next.get(0).sequence().number() == last + 1;
   }
 
   private static boolean mayFollow(List<DayPart> old, List<DayPart> next) {

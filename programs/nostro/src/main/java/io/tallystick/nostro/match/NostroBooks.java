@@ -9,7 +9,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
@@ -31,13 +29,7 @@ public final class NostroBooks {
   private final Map<Integer, Statement> statements = new LinkedHashMap<>();
   private final Map<String, Dispute> disputes = new LinkedHashMap<>();
   private final Map<String, Dispute.End> ends = new TreeMap<>();
-  private final Map<LocalDate, DayDecision> decisions = new TreeMap<>();
-
-  /** Lines that people have decided to book; those booked since are pruned. */
-  private final Set<StoredLine> approved = new LinkedHashSet<>();
-
-  /** Payments that people have decided to reverse, with their days; pruned likewise. */
-  private final Map<BankPayment, LocalDate> revoked = new LinkedHashMap<>();
+  private DecidedDays decided = new DecidedDays();
 
   /** Payments that were first booked without a statement; those confirmed since are pruned. */
   private final List<BankPayment> unconfirmed = new ArrayList<>();
@@ -58,9 +50,7 @@ public final class NostroBooks {
       List<Statement> statements,
       Map<String, Dispute> disputes,
       Map<String, Dispute.End> ends,
-      Map<LocalDate, DayDecision> decisions,
-      Set<StoredLine> approved,
-      Map<BankPayment, LocalDate> revoked,
+      DecidedDays decided,
       List<BankPayment> unconfirmed,
       List<BankPayment> held,
       int nextStatement,
@@ -123,69 +113,21 @@ public final class NostroBooks {
     }
   }
 
-  /**
-   * @param isContinued whether it has further steps of the day's last decision
-   */
-  public void add(DayDecision decision, boolean isContinued) {
-    LocalDate day = decision.day();
-    List<DayDecision.Step> steps =
-        new ArrayList<>(isContinued ? decisions.get(day).steps() : List.of());
-    steps.addAll(decision.steps());
-    decisions.put(day, new DayDecision(day, decision.seen(), steps));
-    for (DayDecision.Step step : decision.steps()) {
-      List<StoredLine> lines = statement(step.statement()).lines().subList(step.from(), step.to());
-      switch (step.effect()) {
-        case NAME -> {}
-        case BOOK -> approved.addAll(lines);
-        case DROP -> unlink(lines);
-        case REVERSE ->
-            unlink(lines).stream()
-                .flatMap(one -> ReversalRule.holders(one).stream())
-                .forEach(one -> revoked.put(one, day));
-      }
-    }
-  }
-
-  /** Takes the payments of these lines off all statements, and returns them. */
-  private static Set<BankPayment> unlink(List<StoredLine> lines) {
-    Set<BankPayment> dropped =
-        lines.stream()
-            .flatMap(line -> line.payment().stream())
-            .collect(Collectors.toCollection(LinkedHashSet::new));
-    for (Statement statement :
-        dropped.stream().flatMap(one -> one.statements().stream()).distinct().toList()) {
-      statement.lines().stream()
-          .filter(line -> line.payment().filter(dropped::contains).isPresent())
-          .forEach(StoredLine::unlink);
-    }
-    return dropped;
-  }
-
   /** Records that a line, counted from 0, has booked or confirmed a payment. */
   public void link(int statement, int position, BankPayment payment, Report report) {
     StoredLine line = statement(statement).lines().get(position);
     Checks.that(line.payment().isEmpty(), "a line is booked once");
     line.link(payment, report);
-    approved.remove(line);
+    decided.booked(line);
   }
 
-  Optional<DayDecision> decision(LocalDate day) {
-    return Optional.ofNullable(decisions.get(day));
-  }
-
-  boolean isApproved(StoredLine line) {
-    return approved.contains(line);
-  }
-
-  /** The payments that decisions have yet to reverse, with their days. */
-  public Map<BankPayment, LocalDate> toReverse() {
-    revoked.keySet().removeIf(one -> one.place() == Place.VOID || one.isStated());
-    return Collections.unmodifiableMap(revoked);
+  public DecidedDays decided() {
+    return decided;
   }
 
   /** Whether lines wait to be booked, or payments to be reversed. */
   public boolean hasDue() {
-    return !toReverse().isEmpty() || !days().due().isEmpty();
+    return !decided.toReverse().isEmpty() || !days().due().isEmpty();
   }
 
   /** The key of a day's open item, unless that is a gap. */
@@ -293,7 +235,7 @@ public final class NostroBooks {
     for (BookingDay day : days().all()) {
       if (!day.date().isAfter(cut.day())) {
         day.parts().forEach(part -> part.lines().forEach(line -> line.pinTo(day.date())));
-        decisions.remove(day.date());
+        decided.forget(day.date());
         agreed.remove(day.date());
       }
     }
@@ -371,7 +313,7 @@ public final class NostroBooks {
   public Predicate<BankPayment> overdue() {
     Optional<Statement> newest =
         statements().stream()
-            .filter(Statement::isComplete)
+            .filter(one -> one.isComplete() && !one.sequence().hasNextPage())
             .max(
                 Comparator.comparing((Statement one) -> one.head().closed())
                     .thenComparingLong(Statement::recordedNs));
@@ -392,9 +334,7 @@ public final class NostroBooks {
         List.copyOf(statements.values()),
         disputes,
         ends,
-        decisions,
-        approved,
-        revoked,
+        decided,
         unconfirmed,
         held,
         nextStatement,
@@ -411,9 +351,7 @@ public final class NostroBooks {
     }
     disputes.putAll(saved.disputes);
     ends.putAll(saved.ends);
-    decisions.putAll(saved.decisions);
-    approved.addAll(saved.approved);
-    revoked.putAll(saved.revoked);
+    decided = saved.decided;
     unconfirmed.addAll(saved.unconfirmed);
     held.addAll(saved.held);
     nextStatement = saved.nextStatement;

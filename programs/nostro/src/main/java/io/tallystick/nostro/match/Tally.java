@@ -102,7 +102,13 @@ final class Tally {
       List<Fit> fits = new FitRule(known, newer, day).fits(habit);
       all.put(known, fits.isEmpty() ? ifContradicting : fits);
       if (all.get(known).isEmpty()) {
-        newer.pages().forEach(page -> held.put(page, known));
+        // The first page that differs comes first, so that the open item names it.
+        Set<StoredLine> differing =
+            Set.copyOf(LinePairs.of(newer.lines(), known.lines()).surplus());
+        newer
+            .pages()
+            .sorted(Comparator.comparing(page -> Collections.disjoint(differing, page.lines())))
+            .forEach(page -> held.put(page, known));
         return;
       }
     }

@@ -269,7 +269,7 @@ public final class Register implements Projection.State {
           .lines()
           .forEach(line -> books.store(stored.statement(), line.report(), line.isDetail()));
     } else if (event instanceof DayDecided decided) {
-      books.add(decided.decision(), decided.part() > 0);
+      books.decided().add(decided.decision(), decided.part() > 0, books::statement);
     } else if (event instanceof StatementDisputed disputed) {
       books.add(disputed.dispute());
     } else if (event instanceof DisputeEnded ended) {
