@@ -71,6 +71,9 @@ final class BookingDaysTest {
           no references, separate              | 41 0 50, 42 0 50 7                          | separate      | 107 | ''
           no references, cumulative            | 41 0 50, 42 0 50 7                          | cumulative    |  57 | ''
           new references, cumulative           | 41 0 50a, 42 0 50b 7c                       | cumulative    |  57 | ''
+          a cumulative bank corrects           | 41 0 50 70, 42 0 50 7                       | cumulative    | 120 | CONFLICT 0
+          a correction, one reference twice    | 41 0 1a 2a 70b, 42 0 1a 2a 7b               | -             |  73 | CONFLICT 0
+          a correction drops the last page     | 4/1+ 0 1a, 4/2+ 0 2b, 4/3 0 3c, 4/2 0 2b    | -             |   6 | CONFLICT 0
           references recur                     | 41 0 9a, 42 1 50a, 43 1 50a                 | -             |  59 | CONFLICT 1
           one number for equal cycles          | 41 0 50a, 41 0 50b                          | -             |  50 | CONFLICT 0
           another format ends a doubt          | 41 0 50, 42 0 50, T9 0 50 50                | -             | 100 | ''

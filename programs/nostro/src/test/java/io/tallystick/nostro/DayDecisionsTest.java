@@ -271,4 +271,24 @@ final class DayDecisionsTest {
     approve(bank.decisions().accept(day()));
     assertState(57, "");
   }
+
+  @Test
+  void theApproverOfAGapIsWarnedOfItsNotices() throws IOException {
+    bank.load(TestBank.notice("910", "N-1", "50,", ":52A:NORTATWW"));
+    bank.load(statement("1", 150, 150));
+    bank.decisions().assign(gap(), "NORTH");
+
+    assertThat(bank.evidence()).contains("Warning", "credited 50.00 EUR to NORTH");
+  }
+
+  @Test
+  void aReopenedCreditIsReversedFromSuspense() throws IOException {
+    bank.load(numbered(41, statement("0", 100, 800, "0 C700 NORTH a")));
+    bank.load(numbered(41, statement("0", 100, 170, "0 C70 NORTH a")));
+    approve(bank.decisions().takeBack(bank.reconcile().matched().get(0).name()));
+    assertThat(bank.has("NORTH")).isZero();
+
+    approve(bank.decisions().accept(day()));
+    bank.assertReconciled(70_00, 0);
+  }
 }

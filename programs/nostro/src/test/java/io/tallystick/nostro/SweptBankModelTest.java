@@ -183,7 +183,7 @@ final class SweptBankModelTest {
   @Test
   @Tag("ci")
   void seedsThatFoundSomethingHold() {
-    runMixed(IntStream.of(1_000, 1_018, 1_093, 1_214, 1_363, 1_428));
+    runMixed(IntStream.of(1_000, 1_018, 1_093, 1_214, 1_363, 1_428, 510_000_473));
   }
 
   private void runMixed(IntStream seeds) {

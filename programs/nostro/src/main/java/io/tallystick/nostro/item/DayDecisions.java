@@ -12,11 +12,13 @@ import io.tallystick.nostro.match.NostroBooks;
 import io.tallystick.nostro.match.ReversalRule;
 import io.tallystick.nostro.match.StoredLine;
 import io.tallystick.nostro.reconcile.BankLedger;
+import io.tallystick.program.cli.Money;
 import io.tallystick.program.event.Evidence;
 import io.tallystick.program.ledger.PaymentOutcome;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -32,9 +34,12 @@ final class DayDecisions {
   private final BankLedger bank;
   private final NostroBooks books;
   private final BookingDay day;
+  private final int scale;
 
   DayDecisions(BankLedger bank, LocalDate date) {
     this.bank = bank;
+    String currency = bank.nostro().currency();
+    this.scale = bank.account().ledger().scales(Set.of(currency)).get(currency);
     this.books = bank.standing(date).books();
     this.day = books.days().on(date).orElseThrow();
     if (books.hasDue()) {
@@ -116,25 +121,22 @@ final class DayDecisions {
     if (changes.size() > LINES_SHOWN_MAX) {
       lines.add("Further entries that change: " + (changes.size() - LINES_SHOWN_MAX) + '.');
     }
-    changes.stream()
-        .filter(change -> !change.member.isEmpty())
-        .collect(
-            Collectors.groupingBy(
-                Change::member,
-                TreeMap::new,
-                Collectors.summingLong(
-                    change -> change.isReversed ? -change.amount : change.amount)))
-        .forEach(
-            (member, sum) ->
-                lines.add(
-                    sum < 0
-                        ? "The day has %s less for %s. Any part that its balance does not cover becomes a debt."
-                            .formatted(text(-sum), member)
-                        : "The day has %s more for %s.".formatted(text(sum), member)));
+    Map<String, Long> totals = new TreeMap<>();
+    changes.forEach(
+        one -> totals.merge(one.member, one.isReversed ? -one.amount : one.amount, Long::sum));
+    totals.entrySet().removeIf(total -> total.getKey().isEmpty() || total.getValue() == 0);
+    totals.forEach((member, sum) -> lines.add(total(member, sum)));
     if (changes.isEmpty()) {
       lines.add("Nothing is booked or reversed.");
     }
     return lines;
+  }
+
+  private String total(String member, long sum) {
+    return sum < 0
+        ? "The day has %s less for %s. Any part that its balance does not cover becomes a debt."
+            .formatted(text(-sum), member)
+        : "The day has %s more for %s.".formatted(text(sum), member);
   }
 
   private List<String> warnings(DayDifference difference) {
@@ -172,7 +174,12 @@ final class DayDecisions {
   }
 
   private static Stream<Change> booked(StoredLine line) {
-    String where = "line %d of %s".formatted(line.position() + 1, line.statement().label());
+    String where =
+        "line %d of %s".formatted(line.position() + 1, line.statement().label())
+            + line.report()
+                .forwardTo(line.statement().head().closed())
+                .map(date -> " with the value date " + date)
+                .orElse("");
     return (line.details().isEmpty() ? List.of(line.report()) : line.details())
         .stream()
             .map(
@@ -197,6 +204,6 @@ final class DayDecisions {
   }
 
   private String text(long amount) {
-    return bank.account().money().text(amount, bank.nostro().currency());
+    return Money.format(amount, scale) + ' ' + bank.nostro().currency();
   }
 }

@@ -135,10 +135,30 @@ public final class ItemDecisions {
     OpenItem item = items.worded(finding);
     String owner = member.toUpperCase(Locale.ROOT);
     return bank.warnIfBooked(
-        (item.amount() == 0 ? statement(finding) : original(item))
+        (item.kind() == GAP ? gap(finding, owner) : original(item))
             .typed("Member", owner, ENTRY, item.member()),
         amount,
         owner);
+  }
+
+  /** The notices of a lost statement have credited their members already. */
+  private Evidence gap(Finding gap, String member) {
+    Evidence evidence = gap.item().amount() == 0 ? statement(gap) : original(gap.item());
+    long noticed =
+        bank.register().books().awaitingStatement().stream()
+            .filter(
+                one ->
+                    one.place().isOfMember()
+                        && one.placement().subject().equals(member)
+                        && !one.day().isAfter(gap.item().day()))
+            .mapToLong(BankPayment::amount)
+            .filter(amount -> amount > 0)
+            .sum();
+    return noticed == 0
+        ? evidence
+        : evidence.and(
+            "Warning: notices that no statement confirms have credited %s to %s. If they belong to this gap, match them with it, or dismiss them first."
+                .formatted(text(noticed), member));
   }
 
   /** What the bank has reported, since the rows of a decision name an item only by its key. */

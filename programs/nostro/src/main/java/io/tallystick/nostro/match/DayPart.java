@@ -4,9 +4,11 @@ import io.tallystick.nostro.message.ReportFormat;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -79,22 +81,26 @@ public final class DayPart {
                     .reduce((later, first) -> first)
                     .orElseThrow())
         .distinct()
-        .map(
-            first ->
-                next.containsKey(first)
-                    ? join(Stream.iterate(first, Objects::nonNull, next::get).toList())
-                    : first)
+        .map(first -> Stream.iterate(first, Objects::nonNull, next::get).toList())
+        .flatMap(run -> run.size() > 1 && isOneStatement(run) ? Stream.of(join(run)) : run.stream())
         .toList();
   }
 
-  /** Without a number, the next page may be that of an overlapping statement. */
+  /** Without a number, a reference that recurs shows pages of overlapping statements. */
+  private static boolean isOneStatement(List<DayPart> pages) {
+    Set<Long> references = new HashSet<>();
+    return pages.get(0).statement.hasUniqueNumber()
+        || pages.stream()
+            .flatMap(page -> page.lines.stream())
+            .filter(StoredLine::hasUniqueReference)
+            .allMatch(line -> references.add(Hashes.of(line.bankReference(), line.amount())));
+  }
+
   private boolean isContinuedBy(DayPart page) {
     return !endsDay
         && !page.beginsDay
         && closing() == page.opening()
-        && sequence().isContinuedBy(page.sequence())
-        && (statement.hasUniqueNumber()
-            || !new FitRule.Fit(LinePairs.of(lines, page.lines).pairs()).sharesReference());
+        && sequence().isContinuedBy(page.sequence());
   }
 
   private static DayPart join(List<DayPart> pages) {

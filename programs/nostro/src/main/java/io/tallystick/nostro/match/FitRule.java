@@ -94,18 +94,42 @@ final class FitRule {
     if (areVersions(isConsecutive)) {
       return ofVersions(overlaps, isConsecutive);
     }
-    if (habit == Coverage.CUMULATIVE && overlaps.contains(common)) {
-      return List.of(common);
+    List<Fit> left =
+        habit == Coverage.CUMULATIVE && overlaps.contains(common)
+            ? List.of(common)
+            : byReferences(withAfter(overlaps, isConsecutive));
+    if (!left.contains(Fit.AFTER)) {
+      return dropsLines(known, newer) || dropsLines(newer, known) ? List.of() : left;
     }
-    List<Fit> fits = new ArrayList<>(overlaps);
-    if (isConsecutive || (overlaps.isEmpty() && areUnrelated())) {
-      fits.add(Fit.AFTER);
+    if (habit == Coverage.SEPARATE) {
+      return List.of(Fit.AFTER);
     }
-    List<Fit> left = byReferences(fits);
-    if (left.contains(Fit.AFTER)) {
-      return habit == Coverage.SEPARATE ? List.of(Fit.AFTER) : left;
-    }
-    return dropsLines(known, newer) || dropsLines(newer, known) ? List.of() : left;
+    return mayBeCorrection(habit) && left.stream().allMatch(Fit.AFTER::equals) ? List.of() : left;
+  }
+
+  private List<Fit> withAfter(List<Fit> overlaps, boolean isConsecutive) {
+    boolean isApart = isConsecutive || (overlaps.isEmpty() && areUnrelated());
+    return isApart ? Stream.concat(overlaps.stream(), Stream.of(Fit.AFTER)).toList() : overlaps;
+  }
+
+  /**
+   * Whether two statements that begin alike should overlap: the bank is declared cumulative, or an
+   * equal credit has one reference, even if other references recur.
+   */
+  private boolean mayBeCorrection(Coverage habit) {
+    boolean beginAlike =
+        known.opening() == newer.opening()
+            && Stream.of(known, newer).allMatch(one -> one.size() > 0 && !one.sequence().isPage());
+    return beginAlike
+        && (habit == Coverage.CUMULATIVE
+            || common
+                    .where(
+                        (one, other) ->
+                            one.amount() > 0
+                                && one.bankReference() != 0
+                                && one.bankReference() == other.bankReference())
+                    .size()
+                > 0);
   }
 
   private boolean haveOneNumber() {
@@ -145,9 +169,7 @@ final class FitRule {
   /** A statement may only grow, or arrive again in pages. */
   private List<Fit> ofVersions(List<Fit> overlaps, boolean isConsecutive) {
     boolean hasGrown = common.size() == known.size();
-    boolean isExcerpt =
-        !newer.sequence().hasPagesOf(known.sequence())
-            || (newer.sequence().isPage() && !known.sequence().isPage());
+    boolean isExcerpt = newer.sequence().isExcerptOf(known.sequence());
     if (!overlaps.contains(common) || !(hasGrown || (isExcerpt && common.size() == newer.size()))) {
       return List.of();
     }

@@ -49,8 +49,11 @@ public record StatementSequence(
     return firstPage <= other.lastPage && other.firstPage <= lastPage;
   }
 
-  boolean hasPagesOf(StatementSequence other) {
-    return !isPage() || (firstPage <= other.firstPage && other.lastPage <= lastPage);
+  /** Whether it has only some of the other's pages, and does not end the statement earlier. */
+  boolean isExcerptOf(StatementSequence other) {
+    return isPage()
+        && (hasNextPage || lastPage >= other.lastPage)
+        && (!other.isPage() || firstPage > other.firstPage || lastPage < other.lastPage);
   }
 
   /** Whether the numbers, or the pages of one number, put it after the other. */
