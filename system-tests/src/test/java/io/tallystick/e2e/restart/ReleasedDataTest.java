@@ -4,6 +4,7 @@ import static io.tallystick.e2e.restart.StoredChecks.keeps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.program.ledger.Codes;
 import io.tallystick.system.Launcher;
 import io.tallystick.system.StoredFolders;
 import io.tallystick.system.TestNode;
@@ -110,9 +111,22 @@ class ReleasedDataTest {
     List<JsonNode> usedCodes = before.stream().map(transfer -> transfer.required("code")).toList();
     assertThat(now).containsAll(before);
     for (JsonNode added : now.stream().filter(transfer -> !before.contains(transfer)).toList()) {
-      assertThat(added.required("ledger").asText()).as("%s", added).isEqualTo("OPS");
-      assertThat(usedCodes).as("%s", added).doesNotContain(added.required("code"));
+      if (storesStatement(added)) {
+        assertThat(added.required("amount").asText()).as("%s", added).isEqualTo("0");
+      } else {
+        assertThat(added.required("ledger").asText()).as("%s", added).isEqualTo("OPS");
+        assertThat(usedCodes).as("%s", added).doesNotContain(added.required("code"));
+      }
     }
+  }
+
+  /** Releases up to 0.7 stored neither a statement's format nor its entries. */
+  private static boolean storesStatement(JsonNode transfer) {
+    int code = transfer.required("code").asInt();
+    return code == Codes.BANK_TURN
+        || code == Codes.BANK_PAGE
+        || (code == Codes.BANK_RECORD
+            && transfer.required("note").asText().matches("[{]\"type\":\"(statement|lines)\".*"));
   }
 
   /** The whole history, which fits one page. */

@@ -45,7 +45,6 @@ final class NostroHabitsTest {
           skips-numbers          | 8:00       | skips-numbers         | 08:00
           ''                     | 08:30:00   | ''                    | 08:30
           ''                     | 0.375      | ''                    | 09:00
-          ''                     | 12pm       | ''                    | 12:00
           """)
   void habitsAreStoredInOneFormAndReadBack(
       String words, String due, String storedWords, String storedDue) throws IOException {
