@@ -128,9 +128,11 @@ public enum Trait {
    * with new references that follows its statement is an alarm only on the next day.
    */
   private static boolean hidesEntries(Set<Trait> all) {
+    boolean changesReferences =
+        all.contains(NEW_REFERENCES) || all.containsAll(List.of(SORTED, POSITIONS));
     return all.containsAll(List.of(WINDOWS, NO_BOOKING_DATES, VALUE_DATES))
         || all.containsAll(List.of(BATCHES, NOTICES))
-        || all.containsAll(List.of(NOTICES, NEW_REFERENCES, SHUFFLED));
+        || (all.containsAll(List.of(NOTICES, SHUFFLED)) && changesReferences);
   }
 
   private static boolean lacksStableReferences(Set<Trait> all) {
