@@ -365,7 +365,8 @@ final class FitRule {
    * pages.
    */
   private boolean differInNumberAndReferences() {
-    if (haveOneNumber() && known.sequence().sharesPage(newer.sequence())) {
+    boolean isOneUnnumbered = (known.sequence().number() == 0) != (newer.sequence().number() == 0);
+    if (isOneUnnumbered || (haveOneNumber() && known.sequence().sharesPage(newer.sequence()))) {
       return false;
     }
     Set<Long> references = creditReferences(known).collect(Collectors.toSet());

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +20,9 @@ import java.util.stream.Stream;
  * closing day, unless another statement shows that it, or a line after it, was booked earlier.
  */
 final class LineDates {
+  /** Bounds the comparison of the lines after a forward-dated one. */
+  private static final int FOLLOWING_MAX = 16;
+
   private final List<Statement> statements;
 
   /** The lines that count before their latest possible day. Days are counted from 1970. */
@@ -130,7 +134,10 @@ final class LineDates {
       same =
           Stream.concat(
                   witnesses(line, byBalance(line))
-                      .filter(one -> isValuedBy(one) || !one.differsInReference(line)),
+                      .filter(
+                          one ->
+                              isValuedBy(one)
+                                  || (!one.differsInReference(line) && goOnAlike(one, line))),
                   witnesses(line, byAmount(line)).filter(one -> isCovered(one, line)))
               .toList();
     }
@@ -149,6 +156,19 @@ final class LineDates {
   /** A forward-dated line looks like any equal line of its value date. */
   private boolean isValuedBy(StoredLine witness) {
     return witness.report().valueDay() <= day(witness);
+  }
+
+  /** Whether the same lines follow both, until one of their statements ends. */
+  private static boolean goOnAlike(StoredLine one, StoredLine other) {
+    List<StoredLine> own = one.statement().lines();
+    List<StoredLine> others = other.statement().lines();
+    return IntStream.range(
+            1, Math.min(own.size() - one.position(), others.size() - other.position()))
+        .limit(FOLLOWING_MAX)
+        .allMatch(
+            at ->
+                byAmount(own.get(one.position() + at))
+                    == byAmount(others.get(other.position() + at)));
   }
 
   /** Whether the line's statement must list the witness, in whatever order. */
