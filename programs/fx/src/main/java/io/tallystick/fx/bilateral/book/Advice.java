@@ -1,5 +1,6 @@
 package io.tallystick.fx.bilateral.book;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.tallystick.fx.event.bilateral.Amount;
 import java.time.LocalDate;
 
@@ -10,12 +11,12 @@ import java.time.LocalDate;
  * @param receivedNs nanoseconds since 1970
  */
 public record Advice(
-    String counterparty,
-    String reference,
-    LocalDate valueDate,
-    Amount amount,
-    State state,
-    long receivedNs) {
+    @JsonProperty("counterparty") String counterparty,
+    @JsonProperty("reference") String reference,
+    @JsonProperty("valueDate") LocalDate valueDate,
+    @JsonProperty("amount") Amount amount,
+    @JsonProperty("state") State state,
+    @JsonProperty("receivedNs") long receivedNs) {
   /** The names are stored in snapshots. */
   public enum State {
     OPEN,

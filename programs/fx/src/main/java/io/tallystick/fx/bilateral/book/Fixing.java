@@ -1,5 +1,6 @@
 package io.tallystick.fx.bilateral.book;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.tallystick.fx.event.bilateral.FixingEvent;
 import io.tallystick.fx.event.bilateral.FixingName;
 import io.tallystick.fx.event.bilateral.PaymentEvent;
@@ -18,12 +19,12 @@ import java.util.stream.Stream;
  * @param releases two people's approvals of a risk above the counterparty's limit
  */
 public record Fixing(
-    FixingEvent.Made terms,
-    long madeNs,
-    List<Leg> legs,
-    Set<Mark> marks,
-    List<PaymentEvent.Released> releases,
-    long changedNs) {
+    @JsonProperty("terms") FixingEvent.Made terms,
+    @JsonProperty("madeNs") long madeNs,
+    @JsonProperty("legs") List<Leg> legs,
+    @JsonProperty("marks") Set<Mark> marks,
+    @JsonProperty("releases") List<PaymentEvent.Released> releases,
+    @JsonProperty("changedNs") long changedNs) {
   /** The names are stored in snapshots. */
   public enum Mark {
     AGREED_BY_OPERATORS,

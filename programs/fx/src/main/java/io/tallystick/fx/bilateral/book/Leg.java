@@ -1,5 +1,6 @@
 package io.tallystick.fx.bilateral.book;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.tallystick.base.Checks;
 import io.tallystick.fx.event.bilateral.Amount;
 import java.util.Map;
@@ -13,7 +14,12 @@ import java.util.TreeMap;
  * @param changedNs the time of its last change, in nanoseconds since 1970
  */
 public record Leg(
-    Amount amount, Orders orders, long applied, long writtenOff, String advice, long changedNs) {
+    @JsonProperty("amount") Amount amount,
+    @JsonProperty("orders") Orders orders,
+    @JsonProperty("applied") long applied,
+    @JsonProperty("writtenOff") long writtenOff,
+    @JsonProperty("advice") String advice,
+    @JsonProperty("changedNs") long changedNs) {
   /**
    * The orders of a payable.
    *
@@ -21,7 +27,10 @@ public record Leg(
    * @param isSpent whether the current order is booked or has ended, so that another needs a person
    * @param standing the amounts of the orders that have not come back, by attempt
    */
-  public record Orders(int attempt, boolean isSpent, Map<Integer, Long> standing) {
+  public record Orders(
+      @JsonProperty("attempt") int attempt,
+      @JsonProperty("isSpent") boolean isSpent,
+      @JsonProperty("standing") Map<Integer, Long> standing) {
     static final Orders NONE = new Orders(1, false, Map.of());
 
     /** Ends an attempt, with the amount that it has paid by now. */

@@ -1,5 +1,6 @@
 package io.tallystick.fx.bilateral.book;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.tallystick.base.Checks;
 import io.tallystick.fx.event.bilateral.Amount;
 import io.tallystick.fx.event.bilateral.FixingName;
@@ -16,17 +17,17 @@ import java.util.stream.Stream;
  * @param carriedTo the series of a void fixing that it had settled; empty for none
  */
 public record Receipt(
-    String name,
-    String counterparty,
-    Amount amount,
-    String remittance,
-    long bookedNs,
-    List<Part> applied,
-    long ended,
-    String carriedTo,
-    long changedNs) {
+    @JsonProperty("name") String name,
+    @JsonProperty("counterparty") String counterparty,
+    @JsonProperty("amount") Amount amount,
+    @JsonProperty("remittance") String remittance,
+    @JsonProperty("bookedNs") long bookedNs,
+    @JsonProperty("applied") List<Part> applied,
+    @JsonProperty("ended") long ended,
+    @JsonProperty("carriedTo") String carriedTo,
+    @JsonProperty("changedNs") long changedNs) {
   /** The part that settles a fixing. */
-  public record Part(FixingName fixing, long size) {}
+  public record Part(@JsonProperty("fixing") FixingName fixing, @JsonProperty("size") long size) {}
 
   public Receipt {
     Checks.inRange(sum(applied) + ended, 0, amount.size(), "the used part of a receipt");

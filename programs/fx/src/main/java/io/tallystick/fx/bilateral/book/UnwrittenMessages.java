@@ -1,5 +1,6 @@
 package io.tallystick.fx.bilateral.book;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.tallystick.fx.event.bilateral.FixingEvent;
 import io.tallystick.fx.event.bilateral.MessagesEvent;
 import java.util.Map;
@@ -21,7 +22,7 @@ public final class UnwrittenMessages {
   private Progress progress = new Progress(0, 0, 0);
 
   /** The times of the first and the last event, or a little more. */
-  public record Span(long fromNs, long toNs) {
+  public record Span(@JsonProperty("fromNs") long fromNs, @JsonProperty("toNs") long toNs) {
     Span with(Span other) {
       return new Span(Math.min(fromNs, other.fromNs), Math.max(toNs, other.toNs));
     }
@@ -32,14 +33,19 @@ public final class UnwrittenMessages {
    * @param begunToNs a process has begun to write those up to this time
    * @param begunAtNs when it began
    */
-  public record Progress(long writtenToNs, long begunToNs, long begunAtNs) {
+  public record Progress(
+      @JsonProperty("writtenToNs") long writtenToNs,
+      @JsonProperty("begunToNs") long begunToNs,
+      @JsonProperty("begunAtNs") long begunAtNs) {
     public boolean isUnfinished() {
       return begunToNs > writtenToNs;
     }
   }
 
   /** For snapshots. */
-  record Stored(Progress progress, Map<String, Span> spans) {}
+  record Stored(
+      @JsonProperty("progress") Progress progress,
+      @JsonProperty("spans") Map<String, Span> spans) {}
 
   public Progress progress() {
     return progress;

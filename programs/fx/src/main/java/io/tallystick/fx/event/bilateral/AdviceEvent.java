@@ -1,5 +1,6 @@
 package io.tallystick.fx.event.bilateral;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.LocalDate;
 
 /** A counterparty's MT370, which has one currency. */
@@ -13,7 +14,11 @@ public sealed interface AdviceEvent extends BilateralEvent {
    * @param amount from our point of view
    */
   record Received(
-      String counterparty, String reference, String replaces, LocalDate valueDate, Amount amount)
+      @JsonProperty("counterparty") String counterparty,
+      @JsonProperty("reference") String reference,
+      @JsonProperty("replaces") String replaces,
+      @JsonProperty("valueDate") LocalDate valueDate,
+      @JsonProperty("amount") Amount amount)
       implements AdviceEvent {
     @Override
     public String text() {
@@ -25,7 +30,11 @@ public sealed interface AdviceEvent extends BilateralEvent {
   /**
    * @param reference of the advice that is cancelled
    */
-  record Cancelled(String counterparty, String reference, LocalDate valueDate, String currency)
+  record Cancelled(
+      @JsonProperty("counterparty") String counterparty,
+      @JsonProperty("reference") String reference,
+      @JsonProperty("valueDate") LocalDate valueDate,
+      @JsonProperty("currency") String currency)
       implements AdviceEvent {
     @Override
     public String text() {

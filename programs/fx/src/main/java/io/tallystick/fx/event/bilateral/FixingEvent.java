@@ -1,5 +1,6 @@
 package io.tallystick.fx.event.bilateral;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -27,13 +28,13 @@ public sealed interface FixingEvent extends BilateralEvent {
    * @param amounts one for each currency of its trades, even if they net to 0
    */
   record Made(
-      FixingName fixing,
-      Basis basis,
-      LocalDate valueDate,
-      Instant dueAt,
-      int trades,
-      String theirReference,
-      List<Amount> amounts)
+      @JsonProperty("fixing") FixingName fixing,
+      @JsonProperty("basis") Basis basis,
+      @JsonProperty("valueDate") LocalDate valueDate,
+      @JsonProperty("dueAt") Instant dueAt,
+      @JsonProperty("trades") int trades,
+      @JsonProperty("theirReference") String theirReference,
+      @JsonProperty("amounts") List<Amount> amounts)
       implements FixingEvent {
     /** Such as {@code receive EUR 100.00 and pay USD 110.00 on 2026-01-07}. */
     public String payments() {
@@ -58,7 +59,11 @@ public sealed interface FixingEvent extends BilateralEvent {
    * @param added ids of the bank's trades that the fixing includes
    * @param removed ids of trades that an earlier fixing included, and that this one takes out
    */
-  record TradesListed(FixingName fixing, String bank, List<String> added, List<String> removed)
+  record TradesListed(
+      @JsonProperty("fixing") FixingName fixing,
+      @JsonProperty("bank") String bank,
+      @JsonProperty("added") List<String> added,
+      @JsonProperty("removed") List<String> removed)
       implements FixingEvent {
     @Override
     public String text() {
@@ -72,7 +77,7 @@ public sealed interface FixingEvent extends BilateralEvent {
    *
    * @param terms as the approver reads them
    */
-  record Agreed(Made terms) implements FixingEvent {
+  record Agreed(@JsonProperty("terms") Made terms) implements FixingEvent {
     @Override
     public FixingName fixing() {
       return terms.fixing();
@@ -86,7 +91,7 @@ public sealed interface FixingEvent extends BilateralEvent {
   }
 
   /** Two people void a fixing, in one chain with the reversal of its amounts. */
-  record Voided(Made terms) implements FixingEvent {
+  record Voided(@JsonProperty("terms") Made terms) implements FixingEvent {
     @Override
     public FixingName fixing() {
       return terms.fixing();
@@ -105,7 +110,9 @@ public sealed interface FixingEvent extends BilateralEvent {
    * @param fixing any of the series
    * @param changedNs the time of the series' last change, in nanoseconds since 1970
    */
-  record Retired(FixingName fixing, long changedNs) implements FixingEvent {
+  record Retired(
+      @JsonProperty("fixing") FixingName fixing, @JsonProperty("changedNs") long changedNs)
+      implements FixingEvent {
     @Override
     public String text() {
       return "The fixing %s and its differences are settled for good.".formatted(fixing);

@@ -1,5 +1,7 @@
 package io.tallystick.fx.event.bilateral;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+
 /** The settlement of a fixing's payables and receivables, apart from receipts. */
 public sealed interface PaymentEvent extends BilateralEvent {
   FixingName fixing();
@@ -9,7 +11,11 @@ public sealed interface PaymentEvent extends BilateralEvent {
    *
    * @param attempt see {@link OrderReference}
    */
-  record Ordered(FixingName fixing, int attempt, Amount amount) implements PaymentEvent {
+  record Ordered(
+      @JsonProperty("fixing") FixingName fixing,
+      @JsonProperty("attempt") int attempt,
+      @JsonProperty("amount") Amount amount)
+      implements PaymentEvent {
     @Override
     public String text() {
       return "Orders the payment of %s for the fixing %s.".formatted(amount.text(), fixing);
@@ -21,7 +27,11 @@ public sealed interface PaymentEvent extends BilateralEvent {
    *
    * @param refund negative if a refund is taken back, because the bank did pay
    */
-  record Refunded(FixingName fixing, int attempt, Amount refund) implements PaymentEvent {
+  record Refunded(
+      @JsonProperty("fixing") FixingName fixing,
+      @JsonProperty("attempt") int attempt,
+      @JsonProperty("refund") Amount refund)
+      implements PaymentEvent {
     @Override
     public String text() {
       return refund.minor() > 0
@@ -32,7 +42,11 @@ public sealed interface PaymentEvent extends BilateralEvent {
   }
 
   /** An order will never be booked: it was withdrawn, or the bank paid it before a recovery. */
-  record Stopped(FixingName fixing, int attempt, String currency) implements PaymentEvent {
+  record Stopped(
+      @JsonProperty("fixing") FixingName fixing,
+      @JsonProperty("attempt") int attempt,
+      @JsonProperty("currency") String currency)
+      implements PaymentEvent {
     @Override
     public String text() {
       return "The %s order for the fixing %s will not be booked.".formatted(currency, fixing);
@@ -40,7 +54,11 @@ public sealed interface PaymentEvent extends BilateralEvent {
   }
 
   /** An operator has a payable ordered again, under the reference of this attempt. */
-  record Renewed(FixingName fixing, int attempt, String currency) implements PaymentEvent {
+  record Renewed(
+      @JsonProperty("fixing") FixingName fixing,
+      @JsonProperty("attempt") int attempt,
+      @JsonProperty("currency") String currency)
+      implements PaymentEvent {
     @Override
     public String text() {
       return "The %s payable of the fixing %s is ordered again.".formatted(currency, fixing);
@@ -51,7 +69,11 @@ public sealed interface PaymentEvent extends BilateralEvent {
    * Two people let a fixing's orders pass the counterparty's limit, up to the risk that they read.
    * All amounts are in dollars.
    */
-  record Released(FixingName fixing, Amount exposure, Amount overdue, Amount limit)
+  record Released(
+      @JsonProperty("fixing") FixingName fixing,
+      @JsonProperty("exposure") Amount exposure,
+      @JsonProperty("overdue") Amount overdue,
+      @JsonProperty("limit") Amount limit)
       implements PaymentEvent {
     @Override
     public String text() {
@@ -66,7 +88,9 @@ public sealed interface PaymentEvent extends BilateralEvent {
   }
 
   /** Two people end the open rest of a payable or receivable, in one chain with its money. */
-  record WrittenOff(FixingName fixing, Amount amount) implements PaymentEvent {
+  record WrittenOff(
+      @JsonProperty("fixing") FixingName fixing, @JsonProperty("amount") Amount amount)
+      implements PaymentEvent {
     @Override
     public String text() {
       return amount.minor() > 0

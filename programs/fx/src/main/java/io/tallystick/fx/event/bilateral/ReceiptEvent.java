@@ -1,5 +1,7 @@
 package io.tallystick.fx.event.bilateral;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+
 /**
  * A receipt is a settlement bank's entry in a counterparty's account. A negative one is a debit
  * that no order on the ledger explains.
@@ -15,7 +17,11 @@ public sealed interface ReceiptEvent extends BilateralEvent {
    *
    * @param remittance the payer's text; may be empty
    */
-  record Booked(String counterparty, String receipt, Amount amount, String remittance)
+  record Booked(
+      @JsonProperty("counterparty") String counterparty,
+      @JsonProperty("receipt") String receipt,
+      @JsonProperty("amount") Amount amount,
+      @JsonProperty("remittance") String remittance)
       implements ReceiptEvent {
     @Override
     public String text() {
@@ -24,7 +30,11 @@ public sealed interface ReceiptEvent extends BilateralEvent {
   }
 
   /** The bank has reversed the entry, or two people have reopened it. */
-  record Undone(String counterparty, String receipt, Amount amount) implements ReceiptEvent {
+  record Undone(
+      @JsonProperty("counterparty") String counterparty,
+      @JsonProperty("receipt") String receipt,
+      @JsonProperty("amount") Amount amount)
+      implements ReceiptEvent {
     @Override
     public String text() {
       return "Takes back the entry %s, %s. Whatever it settled is open again."
@@ -37,7 +47,11 @@ public sealed interface ReceiptEvent extends BilateralEvent {
    *
    * @param amount the part of the receipt that settles the fixing
    */
-  record Applied(String receipt, FixingName fixing, Amount amount) implements ReceiptEvent {
+  record Applied(
+      @JsonProperty("receipt") String receipt,
+      @JsonProperty("fixing") FixingName fixing,
+      @JsonProperty("amount") Amount amount)
+      implements ReceiptEvent {
     @Override
     public String counterparty() {
       return fixing.counterparty();
@@ -55,7 +69,9 @@ public sealed interface ReceiptEvent extends BilateralEvent {
    *
    * @param terms of the new fixing, which has one amount
    */
-  record Repaid(String receipt, FixingEvent.Made terms) implements ReceiptEvent {
+  record Repaid(
+      @JsonProperty("receipt") String receipt, @JsonProperty("terms") FixingEvent.Made terms)
+      implements ReceiptEvent {
     @Override
     public String counterparty() {
       return terms.fixing().counterparty();
@@ -69,7 +85,11 @@ public sealed interface ReceiptEvent extends BilateralEvent {
   }
 
   /** Two people end the rest of a receipt, in one chain with its money. */
-  record WrittenOff(String counterparty, String receipt, Amount amount) implements ReceiptEvent {
+  record WrittenOff(
+      @JsonProperty("counterparty") String counterparty,
+      @JsonProperty("receipt") String receipt,
+      @JsonProperty("amount") Amount amount)
+      implements ReceiptEvent {
     @Override
     public String text() {
       return "Writes off the entry %s, %s. %s"

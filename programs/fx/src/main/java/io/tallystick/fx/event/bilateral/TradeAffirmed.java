@@ -1,5 +1,6 @@
 package io.tallystick.fx.event.bilateral;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.LocalDate;
 
 /**
@@ -9,12 +10,12 @@ import java.time.LocalDate;
  * @param trade our side, as its label
  */
 public record TradeAffirmed(
-    String trade,
-    String counterparty,
-    Amount receive,
-    Amount pay,
-    LocalDate valueDate,
-    boolean isCancellation)
+    @JsonProperty("trade") String trade,
+    @JsonProperty("counterparty") String counterparty,
+    @JsonProperty("receive") Amount receive,
+    @JsonProperty("pay") Amount pay,
+    @JsonProperty("valueDate") LocalDate valueDate,
+    @JsonProperty("isCancellation") boolean isCancellation)
     implements BilateralEvent {
   @Override
   public String text() {
