@@ -1,4 +1,4 @@
-import io.tallystick.cards.cli.CardsCommandLine;
+import io.tallystick.cards.app.cli.CardsCommandLine;
 import io.tallystick.fx.cli.FxCommandLine;
 import io.tallystick.program.cli.ProgramContext;
 import java.io.BufferedReader;
@@ -43,7 +43,7 @@ final class Commands {
                 BODIES_IN_FLIGHT,
                 isDesk
                     ? io.tallystick.fx.ledger.Code::isOurs
-                    : io.tallystick.cards.ledger.Code::isOurs),
+                    : io.tallystick.cards.scheme.ledger.Code::isOurs),
         Clock.systemUTC(),
         System.getenv());
   }

@@ -6,8 +6,10 @@ import json
 import mmap
 import os
 import pathlib
+import re
 import subprocess
 import time
+import zipfile
 
 import desk
 import network
@@ -37,6 +39,17 @@ class History:
         return History(saved['days'], saved['signed'], network.Network(**saved['members']), desk.Desk(**saved['banks']))
 
 
+def commands_source(folders: list[pathlib.Path]) -> str:
+    """Commands.java for the jars in these folders, since the programs' packages differ between versions."""
+    name = re.compile(r'io\.tallystick\.(cards|fx)\.[a-z.]+([A-Z]\w+)')
+    classes = {}
+    for jar in (jar for folder in folders for jar in folder.glob('*tallystick*.jar')):
+        with zipfile.ZipFile(jar) as entries:
+            found = (name.match(entry.replace('/', '.')) for entry in entries.namelist())
+            classes.update({one.groups(): one[0] for one in found if one})
+    return name.sub(lambda one: classes[one.groups()], (HERE / 'Commands.java').read_text())
+
+
 class Commands:
     """Runs the programs' commands in one JVM, since starting one for each would take hours."""
 
@@ -45,11 +58,13 @@ class Commands:
         folders = ([home.parent / 'lib' / name for name in ['cards', 'fx']] if home.name == 'bin'
                    else [home / 'programs' / name / part for name in ['cards', 'fx'] for part in BUILT])
         java = pathlib.Path(os.environ['JAVA_HOME'], 'bin/java') if 'JAVA_HOME' in os.environ else 'java'
+        source = bench.folder / 'logs/Commands.java'
+        source.write_text(commands_source(folders))
         self.bench = bench
         with open(bench.folder / 'logs/commands.err', 'wb') as log:
             self.process = subprocess.Popen(
                 [java, '-Xmx1g', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC',
-                 '-cp', ':'.join(f'{folder}/*' for folder in folders), HERE / 'Commands.java'],
+                 '-cp', ':'.join(f'{folder}/*' for folder in folders), source],
                 cwd=bench.folder, env=bench.environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log,
                 text=True)
 

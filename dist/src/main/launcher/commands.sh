@@ -300,7 +300,7 @@ run_command() {
         -* | "file -"* | "card -"* | "window -"*) ;;
         *) program_options="$brief_options $(archive_option "$cards_archive")" ;;
       esac
-      run_program cards io.tallystick.cards.cli.CardsMain "$@"
+      run_program cards io.tallystick.cards.app.cli.CardsMain "$@"
       ;;
     fx)
       shift

@@ -1,6 +1,6 @@
 package io.tallystick.commands;
 
-import io.tallystick.cards.cli.CardsCommandLine;
+import io.tallystick.cards.app.cli.CardsCommandLine;
 import io.tallystick.cli.command.CommandTree;
 import io.tallystick.fx.cli.FxCommandLine;
 import io.tallystick.load.driver.DriverCommand;

@@ -2,7 +2,7 @@ package io.tallystick.commands;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tallystick.cards.cli.CardsMain;
+import io.tallystick.cards.app.cli.CardsMain;
 import io.tallystick.cli.Main;
 import io.tallystick.fx.cli.FxMain;
 import io.tallystick.options.Invocation;

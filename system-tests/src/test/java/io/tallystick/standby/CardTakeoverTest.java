@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.WholeFile;
-import io.tallystick.cards.file.Arn;
-import io.tallystick.cards.file.Field;
-import io.tallystick.cards.file.FileHeader;
-import io.tallystick.cards.file.FileWriter;
-import io.tallystick.cards.file.RecordDraft;
+import io.tallystick.cards.scheme.file.Arn;
+import io.tallystick.cards.scheme.file.Field;
+import io.tallystick.cards.scheme.file.FileHeader;
+import io.tallystick.cards.scheme.file.FileWriter;
+import io.tallystick.cards.scheme.file.RecordDraft;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.inbox.MemberFolders;
 import io.tallystick.program.ledger.Codes;

@@ -2,7 +2,7 @@ package io.tallystick.standby;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.scheme.ledger.Code;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.RowResult;
 import io.tallystick.options.lease.LeaseNote;

@@ -2,7 +2,7 @@ package io.tallystick.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.cards.cli.CardsMain;
+import io.tallystick.cards.app.cli.CardsMain;
 import io.tallystick.cli.Main;
 import io.tallystick.fx.cli.FxMain;
 import io.tallystick.options.Invocation;

@@ -1,7 +1,7 @@
 package io.tallystick.rehearsal;
 
-import io.tallystick.cards.event.settlement.StateChange;
-import io.tallystick.cards.event.settlement.WindowState;
+import io.tallystick.cards.scheme.event.settlement.StateChange;
+import io.tallystick.cards.scheme.event.settlement.WindowState;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Settled;

@@ -1,9 +1,9 @@
 package io.tallystick.rehearsal;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.cards.acceptor.SimulatedNetwork;
-import io.tallystick.cards.file.Stage;
-import io.tallystick.cards.token.CardKeys;
+import io.tallystick.cards.authorisation.link.SimulatedNetwork;
+import io.tallystick.cards.scheme.file.Stage;
+import io.tallystick.cards.scheme.token.CardKeys;
 import io.tallystick.iso8583.Luhn;
 import io.tallystick.program.ledger.Ledger;
 import java.nio.charset.StandardCharsets;

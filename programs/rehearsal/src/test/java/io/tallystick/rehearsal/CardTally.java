@@ -1,6 +1,6 @@
 package io.tallystick.rehearsal;
 
-import io.tallystick.cards.file.Stage;
+import io.tallystick.cards.scheme.file.Stage;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

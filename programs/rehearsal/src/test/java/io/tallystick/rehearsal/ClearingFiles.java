@@ -1,11 +1,11 @@
 package io.tallystick.rehearsal;
 
-import io.tallystick.cards.file.DisputeRecord;
-import io.tallystick.cards.file.Field;
-import io.tallystick.cards.file.FileHeader;
-import io.tallystick.cards.file.FileWriter;
-import io.tallystick.cards.file.RecordDraft;
-import io.tallystick.cards.file.Stage;
+import io.tallystick.cards.scheme.file.DisputeRecord;
+import io.tallystick.cards.scheme.file.Field;
+import io.tallystick.cards.scheme.file.FileHeader;
+import io.tallystick.cards.scheme.file.FileWriter;
+import io.tallystick.cards.scheme.file.RecordDraft;
+import io.tallystick.cards.scheme.file.Stage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

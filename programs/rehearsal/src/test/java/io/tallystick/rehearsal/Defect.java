@@ -1,7 +1,7 @@
 package io.tallystick.rehearsal;
 
-import io.tallystick.cards.event.route.MessageOwed;
-import io.tallystick.cards.window.Suspensions;
+import io.tallystick.cards.scheme.event.route.MessageOwed;
+import io.tallystick.cards.scheme.window.Suspensions;
 import io.tallystick.client.Balances;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Codes;

@@ -2,9 +2,9 @@ package io.tallystick.rehearsal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.tallystick.cards.bank.CardBank;
-import io.tallystick.cards.cli.CardsCommandLine;
-import io.tallystick.cards.console.CardsPages;
+import io.tallystick.cards.app.cli.CardsCommandLine;
+import io.tallystick.cards.app.console.CardsPages;
+import io.tallystick.cards.settlement.bank.CardBank;
 import io.tallystick.fx.cli.FxCommandLine;
 import io.tallystick.fx.cli.PagesOfDesk;
 import io.tallystick.options.Invocation;

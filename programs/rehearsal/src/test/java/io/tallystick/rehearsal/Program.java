@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 
 /** The programs that share the ledger. */
 enum Program {
-  CARDS(io.tallystick.cards.ledger.Code::isOurs, List.of("EUR", "GBP")),
+  CARDS(io.tallystick.cards.scheme.ledger.Code::isOurs, List.of("EUR", "GBP")),
   FX(io.tallystick.fx.ledger.Code::isOurs, List.of("HKD", "SGD")),
   /** It has a currency of its own, so that each external account belongs to one program. */
   QUEUE(QueueCode::isOurs, List.of("CHF"));

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.ErrorCode;
 import io.tallystick.base.ErrorPage;
-import io.tallystick.cards.error.CardError;
-import io.tallystick.cards.error.ClearingError;
+import io.tallystick.cards.scheme.error.CardError;
+import io.tallystick.cards.scheme.error.ClearingError;
 import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.error.TradeError;
 import io.tallystick.iso8583.MessageError;

@@ -1,6 +1,6 @@
 package io.tallystick.rehearsal;
 
-import io.tallystick.cards.token.CardKeys;
+import io.tallystick.cards.scheme.token.CardKeys;
 import io.tallystick.program.ledger.Ledger;
 import java.time.LocalDate;
 import java.time.LocalTime;

@@ -1,6 +1,6 @@
 package io.tallystick.rehearsal;
 
-import io.tallystick.cards.acceptor.SimulatedNetwork;
+import io.tallystick.cards.authorisation.link.SimulatedNetwork;
 import io.tallystick.cards.simulation.RoutedSale;
 import io.tallystick.cards.simulation.RoutedTraffic;
 import io.tallystick.cards.simulation.RoutingCheck;

@@ -1,7 +1,7 @@
 package io.tallystick.rehearsal;
 
-import io.tallystick.cards.file.Arn;
-import io.tallystick.cards.file.Stage;
+import io.tallystick.cards.scheme.file.Arn;
+import io.tallystick.cards.scheme.file.Stage;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;

@@ -1,6 +1,6 @@
 package io.tallystick.rehearsal;
 
-import io.tallystick.cards.event.CardEvents;
+import io.tallystick.cards.scheme.event.CardEvents;
 import io.tallystick.fx.event.FxEvents;
 import io.tallystick.nostro.event.BankEvents;
 import io.tallystick.program.event.Event;

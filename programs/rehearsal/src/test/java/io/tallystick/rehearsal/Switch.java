@@ -4,9 +4,9 @@ import com.solab.iso8583.IsoMessage;
 import com.solab.iso8583.IsoType;
 import com.solab.iso8583.MessageFactory;
 import com.solab.iso8583.parse.FieldParseInfo;
-import io.tallystick.cards.acceptor.Acceptor;
-import io.tallystick.cards.acceptor.EmbeddedAcceptor;
-import io.tallystick.cards.token.CardKeys;
+import io.tallystick.cards.authorisation.AcceptorEvents;
+import io.tallystick.cards.authorisation.link.EmbeddedAcceptor;
+import io.tallystick.cards.scheme.token.CardKeys;
 import java.io.IOException;
 import java.text.ParseException;
 import java.time.ZoneOffset;
@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The acquirers' ISO 8583 link to the acceptor. */
-final class Switch implements Acceptor.Events {
+final class Switch implements AcceptorEvents {
   private static final String FORMATS =
       "2 LLVAR 0;3 NUMERIC 6;4 NUMERIC 12;7 NUMERIC 10;11 NUMERIC 6;12 NUMERIC 6;13 NUMERIC 4;"
           + "14 NUMERIC 4;18 NUMERIC 4;22 NUMERIC 3;32 LLVAR 0;37 ALPHA 12;38 ALPHA 6;39 ALPHA 2;"

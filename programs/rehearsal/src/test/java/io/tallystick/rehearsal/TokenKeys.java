@@ -1,6 +1,6 @@
 package io.tallystick.rehearsal;
 
-import io.tallystick.cards.token.CardKeys;
+import io.tallystick.cards.scheme.token.CardKeys;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,10 +3,10 @@ package io.tallystick.cards.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tallystick.cards.file.FileHeader;
-import io.tallystick.cards.file.FileWriter;
-import io.tallystick.cards.ledger.Code;
-import io.tallystick.cards.route.OwedMessages;
+import io.tallystick.cards.authorisation.routed.log.OwedMessages;
+import io.tallystick.cards.scheme.file.FileHeader;
+import io.tallystick.cards.scheme.file.FileWriter;
+import io.tallystick.cards.scheme.ledger.Code;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.iso8583.Elements;
 import io.tallystick.iso8583.MessageDraft;

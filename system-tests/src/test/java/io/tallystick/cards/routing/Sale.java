@@ -1,8 +1,8 @@
 package io.tallystick.cards.routing;
 
-import io.tallystick.cards.file.Arn;
-import io.tallystick.cards.file.Field;
-import io.tallystick.cards.file.RecordDraft;
+import io.tallystick.cards.scheme.file.Arn;
+import io.tallystick.cards.scheme.file.Field;
+import io.tallystick.cards.scheme.file.RecordDraft;
 import io.tallystick.iso8583.Elements;
 import io.tallystick.iso8583.MessageDraft;
 import io.tallystick.iso8583.ReceivedMessage;

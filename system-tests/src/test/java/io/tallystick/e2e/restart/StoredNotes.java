@@ -2,7 +2,7 @@ package io.tallystick.e2e.restart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.cards.event.CardEvents;
+import io.tallystick.cards.scheme.event.CardEvents;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.SettledTransfer;

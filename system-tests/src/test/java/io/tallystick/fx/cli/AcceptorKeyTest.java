@@ -2,9 +2,9 @@ package io.tallystick.fx.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.cards.acceptor.AcceptorKey;
-import io.tallystick.cards.card.CardAccounts;
-import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.authorisation.AcceptorKey;
+import io.tallystick.cards.scheme.card.CardAccounts;
+import io.tallystick.cards.scheme.ledger.Code;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.RowResult;
 import io.tallystick.client.Transfer;

@@ -2,7 +2,7 @@ package io.tallystick.fx.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.cards.cli.CardsMain;
+import io.tallystick.cards.app.cli.CardsMain;
 import io.tallystick.options.Invocation;
 import io.tallystick.system.TestClock;
 import io.tallystick.system.TestNode;

@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.cards.cli.CardsCommandLine;
-import io.tallystick.cards.demo.DemoRun;
-import io.tallystick.cards.demo.LivingDay;
-import io.tallystick.cards.token.CardKeys;
+import io.tallystick.cards.app.cli.CardsCommandLine;
+import io.tallystick.cards.app.demo.DemoRun;
+import io.tallystick.cards.app.demo.LivingDay;
+import io.tallystick.cards.scheme.token.CardKeys;
 import io.tallystick.client.ApprovalStatement;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.TransferQuery;
@@ -106,7 +106,7 @@ class DaysInBrowserTest {
 
   /** BRAVO is short by 4,250.00 EUR. An arbitration and a bank charge are open too. */
   private void leaveAHeldWindow() throws IOException {
-    RemoteLedger cards = new RemoteLedger(ledger, io.tallystick.cards.ledger.Code::isOurs);
+    RemoteLedger cards = new RemoteLedger(ledger, io.tallystick.cards.scheme.ledger.Code::isOurs);
     DemoRun.Place place =
         new DemoRun.Place(folder.resolve("cards"), CardKeys.create(new Random(1)), 1);
     new DemoRun(cards, place, node.clock, line -> {}).open();
@@ -166,7 +166,7 @@ class DaysInBrowserTest {
           new ProgramContext(
               out,
               out,
-              at -> at.ledger(1, io.tallystick.cards.ledger.Code::isOurs),
+              at -> at.ledger(1, io.tallystick.cards.scheme.ledger.Code::isOurs),
               node.clock,
               Map.of("TALLYSTICK_CARDS_PASSWORD", "secret"));
       return CardsCommandLine.create(context).execute(arguments);

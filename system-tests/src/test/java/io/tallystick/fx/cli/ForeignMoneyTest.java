@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.cards.event.settlement.WindowClosed;
-import io.tallystick.cards.ledger.Ids;
+import io.tallystick.cards.scheme.event.settlement.WindowClosed;
+import io.tallystick.cards.scheme.ledger.Ids;
 import io.tallystick.client.Account;
 import io.tallystick.client.AccountFlag;
 import io.tallystick.client.AccountQuery;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.tallystick.cards.cli.CardsCommandLine;
-import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.app.cli.CardsCommandLine;
+import io.tallystick.cards.scheme.ledger.Code;
 import io.tallystick.client.AccountFlag;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.ApprovalStatement;

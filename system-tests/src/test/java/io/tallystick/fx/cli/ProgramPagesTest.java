@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.tallystick.cards.cli.CardsCommandLine;
-import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.app.cli.CardsCommandLine;
+import io.tallystick.cards.scheme.ledger.Code;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.options.Invocation;

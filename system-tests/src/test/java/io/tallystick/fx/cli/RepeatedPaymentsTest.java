@@ -3,8 +3,8 @@ package io.tallystick.fx.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
-import io.tallystick.cards.cli.CardsCommandLine;
-import io.tallystick.cards.ledger.Code;
+import io.tallystick.cards.app.cli.CardsCommandLine;
+import io.tallystick.cards.scheme.ledger.Code;
 import io.tallystick.options.Invocation;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.system.Launcher;

@@ -1,7 +1,2 @@
-/**
- * The way of a member's file: each record is parsed, decided, booked and reported. Begin at {@link
- * io.tallystick.cards.clearing.FileClearing}.
- *
- * <p>Invariant: all state is in the ledger, so a file that is cleared again has the same result.
- */
+/** Books the records of members' files to their positions: sales, refunds, disputes and fees. */
 package io.tallystick.cards.clearing;

@@ -23,45 +23,40 @@ class PackagesTest {
 
   @Test
   void noPackagesUseEachOther() {
-    slices().matching("io.tallystick.cards.(*)..").should().beFreeOfCycles().check(CLASSES);
+    slices().matching("io.tallystick.cards.(*).(*)..").should().beFreeOfCycles().check(CLASSES);
   }
 
   @Test
-  void eachLayerUsesOnlyThoseBelowIt() {
+  void eachPartUsesOnlyThoseBelowIt() {
     layeredArchitecture()
         .consideringOnlyDependenciesInLayers()
-        .layer("cli")
-        .definedBy("..cards.cli..")
-        .layer("demo")
-        .definedBy("..cards.demo..", "..cards.console..")
-        .layer("members")
-        .definedBy("..cards.mailbox..", "..cards.acceptor..", "..cards.drive..")
-        .layer("steps")
-        .definedBy("..cards.clearing..", "..cards.payment..", "..cards.audit..")
-        .layer("subjects")
-        .definedBy(
-            "..cards.card..",
-            "..cards.dispute..",
-            "..cards.fee..",
-            "..cards.presentment..",
-            "..cards.refund..",
-            "..cards.route..",
-            "..cards.table..",
-            "..cards.window..",
-            "..cards.statement..",
-            "..cards.token..")
-        .layer("forms")
-        .definedBy("..cards.file..", "..cards.ledger..")
-        .whereLayer("cli")
+        .layer("app")
+        .definedBy("..cards.app..")
+        .layer("settlement")
+        .definedBy("..cards.settlement..")
+        .layer("clearing")
+        .definedBy("..cards.clearing..")
+        .layer("authorisation")
+        .definedBy("..cards.authorisation..")
+        .layer("scheme")
+        .definedBy("..cards.scheme..")
+        .whereLayer("app")
         .mayNotBeAccessedByAnyLayer()
-        .whereLayer("demo")
-        .mayOnlyBeAccessedByLayers("cli")
-        .whereLayer("members")
-        .mayOnlyBeAccessedByLayers("cli", "demo")
-        .whereLayer("steps")
-        .mayOnlyBeAccessedByLayers("cli", "demo", "members")
-        .whereLayer("subjects")
-        .mayOnlyBeAccessedByLayers("cli", "demo", "members", "steps")
+        .whereLayer("settlement")
+        .mayOnlyBeAccessedByLayers("app")
+        .whereLayer("clearing")
+        .mayOnlyBeAccessedByLayers("app", "settlement")
+        .whereLayer("authorisation")
+        .mayOnlyBeAccessedByLayers("app", "clearing")
+        .check(CLASSES);
+  }
+
+  @Test
+  void keptAndRoutedCardsDoNotKnowEachOther() {
+    slices()
+        .matching("..cards.authorisation.(kept|routed)..")
+        .should()
+        .notDependOnEachOther()
         .check(CLASSES);
   }
 
@@ -69,7 +64,7 @@ class PackagesTest {
   void whatDecidesIsNotGivenTheLedger() {
     noClasses()
         .that()
-        .resideInAnyPackage("..cards.fee..", "..cards.file..", "..cards.token..")
+        .resideInAnyPackage("..clearing.fee..", "..scheme.file..", "..scheme.token..")
         .or()
         .haveNameMatching(".*(Rules|Rows|Chains|Proof|Note|State|Netting|Settlement|Shortfall)")
         .should()

@@ -2,13 +2,13 @@ package io.tallystick.cards.day;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.cards.clearing.Clearer;
-import io.tallystick.cards.dispute.Disputes;
-import io.tallystick.cards.ledger.Code;
-import io.tallystick.cards.ledger.Ids;
-import io.tallystick.cards.payment.CardPayments.Payment;
-import io.tallystick.cards.payment.CollateralReturns;
-import io.tallystick.cards.table.TableName;
+import io.tallystick.cards.clearing.booking.Clearer;
+import io.tallystick.cards.clearing.dispute.Disputes;
+import io.tallystick.cards.scheme.ledger.Code;
+import io.tallystick.cards.scheme.ledger.Ids;
+import io.tallystick.cards.scheme.table.TableName;
+import io.tallystick.cards.settlement.payment.CardPayments.Payment;
+import io.tallystick.cards.settlement.payment.CollateralReturns;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.CardholderAccounts;
 import io.tallystick.program.ledger.ForwardingLedger;

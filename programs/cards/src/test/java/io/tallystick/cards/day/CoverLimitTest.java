@@ -2,12 +2,12 @@ package io.tallystick.cards.day;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.cards.event.CardEvents;
-import io.tallystick.cards.event.settlement.StateChange;
-import io.tallystick.cards.event.settlement.WindowState;
-import io.tallystick.cards.ledger.Ids;
-import io.tallystick.cards.window.FourEyes;
-import io.tallystick.cards.window.WindowReads;
+import io.tallystick.cards.scheme.event.CardEvents;
+import io.tallystick.cards.scheme.event.settlement.StateChange;
+import io.tallystick.cards.scheme.event.settlement.WindowState;
+import io.tallystick.cards.scheme.ledger.Ids;
+import io.tallystick.cards.scheme.window.FourEyes;
+import io.tallystick.cards.scheme.window.WindowReads;
 import io.tallystick.program.console.PressedButton;
 import java.io.IOException;
 import java.nio.file.Path;

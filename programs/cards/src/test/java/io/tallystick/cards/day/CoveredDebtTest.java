@@ -2,16 +2,16 @@ package io.tallystick.cards.day;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.cards.audit.Audit;
-import io.tallystick.cards.event.settlement.StateCause;
-import io.tallystick.cards.event.settlement.StateChange;
-import io.tallystick.cards.event.settlement.WindowState;
-import io.tallystick.cards.ledger.Code;
-import io.tallystick.cards.ledger.Ids;
-import io.tallystick.cards.window.Nets;
-import io.tallystick.cards.window.Settlement;
-import io.tallystick.cards.window.Shortfall;
-import io.tallystick.cards.window.WindowReads;
+import io.tallystick.cards.scheme.event.settlement.StateCause;
+import io.tallystick.cards.scheme.event.settlement.StateChange;
+import io.tallystick.cards.scheme.event.settlement.WindowState;
+import io.tallystick.cards.scheme.ledger.Code;
+import io.tallystick.cards.scheme.ledger.Ids;
+import io.tallystick.cards.scheme.window.Nets;
+import io.tallystick.cards.scheme.window.Shortfall;
+import io.tallystick.cards.scheme.window.WindowReads;
+import io.tallystick.cards.settlement.audit.Audit;
+import io.tallystick.cards.settlement.closing.Settlement;
 import io.tallystick.program.console.ShownPage;
 import io.tallystick.program.ledger.ForeignTransfer;
 import io.tallystick.program.ledger.WaitingRow;

@@ -2,14 +2,14 @@ package io.tallystick.cards.day;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.cards.bank.CardBank;
-import io.tallystick.cards.clearing.Clearer;
-import io.tallystick.cards.cli.CardsCommandLine;
-import io.tallystick.cards.console.CardsPages;
-import io.tallystick.cards.ledger.Accounts;
-import io.tallystick.cards.ledger.Code;
-import io.tallystick.cards.ledger.Ids;
-import io.tallystick.cards.table.TableName;
+import io.tallystick.cards.app.cli.CardsCommandLine;
+import io.tallystick.cards.app.console.CardsPages;
+import io.tallystick.cards.clearing.booking.Clearer;
+import io.tallystick.cards.scheme.ledger.Accounts;
+import io.tallystick.cards.scheme.ledger.Code;
+import io.tallystick.cards.scheme.ledger.Ids;
+import io.tallystick.cards.scheme.table.TableName;
+import io.tallystick.cards.settlement.bank.CardBank;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.console.ConsolePage;
 import io.tallystick.program.console.PressedButton;

@@ -2,10 +2,10 @@ package io.tallystick.cards.day;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.cards.event.settlement.WindowState;
-import io.tallystick.cards.ledger.Accounts;
-import io.tallystick.cards.ledger.Ids;
-import io.tallystick.cards.table.MemberAccounts;
+import io.tallystick.cards.scheme.event.settlement.WindowState;
+import io.tallystick.cards.scheme.ledger.Accounts;
+import io.tallystick.cards.scheme.ledger.Ids;
+import io.tallystick.cards.scheme.table.MemberAccounts;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Movement;

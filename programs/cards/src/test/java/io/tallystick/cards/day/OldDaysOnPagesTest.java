@@ -2,10 +2,10 @@ package io.tallystick.cards.day;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.cards.bank.CardBank;
-import io.tallystick.cards.console.CardsPages;
-import io.tallystick.cards.window.WindowClosing;
-import io.tallystick.cards.window.WindowRound;
+import io.tallystick.cards.app.console.CardsPages;
+import io.tallystick.cards.settlement.bank.CardBank;
+import io.tallystick.cards.settlement.closing.WindowClosing;
+import io.tallystick.cards.settlement.closing.WindowRound;
 import io.tallystick.program.console.ConsolePage;
 import io.tallystick.program.console.ShownPage;
 import java.io.IOException;

@@ -2,14 +2,14 @@ package io.tallystick.cards.day;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.cards.bank.CardBank;
-import io.tallystick.cards.clearing.Clearer;
-import io.tallystick.cards.event.settlement.StateChange;
-import io.tallystick.cards.file.Samples;
-import io.tallystick.cards.table.TableName;
-import io.tallystick.cards.window.Suspensions;
-import io.tallystick.cards.window.WindowClosing;
-import io.tallystick.cards.window.WindowRound;
+import io.tallystick.cards.clearing.booking.Clearer;
+import io.tallystick.cards.scheme.event.settlement.StateChange;
+import io.tallystick.cards.scheme.file.Samples;
+import io.tallystick.cards.scheme.table.TableName;
+import io.tallystick.cards.scheme.window.Suspensions;
+import io.tallystick.cards.settlement.bank.CardBank;
+import io.tallystick.cards.settlement.closing.WindowClosing;
+import io.tallystick.cards.settlement.closing.WindowRound;
 import io.tallystick.nostro.simulator.BankDay;
 import io.tallystick.program.ledger.Ledger;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.tallystick.cards.day;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.cards.cli.CardsCommandLine;
-import io.tallystick.cards.file.Samples;
+import io.tallystick.cards.app.cli.CardsCommandLine;
+import io.tallystick.cards.scheme.file.Samples;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.inbox.MemberFolders;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.tallystick.cards.simulation;
 
-import io.tallystick.cards.route.CardNumberStore;
+import io.tallystick.cards.authorisation.routed.log.CardNumberStore;
 import io.tallystick.program.ledger.Posting;
 
 /** The places at which a test can break the switch. By default nothing is changed. */

@@ -1,7 +1,7 @@
 package io.tallystick.cards.simulation;
 
-import io.tallystick.cards.acceptor.SimulatedAcceptor;
-import io.tallystick.cards.acceptor.SimulatedAcceptor.Connection;
+import io.tallystick.cards.authorisation.link.SimulatedAcceptor;
+import io.tallystick.cards.authorisation.link.SimulatedAcceptor.Connection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

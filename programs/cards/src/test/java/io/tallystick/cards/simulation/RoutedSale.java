@@ -1,6 +1,6 @@
 package io.tallystick.cards.simulation;
 
-import io.tallystick.cards.acceptor.SimulatedAcceptor;
+import io.tallystick.cards.authorisation.link.SimulatedAcceptor;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;

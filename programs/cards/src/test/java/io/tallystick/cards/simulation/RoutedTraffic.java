@@ -1,12 +1,12 @@
 package io.tallystick.cards.simulation;
 
-import io.tallystick.cards.acceptor.SimulatedAcceptor;
-import io.tallystick.cards.acceptor.SimulatedNetwork;
-import io.tallystick.cards.route.InMemoryCardNumbers;
-import io.tallystick.cards.route.OwedLimits;
-import io.tallystick.cards.route.OwedMessages;
-import io.tallystick.cards.route.RouteLogs;
-import io.tallystick.cards.route.RoutedAuthorisation;
+import io.tallystick.cards.authorisation.link.SimulatedAcceptor;
+import io.tallystick.cards.authorisation.link.SimulatedNetwork;
+import io.tallystick.cards.authorisation.routed.log.InMemoryCardNumbers;
+import io.tallystick.cards.authorisation.routed.log.OwedLimits;
+import io.tallystick.cards.authorisation.routed.log.OwedMessages;
+import io.tallystick.cards.authorisation.routed.log.RouteLogs;
+import io.tallystick.cards.authorisation.routed.log.RoutedAuthorisation;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

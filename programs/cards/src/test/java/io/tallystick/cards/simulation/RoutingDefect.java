@@ -1,9 +1,9 @@
 package io.tallystick.cards.simulation;
 
-import io.tallystick.cards.event.route.MessageOwed;
-import io.tallystick.cards.event.route.OwedEnded;
-import io.tallystick.cards.route.CardNumberStore;
-import io.tallystick.cards.route.ForwardingCardNumbers;
+import io.tallystick.cards.authorisation.routed.log.CardNumberStore;
+import io.tallystick.cards.authorisation.routed.log.ForwardingCardNumbers;
+import io.tallystick.cards.scheme.event.route.MessageOwed;
+import io.tallystick.cards.scheme.event.route.OwedEnded;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;

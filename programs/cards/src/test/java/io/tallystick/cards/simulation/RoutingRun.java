@@ -2,17 +2,17 @@ package io.tallystick.cards.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.cards.acceptor.Acceptor;
-import io.tallystick.cards.acceptor.SimulatedNetwork;
-import io.tallystick.cards.clearing.Clearer;
-import io.tallystick.cards.file.Arn;
-import io.tallystick.cards.file.Field;
-import io.tallystick.cards.file.RecordDraft;
-import io.tallystick.cards.file.Samples;
-import io.tallystick.cards.ledger.Code;
-import io.tallystick.cards.route.OwedLimits;
-import io.tallystick.cards.table.TableName;
-import io.tallystick.cards.table.TableSamples;
+import io.tallystick.cards.authorisation.AcceptorEvents;
+import io.tallystick.cards.authorisation.link.SimulatedNetwork;
+import io.tallystick.cards.authorisation.routed.log.OwedLimits;
+import io.tallystick.cards.clearing.booking.Clearer;
+import io.tallystick.cards.scheme.file.Arn;
+import io.tallystick.cards.scheme.file.Field;
+import io.tallystick.cards.scheme.file.RecordDraft;
+import io.tallystick.cards.scheme.file.Samples;
+import io.tallystick.cards.scheme.ledger.Code;
+import io.tallystick.cards.scheme.table.TableName;
+import io.tallystick.cards.scheme.table.TableSamples;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
@@ -34,7 +34,7 @@ import java.util.concurrent.CompletableFuture;
  * issue. In some runs the issuers swap their ranges, little may be owed, an issuer acknowledges
  * nothing for a long time, or the power fails.
  */
-final class RoutingRun implements Acceptor.Events {
+final class RoutingRun implements AcceptorEvents {
   private static final int SALES_OF_EACH = 12;
   private static final int FAULTS_MS = 40_000;
   private static final Map<String, String> ACQUIRERS = Map.of("541333", "A", "520000", "C");

@@ -33,7 +33,7 @@ public final class NoteReaders {
             .importPackages(all)
             .stream()
             .filter(
-                type -> !type.getPackageName().matches("io[.]tallystick[.][a-z]+[.]event([.].*)?"))
+                type -> !type.getPackageName().matches("io[.]tallystick[.][a-z.]+[.]event([.].*)?"))
             .filter(type -> !TRANSPORT.contains(type.getName()))
             .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
             .filter(

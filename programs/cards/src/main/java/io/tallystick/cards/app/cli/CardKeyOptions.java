@@ -1,0 +1,83 @@
+package io.tallystick.cards.app.cli;
+
+import io.tallystick.cards.app.demo.DemoRun;
+import io.tallystick.cards.app.mailbox.KeyPlace;
+import io.tallystick.cards.scheme.error.CardError;
+import io.tallystick.cards.scheme.ledger.Code;
+import io.tallystick.cards.scheme.token.CardKeys;
+import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Query;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.function.UnaryOperator;
+import picocli.CommandLine.Option;
+
+/** Options of commands that read card numbers. */
+final class CardKeyOptions {
+  private static final String PASSWORD = "TALLYSTICK_CARDS_PASSWORD";
+
+  @Option(
+      names = "--card-keys",
+      paramLabel = "FILE",
+      defaultValue = "data/cards/keys.p12",
+      description =
+          "PKCS#12 file with the keys of card tokens (default: ${DEFAULT-VALUE}); created if"
+              + " missing, unless the ledger has tokens. Its password is read from the environment variable "
+              + PASSWORD
+              + ".")
+  Path file;
+
+  @Option(
+      names = "--new-card-keys",
+      description =
+          "Create a missing key file although the ledger has tokens. Known cards, and their earlier"
+              + " transactions, are then no longer recognised.")
+  boolean mayReplace;
+
+  /** The keys, which are created only for a ledger without tokens. */
+  CardKeys keys(ProgramContext context, Ledger ledger) throws IOException {
+    if (!mayReplace && !place(context).exists() && hasTokens(ledger)) {
+      throw CardError.CARD_KEYS_MISSING.error(
+          file
+              + " is missing, but the ledger has cleared files or cards, and a new key would give"
+              + " every card another token. Restore the file from its backup, or name it with"
+              + " --card-keys. If it is lost for good, add --new-card-keys once");
+    }
+    return keys(context);
+  }
+
+  private static boolean hasTokens(Ledger ledger) {
+    // A demonstration discards its key, so there is no file to restore.
+    return !DemoRun.hasSetUp(ledger)
+        && (ledger.latest(Query.of(Code.FILE_TAKEN)).isPresent()
+            || ledger.latest(Query.of(Code.CARD_LOAD)).isPresent());
+  }
+
+  private CardKeys keys(ProgramContext context) throws IOException {
+    KeyPlace place = place(context);
+    if (place.exists()) {
+      return place.read();
+    }
+    CardKeys keys = place.create(new SecureRandom());
+    context.err().println("made " + file + ": keep a copy, tokens depend on it");
+    return keys;
+  }
+
+  /** Changes the keys in the file. */
+  void keep(ProgramContext context, UnaryOperator<CardKeys> change) throws IOException {
+    // Creates missing keys.
+    keys(context);
+    place(context).change(change);
+  }
+
+  private KeyPlace place(ProgramContext context) {
+    String password = context.environment().get(PASSWORD);
+    if (password == null || password.isEmpty()) {
+      throw CardError.CARD_PASSWORD_MISSING.error(
+          "set " + PASSWORD + " to the password of " + file + ", or to a new one");
+    }
+    return new KeyPlace(file, password.toCharArray());
+  }
+}

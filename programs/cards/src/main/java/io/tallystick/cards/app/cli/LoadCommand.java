@@ -1,0 +1,166 @@
+package io.tallystick.cards.app.cli;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.tallystick.base.TerminalText;
+import io.tallystick.cards.scheme.table.Catalogue;
+import io.tallystick.cards.scheme.table.Row;
+import io.tallystick.cards.scheme.table.TableFiles;
+import io.tallystick.cards.scheme.table.TableLoading;
+import io.tallystick.cards.scheme.table.TableName;
+import io.tallystick.cards.settlement.bank.CardBank;
+import io.tallystick.nostro.table.BankTableRows;
+import io.tallystick.options.ReadingOption;
+import io.tallystick.program.approval.TableWait;
+import io.tallystick.program.cli.LedgerCommand;
+import io.tallystick.program.cli.RequestOptions;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.tables.TableSummary;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code table import}. */
+@Command(
+    description = {
+      "Load reference data: members, bins, interchange, scheme-fees, caps, days, reasons, closes,"
+          + " funding, holidays, links, holds (.csv or .xlsx).",
+      "Tables missing from the folder stay unchanged. Creates the members' accounts.",
+      "If control has approvers, a change of nostros or settlement-instructions needs them. With import approval on, every change does. Load again once it is approved."
+    },
+    footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} tables"})
+final class LoadCommand extends LedgerCommand {
+  @Parameters(paramLabel = "DIR", description = "The folder with the tables.")
+  Path folder;
+
+  @Mixin final ReadingOption form = new ReadingOption();
+  @Mixin final RequestOptions waiting = new RequestOptions();
+
+  private record Answer(
+      List<String> changed,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean nostrosWaiting,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean waiting) {}
+
+  @Override
+  protected int run(Ledger ledger) throws IOException {
+    require(
+        Files.isDirectory(folder), folder + " is not a folder: name the folder with the tables");
+    Map<TableName, List<Row>> files = new EnumMap<>(TableName.class);
+    List<String> others = new ArrayList<>();
+    for (Path file : files()) {
+      String name = file.getFileName().toString();
+      Optional<TableName> table = table(name);
+      if (table.isEmpty()) {
+        others.add(name);
+      } else if (files.put(table.get(), read(table.get(), file)) != null) {
+        throw usage(table.get().wireName() + " exists as .csv and as .xlsx: keep one of them");
+      }
+    }
+    tell("ignored, since there is no table of this name: ", others);
+    List<String> names = Arrays.stream(TableName.values()).map(TableName::fileName).toList();
+    require(!files.isEmpty(), folder + " contains none of " + String.join(", ", names));
+    boolean first = new Catalogue(ledger).inForce(Long.MAX_VALUE).isEmpty();
+    TableLoading.Result result = new CardBank().load(ledger, files, who());
+    files.getOrDefault(TableName.NOSTROS, List.of()).stream()
+        .flatMap(row -> BankTableRows.warnings(row::text).stream())
+        .forEach(context.err()::println);
+    if (result.waitsFor() == TableWait.NONE) {
+      new Catalogue(ledger)
+          .latest(
+              Set.of(
+                  TableName.MEMBERS,
+                  TableName.BINS,
+                  TableName.REASONS,
+                  TableName.FUNDING,
+                  TableName.HOLIDAYS))
+          .warnings()
+          .forEach(this::warn);
+    }
+    report(files, result);
+    if (result.waitsFor() != TableWait.NONE) {
+      return waiting.exitCode(true);
+    }
+    if (first) {
+      context
+          .err()
+          .println(
+              "next, unless already done: set a policy for the approval of pay-ins and"
+                  + " corrections. ./tallystick policy set control --no-approvals requires no"
+                  + " approvals; for approval by a second person, see"
+                  + " docs/guides/card-settlement.md#require-a-second-person.");
+    }
+    return DONE;
+  }
+
+  private void report(Map<TableName, List<Row>> files, TableLoading.Result result) {
+    List<String> names = result.changed().stream().map(TableName::wireName).toList();
+    TableWait wait = result.waitsFor();
+    printJson(new Answer(names, wait == TableWait.GUARDED_PART, wait == TableWait.WHOLE_CHANGE));
+    if (wait == TableWait.WHOLE_CHANGE) {
+      printImportWaits("the change of tables");
+      return;
+    }
+    if (wait == TableWait.GUARDED_PART) {
+      print(
+          "a change of settlement-instructions or nostros waits for a second person, and the other tables with it: "
+              + APPROVALS);
+      print("once it is approved, run this command again");
+      return;
+    }
+    for (TableName table : files.keySet()) {
+      int rows = files.get(table).size();
+      String state = result.changed().contains(table) ? "loaded now" : "as before";
+      print(table.wireName() + ": " + rows + (rows == 1 ? " row, " : " rows, ") + state);
+    }
+  }
+
+  private List<Path> files() throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files
+          .filter(Files::isRegularFile)
+          .filter(file -> !file.getFileName().toString().startsWith("."))
+          .sorted()
+          .toList();
+    }
+  }
+
+  private static Optional<TableName> table(String file) {
+    return Arrays.stream(TableName.values())
+        .filter(
+            table ->
+                file.equalsIgnoreCase(table.wireName() + ".csv")
+                    || file.equalsIgnoreCase(table.wireName() + ".xlsx"))
+        .findFirst();
+  }
+
+  private List<Row> read(TableName table, Path file) throws IOException {
+    return TableFiles.read(
+        table, file, form.get(), found -> tell(file.getFileName() + ": ", found));
+  }
+
+  /** Reports ignored columns and sheets, such as misspelt ones. */
+  private void tell(String file, TableSummary found) {
+    tell(file + "ignored columns: ", found.unknownColumns());
+    tell(file + "ignored sheets: ", found.otherSheets());
+    tell(file + "lines left out as totals: ", found.totals().names());
+    if (found.encodingGuessed()) {
+      tell(file + "read as a guess, --encoding names another: ", List.of(found.encoding()));
+    }
+  }
+
+  private void tell(String what, List<String> names) {
+    if (!names.isEmpty()) {
+      context.err().println(TerminalText.of(what + String.join(", ", names)));
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package io.tallystick.cards.app.mailbox;
+
+import io.tallystick.cards.authorisation.routed.log.OwedMessages;
+import io.tallystick.cards.authorisation.routed.log.OwedReader;
+import io.tallystick.cards.scheme.event.route.MessageOwed;
+import io.tallystick.cards.scheme.event.route.OwedEnded;
+import io.tallystick.cards.scheme.event.route.RouteKey;
+import io.tallystick.cards.scheme.event.route.RoutedMessage;
+import io.tallystick.cards.scheme.file.MemberName;
+import io.tallystick.cards.scheme.file.WireNames;
+import io.tallystick.cards.scheme.ledger.Answers;
+import io.tallystick.cards.scheme.ledger.Ids;
+import io.tallystick.program.ledger.Body;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Posting;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Lists the owed messages whose card numbers are lost in a file for their issuer, which ends them.
+ * The file is written first, so a crash can list a message twice, but cannot omit it. Not
+ * thread-safe.
+ */
+public final class LostMessages {
+  private static final String COLUMNS =
+      "network_id,stan,message,original_stan,kind,amount,remains,currency,card,acquirer,time\n";
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  private final Ledger ledger;
+  private final OwedReader owed;
+  private final Outboxes outboxes;
+
+  /**
+   * @param out contains a folder for each member
+   */
+  public LostMessages(Ledger ledger, Path out) {
+    this.ledger = ledger;
+    this.owed = new OwedReader(ledger);
+    this.outboxes = new Outboxes(out);
+  }
+
+  /** Writes one file for each issuer that has such messages. */
+  public void run() throws IOException {
+    Map<String, List<OwedMessages.Owed>> byIssuer =
+        owed.read().all().stream()
+            .filter(OwedMessages.Owed::isNumberLost)
+            .collect(
+                Collectors.groupingBy(
+                    one -> one.message().issuer(), TreeMap::new, Collectors.toList()));
+    for (Map.Entry<String, List<OwedMessages.Owed>> lost : byIssuer.entrySet()) {
+      // The name comes from an acceptor's note, and becomes part of a path.
+      if (MemberName.isValid(lost.getKey())) {
+        list(lost.getKey(), lost.getValue());
+      }
+    }
+  }
+
+  private void list(String issuer, List<OwedMessages.Owed> lost) throws IOException {
+    String text = lost.stream().map(LostMessages::row).collect(Collectors.joining("", COLUMNS, ""));
+    // With the digest in its name, a file never replaces one that lists other messages.
+    String name =
+        "%s-%s-%08x.messages.csv"
+            .formatted(
+                MemberName.NETWORK,
+                TIME.format(lost.get(0).since()),
+                (int) new Ids().digest(text).low());
+    outboxes.deliverOrKeep(issuer, name, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+    List<List<Posting>> ends =
+        lost.stream()
+            .map(
+                one ->
+                    List.of(
+                        new OwedEnded(one.message().id(), OwedEnded.Way.LISTED, name).posting()))
+            .toList();
+    for (Body body : Body.of(ends)) {
+      Answers.allSettled(
+          ledger.submit(body.rows()).join().stream()
+              .filter(result -> !result.isTakenOtherwise())
+              .toList());
+    }
+  }
+
+  private static String row(OwedMessages.Owed lost) {
+    MessageOwed owed = lost.message();
+    RouteKey key = owed.key();
+    RoutedMessage message = owed.message();
+    return String.join(
+            ",",
+            Long.toString(key.networkId()),
+            stan(key, owed.step()),
+            owed.isReversal() ? "reversal" : WireNames.of(message.type()),
+            owed.original() == owed.step() ? "" : stan(key, owed.original()),
+            WireNames.of(message.kind()),
+            Long.toString(message.amount()),
+            owed.isReversal() ? Long.toString(owed.remains()) : "",
+            message.currency(),
+            key.token(),
+            key.acquirer(),
+            lost.since().truncatedTo(ChronoUnit.SECONDS).toString())
+        + '\n';
+  }
+
+  private static String stan(RouteKey key, int step) {
+    return String.format(Locale.ROOT, "%06d", key.stan(step));
+  }
+}

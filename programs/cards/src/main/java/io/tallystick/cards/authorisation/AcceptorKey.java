@@ -1,0 +1,34 @@
+package io.tallystick.cards.authorisation;
+
+import io.tallystick.cards.scheme.ledger.Code;
+import io.tallystick.program.ledger.AccountKind;
+import io.tallystick.program.ledger.CardholderAccounts;
+import io.tallystick.program.ledger.Codes;
+import io.tallystick.protocol.member.KeyLimit;
+import java.util.List;
+
+/** What the key of an acceptor may submit. */
+public final class AcceptorKey {
+  private static final int CARDS = CardholderAccounts.CODE;
+  private static final int MARKS = AccountKind.MARK.code();
+
+  /**
+   * Cards, their debts and their issuers share one account code, so the kinds are what keeps the
+   * key from funding a card: it can post nothing, and a repayment credits only an account that
+   * owes. Keys that were registered before format 6 have these limits.
+   */
+  public static final List<KeyLimit> UNCONFINED =
+      List.of(
+          new KeyLimit(KeyLimit.Kind.HOLD, Code.HOLD, CARDS, CARDS),
+          new KeyLimit(KeyLimit.Kind.VOID, Code.HOLD, CARDS, CARDS),
+          new KeyLimit(KeyLimit.Kind.BALANCING, Code.REPAYMENT, CARDS, CARDS),
+          new KeyLimit(KeyLimit.Kind.MARK, Code.MESSAGE, CARDS, CARDS),
+          new KeyLimit(KeyLimit.Kind.MARK, Code.MESSAGE, MARKS, MARKS),
+          new KeyLimit(KeyLimit.Kind.MARK, Code.WRONG_EXPIRY, MARKS, MARKS),
+          new KeyLimit(KeyLimit.Kind.MARK, Codes.SNAPSHOT_ANCHOR, MARKS, MARKS));
+
+  /** Confined, since any participant can open an account with the code of a card. */
+  public static final List<KeyLimit> LIMITS = UNCONFINED.stream().map(KeyLimit::confined).toList();
+
+  private AcceptorKey() {}
+}

@@ -1,0 +1,189 @@
+package io.tallystick.cards.authorisation.link;
+
+import io.tallystick.cards.authorisation.AcceptorEvents;
+import io.tallystick.cards.authorisation.CardDirectory;
+import io.tallystick.cards.authorisation.routed.Router;
+import io.tallystick.cards.authorisation.routed.RouterHost;
+import io.tallystick.cards.authorisation.routed.RouterSettings;
+import io.tallystick.cards.authorisation.routed.log.OwedLimits;
+import io.tallystick.cards.authorisation.routed.log.OwedMessages;
+import io.tallystick.cards.authorisation.routed.log.RoutedAuthorisation;
+import io.tallystick.cards.scheme.card.Acceptance;
+import io.tallystick.cards.scheme.card.CardRequest;
+import io.tallystick.cards.scheme.event.cardholder.MessageType;
+import io.tallystick.cards.scheme.event.cardholder.ResponseCode;
+import io.tallystick.cards.scheme.event.route.RouteKey;
+import io.tallystick.cards.scheme.table.BinRange;
+import io.tallystick.cards.scheme.table.HoldTerms;
+import io.tallystick.cards.scheme.table.Tables;
+import io.tallystick.client.RowResult;
+import io.tallystick.fx.trade.booking.Admission;
+import io.tallystick.program.ledger.CardholderAccounts;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Posting;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** Connects a {@link Router} to an acceptor's tables, limits and ledger calls. Thread-safe. */
+final class Routing implements RouterHost {
+  private final RoutingCalls calls;
+  private final CardDirectory directory;
+  private final Timers timers;
+  private final InstantSource clock;
+  private final AcceptorEvents events;
+  private final FailureLog failures;
+  private final OwedLimits limits;
+  private final Router router;
+
+  Routing(
+      RoutingCalls calls,
+      CardDirectory directory,
+      Timers timers,
+      InstantSource clock,
+      AcceptorEvents events,
+      RouterSettings settings) {
+    this.calls = calls;
+    this.directory = directory;
+    this.timers = timers;
+    this.clock = clock;
+    this.events = events;
+    this.failures = new FailureLog(events::failure);
+    this.limits = settings.limits();
+    this.router = new Router(directory.ledger(), this, settings);
+  }
+
+  Router router() {
+    return router;
+  }
+
+  /** See {@link Router#poll}. It reads nothing in a network that has never routed. */
+  void poll() {
+    if (directory.hasRouted()) {
+      router.poll();
+    }
+  }
+
+  RoutingFigures figures() {
+    Instant now = now();
+    Tables tables = directory.tables();
+    Map<String, OwedMessages.Backlog> backlogs = router.backlogs();
+    return new RoutingFigures(
+        tables.bins().routedIssuers().stream()
+            .filter(
+                issuer ->
+                    !tables.members().get(issuer).left() && !router.issuers().isLinked(issuer))
+            .count(),
+        backlogs.keySet().stream()
+            .filter(issuer -> limits.level(issuer, backlogs, now) != OwedLimits.Level.NONE)
+            .count(),
+        router.issuers().timeOuts(),
+        backlogs.values().stream().mapToLong(OwedMessages.Backlog::count).sum(),
+        backlogs.values().stream()
+            .mapToLong(one -> Duration.between(one.oldest(), now).toSeconds())
+            .reduce(0, Math::max));
+  }
+
+  @Override
+  public CompletableFuture<List<RowResult>> submit(List<Posting> chain) {
+    return calls.submit(chain);
+  }
+
+  @Override
+  public <T> CompletableFuture<T> read(Function<Ledger, T> query) {
+    return calls.read(query);
+  }
+
+  @Override
+  public CompletableFuture<RoutedAuthorisation> log(RouteKey key) {
+    return calls.log(key);
+  }
+
+  @Override
+  public Optional<String> routedIssuer(CardRequest request) {
+    return directory
+        .tables()
+        .bins()
+        .find(request.first())
+        .filter(BinRange::isRouted)
+        .map(BinRange::member);
+  }
+
+  @Override
+  public Admission admit(CardRequest request, String issuer) {
+    ResponseCode code = directory.screenRouted(request, issuer);
+    if (code != ResponseCode.APPROVED
+        || request.holdsNothing()
+        || request.type() == MessageType.DECLINE_ADVICE) {
+      return Admission.of(code);
+    }
+    String account = CardholderAccounts.issuer(issuer, request.currency());
+    Optional<Runnable> endClaim =
+        directory.limits().claim(account, request.amount(), request.type().isAdvice());
+    if (endClaim.isEmpty()) {
+      return Admission.of(ResponseCode.ISSUER_OVER_LIMIT);
+    }
+    boolean addsHold = request.type() != MessageType.INCREMENT;
+    if (addsHold && !directory.takeShare(request.acquirer())) {
+      endClaim.get().run();
+      return Admission.of(ResponseCode.LEDGER_UNAVAILABLE);
+    }
+    return new Admission(
+        code,
+        directory.limits().isNear(account),
+        hasSettled -> {
+          endClaim.get().run();
+          if (addsHold) {
+            directory.shares().ended(request.acquirer(), hasSettled);
+          }
+        });
+  }
+
+  @Override
+  public CompletableFuture<Boolean> isWithinLimit(
+      String issuer, String currency, long amount, long atNs) {
+    return directory
+        .limits()
+        .verify(CardholderAccounts.issuer(issuer, currency), amount, atNs, calls);
+  }
+
+  @Override
+  public void reserved(String issuer, String currency, long change) {
+    directory.limits().held(CardholderAccounts.issuer(issuer, currency), change);
+  }
+
+  @Override
+  public HoldTerms terms(Acceptance acceptance) {
+    return directory.terms(acceptance);
+  }
+
+  @Override
+  public Instant now() {
+    return clock.instant();
+  }
+
+  @Override
+  public Runnable after(Duration delay, Runnable task) {
+    return timers.after(delay, task);
+  }
+
+  @Override
+  public void alarm(String code, String text) {
+    events.alarm(code, text);
+  }
+
+  @Override
+  public void failure(Throwable thrown) {
+    failures.report(thrown);
+  }
+
+  @Override
+  public void unmatchedReversal() {
+    events.unmatchedReversal();
+  }
+}

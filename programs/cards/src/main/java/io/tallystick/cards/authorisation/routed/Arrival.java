@@ -1,0 +1,86 @@
+package io.tallystick.cards.authorisation.routed;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.tallystick.cards.authorisation.routed.log.CardNumberStore;
+import io.tallystick.cards.scheme.card.CardRequest;
+import io.tallystick.cards.scheme.card.CardResponse;
+import io.tallystick.cards.scheme.event.cardholder.MessageKey;
+import io.tallystick.cards.scheme.event.route.Change;
+import io.tallystick.cards.scheme.event.route.RouteKey;
+import io.tallystick.cards.scheme.file.WireNames;
+import io.tallystick.cards.scheme.ledger.Ids;
+import io.tallystick.cards.scheme.table.HoldTerms;
+import io.tallystick.protocol.Id;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** One copy of an acquirer's message, while it is being decided. */
+final class Arrival {
+  private final CardRequest request;
+  private final Payload payload;
+  private final CardNumberStore numbers;
+  private final Supplier<CompletableFuture<CardResponse>> unrouted;
+  private final Id id;
+  private Optional<CompletableFuture<Void>> stored = Optional.empty();
+
+  Arrival(
+      CardRequest request,
+      Payload payload,
+      CardNumberStore numbers,
+      Supplier<CompletableFuture<CardResponse>> unrouted) {
+    this.request = request;
+    this.payload = payload;
+    this.numbers = numbers;
+    this.unrouted = unrouted;
+    this.id = request.key().id(new Ids());
+  }
+
+  /** Where the message with an id is recorded, or else redirected. */
+  static RouteKey key(CardRequest request, Id message) {
+    return new RouteKey(request.key().token(), request.acquirer(), MessageKey.networkId(message));
+  }
+
+  RouteKey key() {
+    return key(request, id);
+  }
+
+  /** The place of an advice that shares its key with a request. */
+  RouteKey keyBesideRequest() {
+    return key(request, MessageKey.part(id, WireNames.of(request.type()), new Ids()));
+  }
+
+  CardRequest request() {
+    return request;
+  }
+
+  Payload payload() {
+    return payload;
+  }
+
+  Id id() {
+    return id;
+  }
+
+  Change.Received received(String issuer, String refusal, HoldTerms terms) {
+    return new Change.Received(
+        payload.stored(request, id, issuer), refusal, terms.seconds(), terms.tolerancePpm());
+  }
+
+  /** Runs a step that may come to owe a message, once the card number is stored. */
+  <T> CompletableFuture<T> withNumberStored(Supplier<CompletableFuture<T>> step) {
+    if (stored.isEmpty()) {
+      stored =
+          Optional.of(
+              completedFuture(request.key().token())
+                  .thenCompose(token -> numbers.store(token, payload.cardNumber())));
+    }
+    return stored.get().thenCompose(done -> step.get());
+  }
+
+  /** Hands it over: its range is no longer routed, and it continues nothing that was. */
+  CompletableFuture<CardResponse> decideUnrouted() {
+    return unrouted.get();
+  }
+}

@@ -1,0 +1,26 @@
+package io.tallystick.cards.authorisation.routed;
+
+/** The number of requests that have failed for one cause on an issuer's side. */
+public record IssuerFailure(String issuer, Cause cause, long count) {
+  /** Why a request got 91 or 96 although the ledger was available. */
+  public enum Cause {
+    NO_LINK("it has no link to this acceptor"),
+    TOO_MANY_WAITING("too many requests are waiting for it"),
+    OWED_TOO_MUCH("it is owed too many messages, or one for too long"),
+    TIME_OUT("it did not answer in time"),
+    UNAVAILABLE("it answered 91 or 96"),
+    MALFORMED_ANSWER("its answer was malformed"),
+    OTHER_AMOUNT("it approved an amount that the request did not allow"),
+    OTHER_CURRENCY("it approved another currency");
+
+    private final String text;
+
+    Cause(String text) {
+      this.text = text;
+    }
+
+    public String text() {
+      return text;
+    }
+  }
+}

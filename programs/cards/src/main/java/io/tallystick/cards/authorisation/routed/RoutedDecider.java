@@ -1,0 +1,96 @@
+package io.tallystick.cards.authorisation.routed;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.tallystick.cards.authorisation.Decider;
+import io.tallystick.cards.scheme.card.CardRequest;
+import io.tallystick.cards.scheme.card.CardResponse;
+import io.tallystick.cards.scheme.event.route.Change;
+import io.tallystick.cards.scheme.ledger.Ids;
+import io.tallystick.protocol.Id;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+
+/** Decides one copy of a message for a range that is routed, or once was. */
+final class RoutedDecider implements Decider {
+  private final Router router;
+  private final Payload payload;
+  private final Decider unrouted;
+  private final StepWriter steps;
+  private boolean isHandedOver;
+
+  RoutedDecider(Router router, Payload payload, Decider unrouted) {
+    this.router = router;
+    this.payload = payload;
+    this.unrouted = unrouted;
+    this.steps = router.newWriter();
+  }
+
+  @Override
+  public CompletableFuture<CardResponse> respond(CardRequest request, BooleanSupplier isLate) {
+    Arrival arrival =
+        new Arrival(
+            request,
+            payload,
+            router.settings().numbers(),
+            () -> {
+              isHandedOver = true;
+              return unrouted.respond(request, isLate);
+            });
+    return completedFuture(request.type())
+        .thenCompose(
+            type ->
+                switch (type) {
+                  case REQUEST, PARTIAL, CHECK, INCREMENT ->
+                      new RequestFlow(router, steps, arrival, isLate).decide();
+                  case ADVICE, DECLINE_ADVICE -> new AdviceFlow(router, steps, arrival).decide();
+                  case REVERSAL, REVERSAL_ADVICE ->
+                      new ReversalFlow(router, steps, arrival).decide();
+                })
+        .whenComplete((response, thrown) -> discard());
+  }
+
+  /** Also a refund, which reserves nothing here but may show on the cardholder's account. */
+  @Override
+  public boolean isWithdrawnIfLate(CardRequest request) {
+    return isHandedOver
+        ? unrouted.isWithdrawnIfLate(request)
+        : !request.type().isAdvice() && !request.type().isReversal();
+  }
+
+  @Override
+  public CompletableFuture<Void> withdraw(CardRequest request) {
+    if (isHandedOver) {
+      return unrouted.withdraw(request);
+    }
+    return steps.hasSubmitted() ? withdraw(request, router.newWriter()) : completedFuture(null);
+  }
+
+  private static CompletableFuture<Void> withdraw(CardRequest request, StepWriter writer) {
+    Id id = request.key().id(new Ids());
+    return writer
+        .read(Arrival.key(request, id))
+        .thenCompose(own -> own.hasMessage() ? completedFuture(own) : writer.follow(own))
+        .thenCompose(
+            found -> {
+              Optional<Change> change =
+                  found.isEmpty()
+                      ? Optional.of(new Change.Blocked(false))
+                      : found
+                          .request(id)
+                          .filter(one -> RoutingRules.repeats(request, one.message()))
+                          .flatMap(one -> RoutingRules.withdrawal(found, one, request.copy()));
+              if (change.isPresent() && RoutingRules.wouldUndoUndecided(found, change.get())) {
+                return writer.timeOut(found).thenApply(any -> false);
+              }
+              return change.isPresent() ? writer.write(found, change.get()) : completedFuture(true);
+            })
+        .thenCompose(isDone -> isDone ? completedFuture(null) : withdraw(request, writer));
+  }
+
+  @Override
+  public void discard() {
+    payload.erase();
+  }
+}

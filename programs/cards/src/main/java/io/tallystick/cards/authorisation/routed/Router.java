@@ -1,0 +1,164 @@
+package io.tallystick.cards.authorisation.routed;
+
+import io.tallystick.cards.authorisation.Decider;
+import io.tallystick.cards.authorisation.routed.log.OwedMessages;
+import io.tallystick.iso8583.Elements;
+import io.tallystick.iso8583.Management;
+import io.tallystick.iso8583.ReceivedMessage;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Posting;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The routing of one acceptor. Its driver has four duties:
+ *
+ * <ol>
+ *   <li>Sign issuers' links on and off at {@link #issuers}.
+ *   <li>Run a {@link #decider} for each acquirer's message.
+ *   <li>Pass issuers' responses to {@link #answered}.
+ *   <li>Call {@link #poll} a few times a second, on one thread. All else is thread-safe.
+ * </ol>
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // A lost mark is written again, or only informs.
+public final class Router {
+  /** How long a card number is kept for a late approval. */
+  private static final Duration NUMBERS_KEPT = Duration.ofMinutes(10);
+
+  private static final Duration TIDY_EVERY = Duration.ofMinutes(1);
+
+  private final RouterHost host;
+  private final RouterSettings settings;
+  private final Issuers issuers;
+  private final FolderWatch folder;
+  private final Deliveries deliveries;
+  private final LateApprovals lateApprovals;
+  private final UndecidedRequests undecided;
+  private Instant tidied = Instant.EPOCH;
+  private Instant polled = Instant.EPOCH;
+
+  /**
+   * @param ledger used only by {@link #poll}
+   */
+  public Router(Ledger ledger, RouterHost host, RouterSettings settings) {
+    this.host = host;
+    this.settings = settings;
+    this.issuers = new Issuers(host, settings);
+    this.folder = new FolderWatch(ledger, host, settings);
+    this.deliveries = new Deliveries(ledger, host, settings, issuers, folder, this::mark);
+    this.lateApprovals = new LateApprovals(host, this::newWriter);
+    this.undecided =
+        new UndecidedRequests(ledger, host, settings.abandonedAfter(), this::newWriter);
+  }
+
+  public Issuers issuers() {
+    return issuers;
+  }
+
+  /**
+   * @param unrouted takes over if the range is no longer routed, and the message continues nothing
+   */
+  public Decider decider(Payload payload, Decider unrouted) {
+    return new RoutedDecider(this, payload, unrouted);
+  }
+
+  /**
+   * Takes a response, and keeps no reference to it.
+   *
+   * @param senders the issuers for which its link speaks
+   */
+  public void answered(Set<String> senders, ReceivedMessage response) {
+    if (response.number(Elements.NETWORK_ID) <= 0) {
+      return;
+    }
+    // Some hosts answer a repeat with a type that ends in 1.
+    int type = response.type() / 10 * 10 - Management.TO_RESPONSE;
+    List<Trace> traces = senders.stream().map(issuer -> Trace.of(issuer, response)).toList();
+    if (type != IssuerMessages.REQUEST) {
+      traces.forEach(
+          trace -> deliveries.answered(trace, type, response.text(Elements.RESPONSE_CODE)));
+      return;
+    }
+    IssuerAnswer answer = new IssuerAnswer(response);
+    for (Trace trace : traces) {
+      if (issuers.answered(trace, answer)) {
+        return;
+      }
+    }
+    if (!answer.isDecline()) {
+      traces.forEach(lateApprovals::add);
+    }
+  }
+
+  /**
+   * Times out, delivers, reports and erases what is due. Blocks; after a failure, call it again.
+   */
+  public void poll() {
+    Instant now = host.now();
+    folder.poll(now);
+    // In this order, a request that times out in between is on one of the two lists.
+    undecided.poll();
+    issuers.dueReports(now).forEach(report -> mark(report.posting(now)));
+    deliveries.poll();
+    if (now.isAfter(polled.plus(TIDY_EVERY)) || now.isBefore(tidied)) {
+      // After an outage, withdrawals and late approvals have yet to record what they owe.
+      tidied = now;
+    }
+    polled = now;
+    if (!now.isBefore(tidied.plus(TIDY_EVERY))) {
+      tidied = now;
+      undecided.nextCheckpoint().ifPresent(checkpoint -> mark(checkpoint.posting()));
+      settings
+          .numbers()
+          .erase(
+              now.minus(NUMBERS_KEPT),
+              Stream.concat(undecided.tokens(), deliveries.tokens()).collect(Collectors.toSet()));
+      deliveries.saveIfDue();
+    }
+  }
+
+  /** False while the folder of card numbers has vanished, as of the last poll. */
+  public boolean isFolderAvailable() {
+    return folder.isAvailable();
+  }
+
+  /** By issuer, as of the last poll. */
+  public Map<String, OwedMessages.Backlog> backlogs() {
+    return deliveries.backlogs();
+  }
+
+  private void mark(Posting row) {
+    host.submit(List.of(row))
+        .whenComplete(
+            (results, thrown) -> {
+              if (thrown != null) {
+                host.failure(thrown);
+              }
+            });
+  }
+
+  StepWriter newWriter() {
+    return new StepWriter(host, deliveries);
+  }
+
+  RouterHost host() {
+    return host;
+  }
+
+  RouterSettings settings() {
+    return settings;
+  }
+
+  Deliveries deliveries() {
+    return deliveries;
+  }
+
+  LateApprovals lateApprovals() {
+    return lateApprovals;
+  }
+}

@@ -1,0 +1,151 @@
+package io.tallystick.cards.authorisation.routed;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.tallystick.cards.authorisation.routed.log.RouteLogs;
+import io.tallystick.cards.authorisation.routed.log.RoutedAuthorisation;
+import io.tallystick.cards.authorisation.routed.log.StepPlan;
+import io.tallystick.cards.scheme.card.MessageRows;
+import io.tallystick.cards.scheme.error.CardError;
+import io.tallystick.cards.scheme.event.route.Change;
+import io.tallystick.cards.scheme.event.route.RouteKey;
+import io.tallystick.client.ChainResult;
+import io.tallystick.client.RowResult;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.PublicId;
+import io.tallystick.protocol.Id;
+import io.tallystick.protocol.TransferResult;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** The ledger calls of one attempt to change an authorisation, one after another. */
+final class StepWriter {
+  /** Each further read means that another writer has taken a step. */
+  private static final int READS_MAX = 200;
+
+  private final RouterHost host;
+  private final Deliveries deliveries;
+
+  /** Those whose holds the ledger has refused to void. */
+  private final Set<RouteKey> expired = new HashSet<>();
+
+  private int reads;
+  private boolean hasSubmitted;
+  private long settledNs;
+
+  StepWriter(RouterHost host, Deliveries deliveries) {
+    this.host = host;
+    this.deliveries = deliveries;
+  }
+
+  CompletableFuture<RoutedAuthorisation> read(RouteKey key) {
+    countRead();
+    return host.log(key).thenApply(this::current);
+  }
+
+  /** The authorisation in which a key's message is continued; otherwise the same one. */
+  CompletableFuture<RoutedAuthorisation> follow(RoutedAuthorisation own) {
+    return own.redirection().map(this::read).orElseGet(() -> completedFuture(own));
+  }
+
+  /** Unlike a read, a search shares its request with no other message. */
+  CompletableFuture<List<RoutedAuthorisation>> search(
+      Function<RouteLogs, List<RoutedAuthorisation>> query) {
+    countRead();
+    return host.read(ledger -> query.apply(new RouteLogs(ledger)))
+        .thenApply(found -> found.stream().map(this::current).toList());
+  }
+
+  private void countRead() {
+    if (++reads > READS_MAX) {
+      throw CardError.HOLD_BUSY.error(
+          "an authorisation was read " + READS_MAX + " times for one message, and kept changing");
+    }
+  }
+
+  private RoutedAuthorisation current(RoutedAuthorisation found) {
+    found.expireBy(nowNs());
+    if (expired.contains(found.key())) {
+      found.expire();
+    }
+    return found;
+  }
+
+  private long nowNs() {
+    return ChronoUnit.NANOS.between(Instant.EPOCH, host.now());
+  }
+
+  StepPlan plan(RoutedAuthorisation found, Change change) {
+    return StepPlan.of(found, change, nowNs());
+  }
+
+  /** Times out the undecided request. */
+  CompletableFuture<Boolean> timeOut(RoutedAuthorisation found) {
+    return write(
+        found,
+        Change.Decided.failed(found.undecided().orElseThrow().step(), Change.Outcome.TIMED_OUT));
+  }
+
+  CompletableFuture<Boolean> write(RoutedAuthorisation found, Change change) {
+    return write(List.of(plan(found, change)));
+  }
+
+  /**
+   * Submits steps as one chain; only the last may change a reservation.
+   *
+   * @return false if they rest on an outdated read, or have settled before: read and judge again
+   */
+  CompletableFuture<Boolean> write(List<StepPlan> plans) {
+    hasSubmitted = true;
+    StepPlan last = plans.get(plans.size() - 1);
+    last.owed().ifPresent(deliveries::sendFirst);
+    CompletableFuture<List<Posting>> chain =
+        last.voids()
+            ? host.read(ledger -> chain(plans, ledger::publicId))
+            : completedFuture(chain(plans, unused -> PublicId.NONE));
+    return chain.thenCompose(
+        rows -> host.submit(rows).thenApply(results -> isCreated(last, rows, results)));
+  }
+
+  private static List<Posting> chain(List<StepPlan> plans, Function<Id, PublicId> publicId) {
+    List<Posting> rows = new ArrayList<>();
+    plans.forEach(plan -> rows.addAll(plan.rows(publicId)));
+    return Ops.chain(rows);
+  }
+
+  private boolean isCreated(StepPlan last, List<Posting> rows, List<RowResult> results) {
+    if (results.get(0).isCreated()) {
+      settledNs = results.get(0).timestampNs();
+      if (last.reservedChange() != 0) {
+        host.reserved(last.after().issuer(), last.after().currency(), last.reservedChange());
+      }
+      return true;
+    }
+    ChainResult broken = ChainResult.of(results);
+    RowResult refusal = broken.result();
+    if (rows.get(broken.row()).phase().endsHold()
+        && (MessageRows.isOvertaken(refusal) || refusal.is(TransferResult.ID_ALREADY_FAILED))) {
+      expired.add(last.after().key());
+    } else if (!refusal.is(TransferResult.EXISTS) && !refusal.isTakenOtherwise()) {
+      throw MessageRows.unexpected(refusal);
+    }
+    return false;
+  }
+
+  /** When the first row of its last created chain settled, in nanoseconds since 1970. */
+  long settledNs() {
+    return settledNs;
+  }
+
+  /** Whether a chain of this attempt may have settled, or still may. */
+  boolean hasSubmitted() {
+    return hasSubmitted;
+  }
+}

@@ -1,0 +1,76 @@
+package io.tallystick.cards.authorisation.routed.log;
+
+import io.tallystick.cards.scheme.card.MessageRows;
+import io.tallystick.cards.scheme.error.CardError;
+import io.tallystick.cards.scheme.event.route.Change;
+import io.tallystick.cards.scheme.file.WireNames;
+import io.tallystick.cards.scheme.ledger.Answers;
+import io.tallystick.cards.scheme.ledger.Ids;
+import io.tallystick.cards.scheme.window.FourEyes;
+import io.tallystick.client.ChainResult;
+import io.tallystick.client.RowResult;
+import io.tallystick.program.event.Evidence;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.program.ledger.Posting;
+import java.util.List;
+
+/**
+ * Ends the reservation of a routed authorisation that its acquirer will neither present nor
+ * reverse. The issuer gets no reversal, since only the acquirer can ask for one. Safe to repeat.
+ */
+public final class ReservationRelease {
+  private final Ledger ledger;
+
+  /** The amount is in minor units. */
+  public record Released(long amount, PaymentOutcome outcome) {}
+
+  public ReservationRelease(Ledger ledger) {
+    this.ledger = ledger;
+  }
+
+  /**
+   * Requests the release, which a second person approves. If another step comes first, the approval
+   * releases nothing.
+   *
+   * @throws TallystickException {@code hold_ended} or {@code hold_changed} (UNPROCESSABLE)
+   */
+  public Released release(RoutedAuthorisation found, String who) {
+    long reserved = 0;
+    for (RoutedAuthorisation.Logged logged : found.steps()) {
+      if (logged.step().change() instanceof Change.Released) {
+        return new Released(reserved, PaymentOutcome.DONE_BEFORE);
+      }
+      reserved = logged.step().reserved();
+    }
+    long nowNs = ledger.newestNs();
+    found.expireBy(nowNs);
+    if (!found.isOpen() || reserved == 0) {
+      throw CardError.HOLD_ENDED.error(
+          "authorisation %d holds nothing: it is %s"
+              .formatted(
+                  found.key().networkId(),
+                  found.isOpen() ? "open without a reservation" : WireNames.of(found.status())));
+    }
+    List<Posting> rows = StepPlan.of(found, new Change.Released(who), nowNs).rows(ledger::publicId);
+    Evidence evidence =
+        Evidence.NONE.and(
+            "Authorisation %s reserves %s of the limit of %s."
+                .formatted(
+                    found.key().networkId(), found.message().money(reserved), found.issuer()));
+    List<RowResult> results =
+        ledger
+            .submit(
+                evidence.on(FourEyes.typed(rows.get(0), rows.subList(1, rows.size()), new Ids())))
+            .join();
+    RowResult decisive = ChainResult.of(results).result();
+    if (decisive.isWaiting() || decisive.isCreated()) {
+      return new Released(reserved, PaymentOutcome.of(decisive).orElseThrow());
+    }
+    if (decisive.isSettled() || decisive.isTakenOtherwise() || MessageRows.isOvertaken(decisive)) {
+      throw CardError.HOLD_CHANGED.error(
+          "the hold has just changed or ended: run this command again");
+    }
+    throw Answers.refused(results);
+  }
+}

@@ -1,0 +1,157 @@
+package io.tallystick.cards.authorisation.routed.log;
+
+import io.tallystick.cards.scheme.card.CardRequest;
+import io.tallystick.cards.scheme.event.cardholder.CopyRecorded;
+import io.tallystick.cards.scheme.event.cardholder.MessageType;
+import io.tallystick.cards.scheme.event.route.Change;
+import io.tallystick.cards.scheme.event.route.RoutedMessage;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A request, increment or advice of a routed authorisation, and what became of it. As with a kept
+ * card, an approval lasts while any of the request's copies may have got it.
+ */
+public final class RoutedRequest {
+  private final int step;
+  private final Change.Received received;
+  private final Set<Integer> approvedCopies = new HashSet<>();
+  private final Set<Integer> lateCopies = new HashSet<>();
+  private Optional<Change.Decided> decision = Optional.empty();
+  private boolean isWithdrawn;
+  private boolean isReversed;
+  private int lateApprovals;
+
+  /** Minor units of an increment that no reversal of it, and no completion, has removed. */
+  private long remains;
+
+  /** Minor units that later partial reversals have removed from the whole authorisation. */
+  private long loweredSince;
+
+  RoutedRequest(int step, Change.Received received) {
+    this.step = step;
+    this.received = received;
+  }
+
+  void decide(Change.Decided decided) {
+    decision = Optional.of(decided);
+    approvedCopies.add(decided.copy());
+    remains = isIncrement() ? decided.amount() : 0;
+  }
+
+  void apply(Change.Copied copied) {
+    if (copied.step() == CopyRecorded.Step.REPEATED) {
+      approvedCopies.add(copied.copy());
+    } else {
+      approvedCopies.remove(copied.copy());
+      lateCopies.add(copied.copy());
+      isWithdrawn |= copied.step() == CopyRecorded.Step.WITHDRAWN;
+    }
+  }
+
+  /** Lowers an increment, and returns the minor units removed. */
+  long lowerTo(long total) {
+    long removed = Math.max(0, remains - total);
+    remains -= removed;
+    return removed;
+  }
+
+  /** The acquirer never counted the increment, so a total that it has named since must stay. */
+  long withdrawIncrement() {
+    return lowerTo(loweredSince);
+  }
+
+  void lowerWhole(long by) {
+    loweredSince += by;
+  }
+
+  void markReversed() {
+    isReversed = true;
+  }
+
+  void countLateApproval() {
+    lateApprovals++;
+  }
+
+  /** The number of the step that received it. */
+  public int step() {
+    return step;
+  }
+
+  public RoutedMessage message() {
+    return received.message();
+  }
+
+  Change.Received received() {
+    return received;
+  }
+
+  /** An advice, and a request that the switch declined, have one from the start. */
+  public Optional<Change.Decided> decision() {
+    return decision;
+  }
+
+  public boolean isIncrement() {
+    return message().type() == MessageType.INCREMENT;
+  }
+
+  /** Whether it may have gone to the issuer for a decision. */
+  public boolean isForwarded() {
+    return received.isForwarded();
+  }
+
+  /** Whether it was approved or advised, and not withdrawn. It may have been reversed since. */
+  public boolean isApproved() {
+    return !isWithdrawn
+        && decision.filter(one -> one.outcome() == Change.Outcome.APPROVED).isPresent();
+  }
+
+  public boolean isWithdrawn() {
+    return isWithdrawn;
+  }
+
+  /** Whether the acquirer has reversed all of it. */
+  public boolean isReversed() {
+    return isReversed;
+  }
+
+  public String authorisationCode() {
+    return decision.map(Change.Decided::authorisationCode).orElse("");
+  }
+
+  /** Minor units that remain of an increment; 0 for any other message. */
+  public long remains() {
+    return remains;
+  }
+
+  public int lateApprovals() {
+    return lateApprovals;
+  }
+
+  /** The number of copies that have been recorded. */
+  public int copies() {
+    return approvedCopies.size() + lateCopies.size();
+  }
+
+  /** Whether the ledger lists this very copy as one that may have got the approval. */
+  public boolean lists(int copy) {
+    return approvedCopies.contains(copy);
+  }
+
+  /** Whether no other copy can withdraw the approval while this copy has it. */
+  public boolean isKeptFor(int copy) {
+    return lists(copy) || lists(CardRequest.NEVER_WITHDRAWN);
+  }
+
+  /** Whether a copy that did not get the approval has yet to record that. */
+  public boolean awaitsWithdrawalOf(int copy) {
+    return isApproved()
+        && !lateCopies.contains(copy)
+        && !approvedCopies.contains(CardRequest.NEVER_WITHDRAWN);
+  }
+
+  public boolean hasOtherCopyThan(int copy) {
+    return approvedCopies.stream().anyMatch(other -> other != copy);
+  }
+}

@@ -1,2 +1,0 @@
-/** Card clearing's connection to its settlement banks: members' money, and the tables. */
-package io.tallystick.cards.bank;

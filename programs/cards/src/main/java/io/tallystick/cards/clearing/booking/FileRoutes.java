@@ -1,0 +1,181 @@
+package io.tallystick.cards.clearing.booking;
+
+import io.tallystick.cards.authorisation.routed.log.RouteLogs;
+import io.tallystick.cards.authorisation.routed.log.RoutedAuthorisation;
+import io.tallystick.cards.authorisation.routed.log.RoutedRequest;
+import io.tallystick.cards.scheme.card.CardHistories;
+import io.tallystick.cards.scheme.card.References;
+import io.tallystick.cards.scheme.event.route.RouteKey;
+import io.tallystick.cards.scheme.file.Judged;
+import io.tallystick.cards.scheme.file.Presentment;
+import io.tallystick.cards.scheme.file.Tcf;
+import io.tallystick.cards.scheme.presentment.RecordTransfers;
+import io.tallystick.cards.scheme.presentment.TakenFile;
+import io.tallystick.cards.scheme.table.BinRange;
+import io.tallystick.cards.scheme.table.Bins;
+import io.tallystick.cards.scheme.table.Catalogue;
+import io.tallystick.program.ledger.Ledger;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Finds the routed authorisations that the records of one file name. An authorisation decides its
+ * record's issuer, so only the steps before the file's acceptance count, and every run finds the
+ * same.
+ */
+final class FileRoutes {
+  private final RouteLogs logs;
+  private final TakenFile file;
+  private final Bins bins;
+
+  /** The versions of {@code bins} under which a record may have been routed, oldest first. */
+  private final List<Bins> versions;
+
+  /** An authorisation with all its steps, and the range that gave it its issuer. */
+  private record Route(RoutedAuthorisation log, BinRange range) {}
+
+  private record Search(String token, long fromNs) {}
+
+  FileRoutes(Ledger ledger, Catalogue catalogue, TakenFile file, Bins bins) {
+    this.logs = new RouteLogs(ledger);
+    this.file = file;
+    this.bins = bins;
+    Instant oldestSale = file.taken().minus(Duration.ofDays(Tcf.AGE_DAYS_MAX + 1L));
+    this.versions = catalogue.routedBetween(CardHistories.reachNs(oldestSale), file.takenNs());
+  }
+
+  /** Replaces each presentment among some lines by its {@link Booking} or its rejection. */
+  List<Judged> judge(List<Judged> lines, Clearing rules) {
+    Map<Integer, Route> routes =
+        versions.isEmpty() ? Map.of() : find(Judged.only(Presentment.class, lines));
+    return lines.stream()
+        .map(
+            line ->
+                line instanceof Presentment record
+                    ? judge(record, Optional.ofNullable(routes.get(record.line())), rules)
+                    : line)
+        .toList();
+  }
+
+  private Judged judge(Presentment record, Optional<Route> route, Clearing rules) {
+    Judged judged =
+        route.isEmpty()
+            ? rules.judge(record)
+            : rules.judge(forIssuer(record, route.get().range()), route.get().range());
+    if (!(judged instanceof RecordTransfers transfers)) {
+      return judged;
+    }
+    if (versions.isEmpty() || !record.kind().isDebit()) {
+      return new Booking(transfers);
+    }
+    return route.isPresent()
+        ? new Booking(
+            transfers, /* isRoutedSale= */ true, new RoutedSale(record, route.get().log()))
+        : new Booking(transfers, bins.isRouted(record.card().first()), new CardSide.AtIssuer());
+  }
+
+  /** A former issuer has no use for a token under the key of the range's new one. */
+  private Presentment forIssuer(Presentment record, BinRange range) {
+    boolean isCurrent =
+        bins.find(record.card().first())
+            .filter(now -> now.member().equals(range.member()))
+            .isPresent();
+    return isCurrent ? record : record.withoutIssuerToken();
+  }
+
+  /**
+   * By line. Network ids are looked up together; any other reference takes a search for its card.
+   */
+  private Map<Integer, Route> find(List<Presentment> records) {
+    Map<Presentment, References> named = new LinkedHashMap<>();
+    List<RouteKey> keys = new ArrayList<>();
+    for (Presentment record : records) {
+      if (versions.stream().anyMatch(version -> version.isRouted(record.card().first()))) {
+        References references = References.of(record.fields());
+        named.put(record, references);
+        if (references.networkId() != 0) {
+          keys.add(new RouteKey(record.card().token(), file.member(), references.networkId()));
+        }
+      }
+    }
+    Iterator<RoutedAuthorisation> byId = logs.read(keys).iterator();
+    Map<Search, List<RoutedAuthorisation>> searches = new HashMap<>();
+    Map<Integer, Route> routes = new HashMap<>();
+    named.forEach(
+        (record, references) -> {
+          Optional<Route> route =
+              references.networkId() == 0 ? Optional.empty() : route(record, byId.next());
+          route
+              .or(() -> search(record, references, searches))
+              .ifPresent(found -> routes.put(record.line(), found));
+        });
+    return routes;
+  }
+
+  private Optional<Route> search(
+      Presentment record, References references, Map<Search, List<RoutedAuthorisation>> searches) {
+    // In a range that is no longer routed, an unknown network id may be that of a kept card's hold.
+    if (!record.kind().isDebit()
+        || (references.code().isEmpty() && references.rrn().isEmpty())
+        || (references.networkId() != 0 && !bins.isRouted(record.card().first()))) {
+      return Optional.empty();
+    }
+    List<RoutedAuthorisation> ofCard =
+        searches.computeIfAbsent(
+            new Search(record.card().token(), CardViews.reachNs(record, file)),
+            search -> logs.ofCard(search.token(), search.fromNs(), file.takenNs()));
+    List<Route> routes = ofCard.stream().flatMap(log -> route(record, log).stream()).toList();
+    return only(routes, references.code(), RoutedRequest::authorisationCode)
+        .or(() -> only(routes, references.rrn(), request -> request.message().origin().rrn()));
+  }
+
+  /** The only authorisation with a reference, or else the only open one. */
+  private Optional<Route> only(
+      List<Route> routes, String reference, Function<RoutedRequest, String> field) {
+    if (reference.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Route> named =
+        routes.stream()
+            .filter(
+                one ->
+                    atAcceptance(one.log())
+                        .requests()
+                        .map(field)
+                        .map(String::strip)
+                        .anyMatch(reference::equals))
+            .toList();
+    if (named.size() > 1) {
+      named = named.stream().filter(one -> atAcceptance(one.log()).isOpen()).toList();
+    }
+    return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
+  }
+
+  /** Empty unless it is an approval that the record can present. */
+  private Optional<Route> route(Presentment record, RoutedAuthorisation log) {
+    if (!log.key().acquirer().equals(file.member())
+        || !atAcceptance(log).isApproved()
+        || log.message().kind().isDebit() != record.kind().isDebit()
+        || log.message().amount() == 0) {
+      return Optional.empty();
+    }
+    // The tables have to confirm the issuer, or an acceptor's key could choose who pays.
+    return versions.stream()
+        .flatMap(version -> version.find(record.card().first()).stream())
+        .filter(range -> range.isRouted() && range.member().equals(log.issuer()))
+        .reduce((earlier, later) -> later)
+        .map(range -> new Route(log, range));
+  }
+
+  private RoutedAuthorisation atAcceptance(RoutedAuthorisation log) {
+    return log.asOf(file.takenNs());
+  }
+}

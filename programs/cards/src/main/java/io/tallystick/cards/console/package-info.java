@@ -1,2 +1,0 @@
-/** The pages of card clearing for a browser. They only read. */
-package io.tallystick.cards.console;

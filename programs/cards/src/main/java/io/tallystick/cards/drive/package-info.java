@@ -1,2 +1,0 @@
-/** Sends a simulated acquirer's traffic on a fixed schedule, and reports its latency. */
-package io.tallystick.cards.drive;

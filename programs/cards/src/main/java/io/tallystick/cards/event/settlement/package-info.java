@@ -1,2 +1,0 @@
-/** The events of windows and their settlement, and of members' debts, collateral and suspension. */
-package io.tallystick.cards.event.settlement;

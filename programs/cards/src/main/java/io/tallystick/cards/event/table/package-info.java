@@ -1,2 +1,0 @@
-/** The events that store tables and put them in force. */
-package io.tallystick.cards.event.table;

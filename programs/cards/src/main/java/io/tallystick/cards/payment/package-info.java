@@ -1,2 +1,0 @@
-/** Members' money outside the windows: pay-ins, pay-outs and their gate, collateral and debts. */
-package io.tallystick.cards.payment;

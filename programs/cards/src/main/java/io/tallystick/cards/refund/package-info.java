@@ -1,2 +1,0 @@
-/** The limits of refunds and of their reversals, and the transfers that enforce them. */
-package io.tallystick.cards.refund;

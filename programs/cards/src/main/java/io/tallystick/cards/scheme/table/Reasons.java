@@ -1,0 +1,80 @@
+package io.tallystick.cards.scheme.table;
+
+import io.tallystick.cards.scheme.file.Stage;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The table {@code reasons}. A row with a reason takes precedence, then one with a currency. */
+public final class Reasons {
+  private final Map<List<String>, ReasonRow> rows = new HashMap<>();
+
+  Reasons() {}
+
+  /** Adds a row unless another one has the same conditions, which is returned. */
+  Optional<ReasonRow> add(ReasonRow row) {
+    return Optional.ofNullable(
+        rows.putIfAbsent(List.of(row.reason(), row.stage().wireName(), row.currency()), row));
+  }
+
+  /** The row of a stage, for a sale in a currency. */
+  public Optional<ReasonRow> find(String reason, Stage stage, String currency) {
+    for (String name : List.of(reason.toLowerCase(Locale.ROOT), "")) {
+      for (String code : List.of(currency, "")) {
+        ReasonRow row = rows.get(List.of(name, stage.wireName(), code));
+        if (row != null) {
+          return Optional.of(row);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The longest deadline in days. */
+  public int longest() {
+    return all().mapToInt(ReasonRow::days).max().orElse(0);
+  }
+
+  /** The longest deadline for a chargeback in days; empty if no sale can be charged back. */
+  public OptionalInt longestChargeback() {
+    return all().filter(row -> row.stage() == Stage.CHARGEBACK).mapToInt(ReasonRow::days).max();
+  }
+
+  /** Names the reasons whose chargebacks no acquirer could contest. */
+  List<String> warnings() {
+    return all()
+        .filter(row -> row.stage() == Stage.CHARGEBACK && !row.reason().isEmpty())
+        .filter(row -> find(row.reason(), Stage.REPRESENTMENT, row.currency()).isEmpty())
+        .map(
+            row ->
+                "reasons has no representment for "
+                    + (row.reason() + ' ' + row.currency()).strip()
+                    + ", so such a chargeback is final at once")
+        .sorted()
+        .toList();
+  }
+
+  /** Refuses fees in a currency in which the network has no position to receive them. */
+  void refuseUnpayable(Collection<Member> members, Member network) {
+    // Members that have left can still dispute.
+    Set<String> disputable = Member.sharedCurrencies(members.stream());
+    for (ReasonRow row : all().filter(one -> one.fee() > 0).toList()) {
+      for (String currency : row.currency().isEmpty() ? disputable : Set.of(row.currency())) {
+        if (!network.currencies().contains(currency)) {
+          throw Member.notOfNetwork(
+              "reasons has a fee for a " + row.stage().wireName() + " in", currency);
+        }
+      }
+    }
+  }
+
+  Stream<ReasonRow> all() {
+    return rows.values().stream();
+  }
+}

@@ -1,0 +1,171 @@
+package io.tallystick.cards.scheme.table;
+
+import io.tallystick.base.Checks;
+import io.tallystick.cards.scheme.error.CardError;
+import io.tallystick.cards.scheme.event.table.TableChanged;
+import io.tallystick.cards.scheme.file.CardTokenForm;
+import io.tallystick.cards.scheme.ledger.Answers;
+import io.tallystick.cards.scheme.ledger.Code;
+import io.tallystick.client.RowResult;
+import io.tallystick.program.approval.GuardedChange;
+import io.tallystick.program.approval.ImportApprovals;
+import io.tallystick.program.approval.TableChange;
+import io.tallystick.program.approval.TableWait;
+import io.tallystick.program.event.ImportRequested.Subject;
+import io.tallystick.program.ledger.Body;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Query;
+import io.tallystick.program.ledger.Settled;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+
+/** Puts tables in force: stores their text in the ledger, then their version. */
+public final class TableLoading {
+  private final Ledger ledger;
+
+  /**
+   * @param changed tables that have a new version now; none while the change waits
+   */
+  public record Result(List<TableName> changed, TableWait waitsFor) {}
+
+  public TableLoading(Ledger ledger) {
+    this.ledger = ledger;
+  }
+
+  /**
+   * Checks new tables together with those in force, and puts in force what has changed.
+   *
+   * @param files rows of the tables that were given; the others stay as they are
+   * @param who loads them
+   * @return tables that have a new version now
+   */
+  public List<TableName> load(Map<TableName, List<Row>> files, String who) {
+    Result result = load(files, who, (before, after) -> GuardedChange.NONE);
+    Checks.that(
+        result.waitsFor() == TableWait.NONE, "a caller that cannot wait has import approval off");
+    return result.changed();
+  }
+
+  /**
+   * The same, for a change that may have to wait for approval.
+   *
+   * @param guard gets the tables in force and the new ones, once these are checked
+   */
+  public Result load(
+      Map<TableName, List<Row>> files,
+      String who,
+      BiFunction<Tables, Tables, GuardedChange> guard) {
+    Catalogue catalogue = new Catalogue(ledger);
+    Map<TableName, List<Row>> rows = new EnumMap<>(TableName.class);
+    rows.putAll(catalogue.rowsAsOf(Long.MAX_VALUE));
+    Tables before = Tables.of(rows);
+    rows.putAll(files);
+    Tables tables = Tables.of(rows);
+    tables.refuseLost(before);
+    Map<TableName, TableChange> changes = new EnumMap<>(TableName.class);
+    for (TableName table : files.keySet()) {
+      change(catalogue, table, tables.text(table)).ifPresent(change -> changes.put(table, change));
+    }
+    if (changes.containsKey(TableName.MEMBERS) || changes.containsKey(TableName.SCHEME_FEES)) {
+      // Existing tables of earlier releases may violate this rule.
+      tables.refuseUnpayableFees();
+    }
+    tables.refuseUnpayableDisputeFees();
+    tables.arnDigits().refuseTaken();
+    if (changes.containsKey(TableName.BINS) && !tables.bins().routedIssuers().isEmpty()) {
+      refuseRoutingOfKeptCards(before.bins(), tables.bins());
+    }
+    // Before the tables are in force, so that every member has accounts when its files are cleared.
+    ledger.open(MemberAccounts.of(tables));
+    TableWait wait = request(List.copyOf(changes.values()), guard.apply(before, tables));
+    if (wait != TableWait.NONE || changes.isEmpty()) {
+      return new Result(List.of(), wait);
+    }
+    changes.values().forEach(change -> submitParts(TableStore.parts(change.after())));
+    putInForce(changes, who);
+    return new Result(List.copyOf(changes.keySet()), TableWait.NONE);
+  }
+
+  /** Their balances could no longer be spent, and their holds would not be posted. */
+  private void refuseRoutingOfKeptCards(Bins before, Bins after) {
+    SortedSet<String> kept = new TreeSet<>();
+    ledger.forEach(
+        Query.of(Code.CARD_STATE),
+        change ->
+            CardTokenForm.read(change.movement().debit())
+                .ifPresent(card -> kept.add(card.first())));
+    kept.removeIf(first -> before.isRouted(first) || !after.isRouted(first));
+    if (!kept.isEmpty()) {
+      throw CardError.RANGE_HAS_CARDS.error(
+          "bins: cards that begin with "
+              + kept.first()
+              + " are kept on the ledger, so their range cannot be routed: leave them in a range"
+              + " that is not routed");
+    }
+  }
+
+  private TableWait request(List<TableChange> changes, GuardedChange guarded) {
+    ImportApprovals approvals = new ImportApprovals(ledger);
+    if (!changes.isEmpty() && approvals.isRequired()) {
+      return approvals.requestTables(Subject.CARD_TABLES, changes, guarded.effects())
+          ? TableWait.NONE
+          : TableWait.WHOLE_CHANGE;
+    }
+    return guarded.requestAlone() ? TableWait.NONE : TableWait.GUARDED_PART;
+  }
+
+  /** Empty if the text is in force already. */
+  private static Optional<TableChange> change(Catalogue catalogue, TableName table, String text) {
+    Optional<Settled> inForce = catalogue.inForce(table, Long.MAX_VALUE);
+    Optional<TableChanged> last = inForce.map(TableChanged::of);
+    if (last.isPresent() && last.get().sha256().equals(Plain.sha256(text))) {
+      return Optional.empty();
+    }
+    int number = last.map(TableChanged::number).orElse(0) + 1;
+    return Optional.of(
+        new TableChange(
+            table.wireName(),
+            number,
+            inForce.map(catalogue::text).orElse(""),
+            text,
+            table.amountColumns()));
+  }
+
+  private void submitParts(List<Posting> parts) {
+    for (Body body : Body.of(parts.stream().map(List::of).toList())) {
+      Answers.allSettled(ledger.submit(body.rows()).join());
+    }
+  }
+
+  /** In one chain, so that tables which were approved together never apply in part. */
+  private void putInForce(Map<TableName, TableChange> changes, String who) {
+    List<Posting> rows = new ArrayList<>();
+    changes.forEach(
+        (table, change) ->
+            rows.add(TableStore.inForce(table, change.after(), change.number(), who)));
+    List<RowResult> results = ledger.submit(Ops.chain(rows)).join();
+    List<TableName> tables = List.copyOf(changes.keySet());
+    boolean isComplete = results.stream().allMatch(RowResult::isSettled);
+    for (int at = 0; at < results.size() && !isComplete; at++) {
+      refuseIfTaken(tables.get(at), results.get(at));
+    }
+    Answers.allSettled(results);
+  }
+
+  private static void refuseIfTaken(TableName table, RowResult result) {
+    if (result.isTakenOtherwise() || result.isSettled()) {
+      throw CardError.TABLE_CHANGED_MEANWHILE.error(
+          "the table "
+              + table.wireName()
+              + " was changed at the same time: check it with cards table list, then load again");
+    }
+  }
+}

@@ -1,0 +1,133 @@
+package io.tallystick.cards.settlement.payment;
+
+import io.tallystick.base.ErrorCode;
+import io.tallystick.base.TallystickException;
+import io.tallystick.cards.scheme.error.CardError;
+import io.tallystick.cards.scheme.ledger.Accounts;
+import io.tallystick.cards.scheme.table.Catalogue;
+import io.tallystick.cards.scheme.table.Member;
+import io.tallystick.cards.scheme.window.OpenWindows;
+import io.tallystick.cards.scheme.window.Suspensions;
+import io.tallystick.cards.settlement.payment.CardPayments.Payment;
+import io.tallystick.client.Balances;
+import io.tallystick.program.error.ProgramError;
+import io.tallystick.program.ledger.Ledger;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Decides whether a member may be paid. Nothing is paid, in any currency, to a member that is
+ * suspended, has a debt, or lacks the funds for an overdue net. It only reads. Not thread-safe.
+ */
+public final class PayOutGate {
+
+  /** The codes of its refusals, which last until the member has paid or is reinstated. */
+  public static final Set<ErrorCode> CODES =
+      Set.of(
+          CardError.MEMBER_SUSPENDED,
+          CardError.MEMBER_OVERDUE,
+          ProgramError.MEMBER_OWES,
+          CardError.WINDOW_UNFUNDED);
+
+  private final Ledger ledger;
+  private final Catalogue catalogue;
+  private final OpenWindows windows;
+
+  public PayOutGate(Ledger ledger) {
+    this(ledger, new Catalogue(ledger));
+  }
+
+  /** For a server, which asks in every round while a pay-out waits, and keeps its parsed tables. */
+  public PayOutGate(Ledger ledger, Catalogue catalogue) {
+    this.ledger = ledger;
+    this.catalogue = catalogue;
+    this.windows = new OpenWindows(ledger, catalogue);
+  }
+
+  /** Reads the standing of some members in all their currencies. */
+  public Map<String, Standing> read(Collection<String> names) {
+    Map<String, OpenWindows.Debt> debts = windows.debts();
+    List<Member> members =
+        catalogue.members().stream().filter(member -> names.contains(member.code())).toList();
+    Map<String, Balances> balances =
+        ledger.balances(Member.accounts(members, Accounts::settlement, Accounts::debt), Ledger.NOW);
+    Set<String> suspended = Suspensions.at(ledger, names, Ledger.NOW);
+    Map<String, Standing> standings = new HashMap<>();
+    for (Member member : members) {
+      String code = member.code();
+      SortedMap<String, Dues> dues = new TreeMap<>();
+      for (String currency : member.currencies()) {
+        dues.put(
+            currency,
+            new Dues(
+                balances.get(Accounts.settlement(code, currency)),
+                -balances.get(Accounts.debt(code, currency)).net(),
+                debts.getOrDefault(Accounts.position(code, currency), OpenWindows.Debt.NONE)));
+      }
+      standings.put(code, new Standing(code, dues, suspended.contains(code)));
+    }
+    return standings;
+  }
+
+  public Standing read(String member) {
+    return read(List.of(member)).get(member);
+  }
+
+  /**
+   * What a member has and owes in one currency.
+   *
+   * @param funds the balance of its settlement account
+   * @param debt minor units that it owes outside the windows
+   */
+  public record Dues(Balances funds, long debt, OpenWindows.Debt windows) {}
+
+  /** A member at one reading. */
+  public record Standing(String member, SortedMap<String, Dues> byCurrency, boolean isSuspended) {
+    public Dues in(String currency) {
+      return byCurrency.get(currency);
+    }
+
+    /** Why the member is paid nothing; empty if it may be paid. */
+    public Optional<TallystickException> refusal() {
+      for (String currency : byCurrency.keySet()) {
+        Dues dues = in(currency);
+        if (dues.debt() > 0) {
+          return unpaid(ProgramError.MEMBER_OWES, " owes " + Payment.text(dues.debt(), currency));
+        }
+        long missing = dues.windows().overdue() - Math.max(0, dues.funds().available());
+        if (missing > 0) {
+          return unpaid(
+              CardError.MEMBER_OVERDUE, " is overdue with " + Payment.text(missing, currency));
+        }
+      }
+      String text = member + " is suspended: nothing is paid out until it is reinstated";
+      return isSuspended ? Optional.of(CardError.MEMBER_SUSPENDED.error(text)) : Optional.empty();
+    }
+
+    private Optional<TallystickException> unpaid(ErrorCode code, String text) {
+      return Optional.of(
+          code.error(member + text + ": nothing is paid out until it has paid that in"));
+    }
+
+    /**
+     * Refuses a pay-out of funds that closed windows need.
+     *
+     * @param isAutomatic an operator may pay out the funds for nets that are not due yet
+     */
+    void requireFunded(Payment payment, boolean isAutomatic) {
+      Dues dues = in(payment.currency());
+      long owes = isAutomatic ? dues.windows().debits() : dues.windows().overdue();
+      if (owes > 0 && dues.funds().available() - owes < payment.amount()) {
+        throw CardError.WINDOW_UNFUNDED.error(
+            "%s owes %s in unsettled windows: the pay-out waits until it has paid that in"
+                .formatted(member, payment.text(owes)));
+      }
+    }
+  }
+}

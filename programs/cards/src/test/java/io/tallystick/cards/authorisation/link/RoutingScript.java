@@ -1,0 +1,430 @@
+package io.tallystick.cards.authorisation.link;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.tallystick.cards.authorisation.AcceptorEvents;
+import io.tallystick.cards.authorisation.CardDirectory;
+import io.tallystick.cards.authorisation.kept.Authoriser;
+import io.tallystick.cards.authorisation.routed.RouterSettings;
+import io.tallystick.cards.authorisation.routed.log.CardNumberStore;
+import io.tallystick.cards.authorisation.routed.log.ForwardingCardNumbers;
+import io.tallystick.cards.authorisation.routed.log.InMemoryCardNumbers;
+import io.tallystick.cards.authorisation.routed.log.OwedLimits;
+import io.tallystick.cards.authorisation.routed.log.OwedMessages;
+import io.tallystick.cards.clearing.booking.Clearer;
+import io.tallystick.cards.scheme.ledger.Code;
+import io.tallystick.cards.scheme.table.TableName;
+import io.tallystick.client.RowResult;
+import io.tallystick.iso8583.Elements;
+import io.tallystick.iso8583.FrameDecoder;
+import io.tallystick.iso8583.Management;
+import io.tallystick.iso8583.MessageDraft;
+import io.tallystick.iso8583.ReceivedMessage;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.memory.InMemoryLedger;
+import io.tallystick.protocol.Id;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Two acceptors on one thread. A and C acquire, and the ranges of B and C are routed. An issuer may
+ * be owed 4 messages. It plays scripts of these lines; {@code @2} selects the second acceptor:
+ *
+ * <pre>
+ * NAME TYPE AMOUNT [DE=VALUE] [id=NAME] [of=NAME] [-> CODE]   an acquirer sends
+ * NAME gets CODE [DE=VALUE]
+ * issuer TYPE [DE=VALUE] [of=N] [id=N] [newid] [-> CODE]      the issuers' next message; N counts from 1
+ * answer N CODE [DE=VALUE] [by=C]
+ * approved NAME AMOUNT [...]                                  a whole 0100
+ * reserved AMOUNT | owed COUNT | numbers COUNT | alarm CODE | quiet
+ * wait SECONDS | pass DURATION | kill | restart | unlink | stall | resume | lose | table NAME ROWS
+ * stray (restart with another folder) | unmount | mount | ready BOOLEAN | failed ISSUER:CAUSE:COUNT...
+ * deaf (a further link of B that never answers) | swallowed COUNT | stall-reads | resume-reads
+ * </pre>
+ */
+final class RoutingScript implements AcceptorEvents {
+  private static final Duration TICK = Duration.ofMillis(500);
+
+  final InMemoryLedger ledger = InMemoryLedger.signed(Code::isOurs);
+  private final Ledger limited = new LimitedLedger(ledger);
+  private Instant now;
+  private final InstantSource clock = () -> now;
+  private final InMemoryCardNumbers numbers = new InMemoryCardNumbers(clock);
+  private final List<Node> nodes = new ArrayList<>();
+  private final List<String> names = new ArrayList<>();
+  private final Map<String, String> networkIds = new HashMap<>();
+  private final List<ReceivedMessage> responses = new ArrayList<>();
+  private final List<ReceivedMessage> forwarded = new ArrayList<>();
+  private final List<String> alarms = new ArrayList<>();
+  private int expected;
+  private int swallowed;
+  private boolean isMounted = true;
+
+  private CardNumberStore folder(CardNumberStore content, int identity) {
+    return new ForwardingCardNumbers(content) {
+      @Override
+      public Optional<Id> identity() {
+        if (!isMounted) {
+          throw new UncheckedIOException(new IOException("unmounted"));
+        }
+        return Optional.of(new Id(1, identity));
+      }
+    };
+  }
+
+  private record Timer(Instant due, Runnable task) {}
+
+  private final class Node implements RoutingCalls, Timers {
+    final List<Timer> timers = new ArrayList<>();
+    final Map<String, EmbeddedChannel> links = new TreeMap<>();
+    final CardDirectory directory = CardDirectory.read(limited, clock, RoutingScript.this);
+    final Routing routing;
+    CompletableFuture<Void> stall = completedFuture(null);
+    CompletableFuture<Void> reads = completedFuture(null);
+    boolean isDead;
+
+    Node(int number, CardNumberStore folder) {
+      AcceptorEvents events = RoutingScript.this;
+      routing =
+          new Routing(
+              this,
+              directory,
+              this,
+              clock,
+              events,
+              new RouterSettings(
+                  folder, Acceptor.DEADLINE, new OwedLimits(4, Duration.ofDays(1)), number));
+      Deadlines deadlines =
+          new Deadlines(
+              new Authoriser(this, directory, clock, events),
+              this,
+              Acceptor.DEADLINE,
+              1_000 * number,
+              events::failure);
+      Map.of("A", "541333", "B", "411111", "C", "520000")
+          .forEach(
+              (member, bin) -> {
+                links.put(
+                    member,
+                    new EmbeddedChannel(
+                        new FrameDecoder(),
+                        new Link(
+                            directory,
+                            deadlines,
+                            routing.router(),
+                            new LinkLimits(),
+                            Clearer.KEYS,
+                            clock,
+                            events)));
+                write(
+                    member,
+                    Management.request(Management.SIGN_ON, 1, now).set(Elements.ACQUIRER, bin));
+                links.get(member).releaseOutbound();
+              });
+    }
+
+    void write(String member, MessageDraft message) {
+      links.get(member).writeInbound(Unpooled.wrappedBuffer(message.frame()));
+    }
+
+    @Override
+    public CompletableFuture<List<RowResult>> submit(List<Posting> chain) {
+      return stall.thenCompose(resumed -> limited.submit(chain));
+    }
+
+    @Override
+    public <T> CompletableFuture<T> read(Function<Ledger, T> query) {
+      return stall.thenCombine(reads, (resumed, read) -> query.apply(limited));
+    }
+
+    @Override
+    public Runnable after(Duration delay, Runnable task) {
+      Timer timer = new Timer(now.plus(delay), task);
+      timers.add(timer);
+      return () -> timers.remove(timer);
+    }
+
+    void run() {
+      directory.refresh();
+      for (Timer timer : List.copyOf(timers)) {
+        if (!timer.due().isAfter(now) && timers.remove(timer)) {
+          timer.task().run();
+        }
+      }
+      routing.poll();
+    }
+  }
+
+  /** Copies frames as they are written, since the acceptor then erases those to issuers. */
+  private final class Wire extends ChannelOutboundHandlerAdapter {
+    @Override
+    public void write(ChannelHandlerContext context, Object frame, ChannelPromise promise) {
+      ReceivedMessage message =
+          new ReceivedMessage(
+              ByteBufUtil.getBytes(((ByteBuf) frame).skipBytes(MessageDraft.LENGTH_BYTES)));
+      (message.type() / 10 % 2 == 0 ? forwarded : responses).add(message);
+      promise.trySuccess();
+    }
+  }
+
+  RoutingScript() {
+    Clearer.load(ledger);
+    Clearer.load(
+        ledger,
+        Map.of(
+            TableName.LINKS,
+            "A,,\nB,,,issuer\nC,,,both",
+            TableName.BINS,
+            "541333,541333,A,,AT\n411111,411111,B,,AT,yes\n520000,529999,C,,DE,yes"));
+    now = Instant.ofEpochSecond(0, ledger.newestNs());
+    nodes.addAll(List.of(start(1), start(2)));
+  }
+
+  private Node start(int number) {
+    return start(number, folder(numbers, 1));
+  }
+
+  private Node start(int number, CardNumberStore folder) {
+    Node node = new Node(number, folder);
+    node.links.values().forEach(link -> link.pipeline().addFirst(new Wire()));
+    return node;
+  }
+
+  void play(String script) {
+    for (String line : (script.strip() + "; quiet").split("\\s*[\n;]\\s*", -1)) {
+      try {
+        step(nodes.get(line.contains(" @2") ? 1 : 0), line.replace(" @2", ""));
+      } catch (AssertionError | RuntimeException e) {
+        throw new AssertionError(line + ": " + e.getMessage() + alarms, e);
+      }
+    }
+  }
+
+  private void step(Node node, String line) {
+    String[] sides = line.split(" -> ", -1);
+    List<String> words = List.of(sides[0].split(" ", -1));
+    String subject = words.get(Math.min(1, words.size() - 1));
+    switch (words.get(0)) {
+      case "issuer" -> expectForwarded(words);
+      case "answer" -> answer(node, words);
+      case "approved" -> {
+        step(node, subject + " 0100 " + String.join(" ", words.subList(2, words.size())));
+        step(node, "issuer 0100 -> 00");
+        step(node, subject + " gets 00");
+      }
+      case "reserved" ->
+          assertThat(
+                  ledger.cardholderBalances(List.of("iss:B:EUR")).get("iss:B:EUR").creditsPending())
+              .hasToString(subject);
+      case "owed" ->
+          assertThat(OwedMessages.of(ledger).catchUp().all().size()).hasToString(subject);
+      case "numbers" -> assertThat(numbers.size()).hasToString(subject);
+      case "alarm" -> assertThat(alarms.remove(0)).isEqualTo(subject);
+      case "quiet" -> {
+        assertThat(
+                Stream.concat(responses.stream(), forwarded.stream().skip(expected))
+                    .map(ReceivedMessage::type))
+            .isEmpty();
+        assertThat(alarms).isEmpty();
+      }
+      case "ready" -> assertThat(node.routing.router().isFolderAvailable()).hasToString(subject);
+      case "swallowed" -> assertThat(swallowed).hasToString(subject);
+      case "failed" ->
+          assertThat(node.routing.router().issuers().newFailures())
+              .map(one -> one.issuer() + ':' + one.cause() + ':' + one.count())
+              .isEqualTo(words.subList(1, words.size()));
+      default -> act(node, words, subject);
+    }
+    runNodes();
+    if (sides.length > 1) {
+      step(
+          node,
+          (words.get(0).equals("issuer") ? "answer " + expected : words.get(0) + " gets")
+              + ' '
+              + sides[1]);
+    }
+  }
+
+  private void act(Node node, List<String> words, String subject) {
+    switch (words.get(0)) {
+      case "stray" ->
+          nodes.set(nodes.indexOf(node), start(4, folder(new InMemoryCardNumbers(clock), 2)));
+      case "unmount" -> isMounted = false;
+      case "mount" -> isMounted = true;
+      case "deaf" -> node.routing.router().issuers().signOn("B", message -> ++swallowed > 0);
+      case "wait" -> IntStream.range(0, 2 * Integer.parseInt(subject)).forEach(tick -> pass(TICK));
+      case "pass" -> pass(Duration.parse(subject));
+      case "kill" -> node.isDead = true;
+      case "restart" -> nodes.set(nodes.indexOf(node), start(3));
+      case "unlink" -> node.links.get("B").finishAndReleaseAll();
+      case "stall" -> node.stall = new CompletableFuture<>();
+      case "stall-reads" -> node.reads = new CompletableFuture<>();
+      case "resume" -> node.stall.complete(null);
+      case "resume-reads" -> node.reads.complete(null);
+      case "lose" -> numbers.erase(Instant.MAX, Set.of());
+      case "table" ->
+          Clearer.load(ledger, Map.of(TableName.valueOf(subject), words.get(2).replace('/', '\n')));
+      default -> {
+        if (subject.equals("gets")) {
+          expectResponse(words);
+        } else {
+          send(node, words);
+        }
+      }
+    }
+  }
+
+  private void pass(Duration time) {
+    ledger.pass(time);
+    now = now.plus(time);
+    runNodes();
+  }
+
+  private void runNodes() {
+    nodes.stream().filter(node -> !node.isDead).forEach(Node::run);
+  }
+
+  private int stan(String name) {
+    if (!names.contains(name)) {
+      names.add(name);
+    }
+    return names.indexOf(name) + 1;
+  }
+
+  private static Map<String, String> options(List<String> words) {
+    Map<String, String> options = new LinkedHashMap<>();
+    words.stream()
+        .map(word -> word.split("=", -1))
+        .filter(pair -> pair.length == 2)
+        .forEach(pair -> options.put(pair[0], pair[1]));
+    return options;
+  }
+
+  private static void set(MessageDraft message, int element, String text) {
+    switch (element) {
+      case 4, 11 -> message.set(element, Long.parseLong(text));
+      case 95 -> message.set(element, "%012d%030d".formatted(Long.parseLong(text), 0));
+      default -> message.set(element, text);
+    }
+  }
+
+  private static void check(ReceivedMessage message, String element, String value) {
+    int number = Integer.parseInt(element);
+    String actual =
+        message.has(number) && (number == 4 || number == 95)
+            ? Long.toString(message.number(number, 0, 12))
+            : new String(message.bytes(number), StandardCharsets.ISO_8859_1).strip();
+    assertThat(actual).as("DE" + element).isEqualTo(value);
+  }
+
+  private void send(Node node, List<String> words) {
+    MessageDraft message = new MessageDraft(Integer.parseInt(words.get(1)));
+    Switch.purchase(stan(words.get(0)), Long.parseLong(words.get(2)))
+        .forEach((element, text) -> set(message, element, text));
+    if (words.get(1).startsWith("012")) {
+      message.set(38, "STANDI");
+    }
+    if (words.get(1).startsWith("04")) {
+      message.set(90, "0100" + "0".repeat(38));
+    }
+    options(words)
+        .forEach(
+            (option, value) -> {
+              switch (option) {
+                case "id" -> message.set(63, networkIds.getOrDefault(value, "999999999999999"));
+                case "of" ->
+                    message
+                        .set(37, "RRN" + stan(value))
+                        .set(90, "0100%06d1221180000%022d".formatted(stan(value), 0));
+                default -> set(message, Integer.parseInt(option), value);
+              }
+            });
+    node.write("A", message);
+  }
+
+  private void expectResponse(List<String> words) {
+    ReceivedMessage response =
+        responses.stream()
+            .filter(one -> one.number(11) == stan(words.get(0)))
+            .findFirst()
+            .orElseThrow();
+    responses.remove(response);
+    check(response, "39", words.get(2));
+    options(words).forEach((element, value) -> check(response, element, value));
+    if (response.has(63)) {
+      networkIds.put(words.get(0), response.text(63));
+    }
+  }
+
+  private ReceivedMessage forwarded(String number) {
+    return forwarded.get(Integer.parseInt(number) - 1);
+  }
+
+  private void expectForwarded(List<String> words) {
+    ReceivedMessage message = forwarded.get(expected++);
+    assertThat(message.type()).isEqualTo(Integer.parseInt(words.get(1)));
+    if (words.contains("newid")) {
+      assertThat(message.text(63)).isNotEqualTo(forwarded("1").text(63));
+    }
+    options(words)
+        .forEach(
+            (option, value) -> {
+              switch (option) {
+                case "id" -> check(message, "63", forwarded(value).text(63));
+                case "of" ->
+                    assertThat(message.text(63) + message.text(90).substring(4, 10))
+                        .isEqualTo(forwarded(value).text(63) + forwarded(value).text(11));
+                default -> check(message, option, value);
+              }
+            });
+  }
+
+  private void answer(Node node, List<String> words) {
+    ReceivedMessage request = forwarded(words.get(1));
+    MessageDraft answer =
+        new MessageDraft(request.type() / 10 * 10 + 10)
+            .set(38, "ISS" + words.get(1))
+            .set(39, words.get(2));
+    List.of(4, 11, 32, 37, 49, 63).forEach(element -> answer.set(element, request.text(element)));
+    Map<String, String> options = options(words);
+    String issuer = Objects.requireNonNullElse(options.remove("by"), "B");
+    options.forEach((element, value) -> set(answer, Integer.parseInt(element), value));
+    node.write(issuer, answer);
+  }
+
+  @Override
+  public void alarm(String code, String text) {
+    alarms.add(code);
+  }
+
+  @Override
+  public void failure(String text) {
+    alarms.add(text);
+  }
+}
