@@ -9,6 +9,7 @@ import io.tallystick.config.tls.ClientTls;
 import io.tallystick.options.error.CommandLineError;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -110,6 +111,16 @@ public class ConnectionOption {
     }
   }
 
+  /** See {@link ClientTls#certificates}; empty without TLS files. */
+  public final List<X509Certificate> certificates() {
+    ConnectionChoice choice = choice(url);
+    return ClientTls.certificates(choice.tls(), choice.certificate());
+  }
+
+  private ConnectionChoice choice(String server) {
+    return ConnectionChoice.of(new ConnectionChoice.Typed(server, key, certificate, tls), config());
+  }
+
   /** The key from the command line or the configuration. */
   public final Optional<Path> keyFile() {
     return Optional.ofNullable(key).or(() -> config().get("key").map(Path::of));
@@ -131,11 +142,8 @@ public class ConnectionOption {
 
   /** Options with these credentials for another server. */
   public final ClientOptions clientAt(String server) throws IOException {
-    ConnectionChoice.Typed typed = new ConnectionChoice.Typed(server, key, certificate, tls);
     try {
-      return ConnectionChoice.of(typed, config())
-          .options(ClientTls::of)
-          .participant(participant().orElse(""));
+      return choice(server).options(ClientTls::of).participant(participant().orElse(""));
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), e.getMessage(), e);
     }

@@ -6,6 +6,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -49,6 +54,25 @@ public final class ClientTls {
       throw PemFiles.malformed(
           authorities.orElse(Path.of("cacerts")), problem.getMessage(), problem);
     }
+  }
+
+  /**
+   * The certificates on which such a context depends: the client's chain, and the trusted CA that
+   * expires last. The others in {@code ca.crt} may be retired or unrelated.
+   */
+  public static List<X509Certificate> certificates(
+      Optional<Path> folder, Optional<Path> certificate) {
+    List<X509Certificate> all = new ArrayList<>();
+    certificate
+        .or(() -> folder.map(path -> path.resolve("tls.crt")).filter(Files::exists))
+        .ifPresent(file -> all.addAll(PemFiles.certificates(file)));
+    folder
+        .map(path -> PemFiles.certificates(path.resolve("ca.crt")))
+        .ifPresent(
+            trusted ->
+                all.add(
+                    Collections.max(trusted, Comparator.comparing(X509Certificate::getNotAfter))));
+    return all;
   }
 
   private static KeyManager[] own(Path folder) throws IOException, GeneralSecurityException {

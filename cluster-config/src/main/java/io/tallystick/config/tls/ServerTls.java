@@ -54,6 +54,11 @@ public final class ServerTls implements Supplier<SSLEngine> {
     return engine;
   }
 
+  /** See {@link CertificateExpiry#get}. */
+  public Instant expiry() {
+    return expiry.get();
+  }
+
   static SSLContext read(NodeSettings.Tls files) {
     try {
       SSLContext context = SSLContext.getInstance("TLS");

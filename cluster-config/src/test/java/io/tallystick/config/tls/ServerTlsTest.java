@@ -9,6 +9,7 @@ import io.tallystick.config.NodeSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.security.KeyStore;
 import java.security.SecureRandom;
@@ -123,6 +124,26 @@ final class ServerTlsTest {
     Files.write(own.clientCa().orElseThrow(), Files.readAllBytes(renewed.resolve("ca.crt")));
     nanos.addAndGet(RenewedContext.LOOK_NANOS);
     assertThat(expiry.get()).isAfter(end);
+  }
+
+  @Test
+  void aClientDependsOnItsCertificateAndTheCaThatExpiresLast() throws Exception {
+    Path renewed = folder.resolve("renewed");
+    new DevCertificates(new SecureRandom(), Clock.offset(Clock.systemUTC(), Duration.ofDays(30)))
+        .make(renewed, 1, List.of());
+    Path own = out.resolve("client");
+    Path named = renewed.resolve("client/tls.crt");
+    Files.write(
+        own.resolve("ca.crt"),
+        Files.readAllBytes(renewed.resolve("ca.crt")),
+        StandardOpenOption.APPEND);
+    X509Certificate newCa = PemFiles.certificates(renewed.resolve("ca.crt")).get(0);
+
+    assertThat(ClientTls.certificates(Optional.empty(), Optional.empty())).isEmpty();
+    assertThat(ClientTls.certificates(Optional.of(own), Optional.empty()))
+        .containsExactly(PemFiles.certificates(own.resolve("tls.crt")).get(0), newCa);
+    assertThat(ClientTls.certificates(Optional.of(own), Optional.of(named)))
+        .containsExactly(PemFiles.certificates(named).get(0), newCa);
   }
 
   @Test

@@ -218,7 +218,8 @@ final class Office {
     return new ProgramContext(
         new Invocation(out, out, environment, world.folder, world.clock),
         options -> seen,
-        schedulers);
+        schedulers,
+        () -> Duration.ofMillis(world.clock.millis()).toNanos());
   }
 
   private int execute(List<String> words, ProgramContext context) {

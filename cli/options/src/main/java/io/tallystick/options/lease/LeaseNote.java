@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * @param priority from 0 to 9; a holder yields to a standby with a higher one
  */
 public record LeaseNote(Kind kind, int priority, Server server) {
-  /** A lease ends this long after its last renewal, by the ledger's timestamps. */
+  /** A lease ends this long after its last renewal. */
   public static final Duration DURATION = Duration.ofSeconds(20);
 
   /** The {@code user_data_32} of the numbered transfers, which decide who holds the lease. */
@@ -29,7 +29,7 @@ public record LeaseNote(Kind kind, int priority, Server server) {
     RELEASED,
     /** Released for a standby with a higher priority. */
     YIELDED,
-    /** A standby reads the ledger's time from this transfer. It is not numbered. */
+    /** A starting standby proves that its key can submit. It is not numbered. */
     PROBE,
     /** A standby asks the holder to yield. It is not numbered. */
     REQUEST

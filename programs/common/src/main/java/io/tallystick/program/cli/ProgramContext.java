@@ -8,20 +8,23 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
  * Resources of a program's commands.
  *
  * @param connect opens the ledger that the connection options name
+ * @param nanoTime the monotonic clock, as {@link System#nanoTime()}
  */
 public record ProgramContext(
     Invocation invocation,
     Function<ConnectionOptions, Ledger> connect,
-    Scheduler.Factory schedulers) {
+    Scheduler.Factory schedulers,
+    LongSupplier nanoTime) {
   /** Servers run their tasks on threads. */
   public ProgramContext(Invocation invocation, Function<ConnectionOptions, Ledger> connect) {
-    this(invocation, connect, ServerTasks::new);
+    this(invocation, connect, ServerTasks::new, System::nanoTime);
   }
 
   /** Resolves relative paths against the working directory. */
@@ -50,7 +53,8 @@ public record ProgramContext(
     return new ProgramContext(
         new Invocation(invocation.console(), environment(), invocation.folder(), other),
         connect,
-        schedulers);
+        schedulers,
+        nanoTime);
   }
 
   /** The context of a command that runs inside this process, and may use only one ledger. */

@@ -9,10 +9,10 @@ import io.tallystick.program.console.action.ActionRuns;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLEngine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -43,6 +43,8 @@ public final class ConsoleOption {
       description = "Serve the pages over https, with tls.crt and tls.key from this folder.")
   private Path tls;
 
+  private Optional<ServerTls> serverTls = Optional.empty();
+
   /**
    * Starts the pages and logs their address, if the option is set.
    *
@@ -57,17 +59,23 @@ public final class ConsoleOption {
       }
       return () -> {};
     }
+    serverTls = Optional.ofNullable(tls).map(ConsoleOption::engines);
     ConsoleAddress address =
         new ConsoleAddress(
             options.of(Objects.requireNonNullElse(host, ListenAddress.LOOPBACK), port),
-            Optional.ofNullable(tls).map(ConsoleOption::engines));
+            serverTls.map(engines -> engines));
     ConsoleServer server =
         ConsoleServer.start(address, program, connection.client(), ended -> log(ended, log));
     log.log("console: " + server.url(), log.event("console").put("url", server.url().toString()));
     return server;
   }
 
-  private static Supplier<SSLEngine> engines(Path folder) {
+  /** When the started pages' certificate expires; empty without https. */
+  public Optional<Supplier<Instant>> certificateExpiry() {
+    return serverTls.map(started -> started::expiry);
+  }
+
+  private static ServerTls engines(Path folder) {
     return new ServerTls(
         new NodeSettings.Tls(
             folder.resolve("tls.crt"), folder.resolve("tls.key"), Optional.empty()));

@@ -6,9 +6,12 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.program.cli.Failures;
 import io.tallystick.program.cli.ServerCounts;
 import io.tallystick.program.error.ProgramError;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -19,8 +22,9 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
- * A server's readiness and metrics. Readers need no credentials, so both consist of constant codes
- * and of counts: never a member, an amount or a message. Thread-safe, and read from memory only.
+ * A server's readiness and metrics. Readers need no credentials, so both consist of constant codes,
+ * counts and certificates' dates: never a member, an amount or a message. Thread-safe; a read never
+ * waits for the ledger.
  */
 public final class ProgramHealth {
   static final Duration BETWEEN_PROBES = Duration.ofSeconds(5);
@@ -36,6 +40,8 @@ public final class ProgramHealth {
   private final Map<String, Gauge> gauges = new ConcurrentSkipListMap<>();
   private final Map<String, Counter> counters = new ConcurrentSkipListMap<>();
   private final Map<String, BooleanSupplier> conditions = new ConcurrentSkipListMap<>();
+  private final Map<String, Supplier<Instant>> certificates = new ConcurrentSkipListMap<>();
+  private volatile Supplier<Map<String, Instant>> peerCertificates = Map::of;
   private volatile boolean isStarted;
   private volatile BooleanSupplier holdsLease = () -> true;
   private volatile Optional<Probe> lastProbe = Optional.empty();
@@ -72,6 +78,29 @@ public final class ProgramHealth {
   /** The same for counts with the label {@code code}, whose values must be constants. */
   public void counter(String name, String help, Supplier<Map<String, Long>> byCode) {
     counters.put(name, new Counter(help, byCode));
+  }
+
+  /**
+   * Reports when one of this server's certificates expires.
+   *
+   * @param use the value of the label {@code use}
+   * @param expiry of the certificate in use, which may be older than its file
+   */
+  public void certificate(String use, Supplier<Instant> expiry) {
+    certificates.put(use, expiry);
+  }
+
+  /** The same for a chain that is loaded once, and ends with its earliest certificate. */
+  public void certificate(String use, List<X509Certificate> chain) {
+    chain.stream()
+        .map(one -> one.getNotAfter().toInstant())
+        .min(Comparator.naturalOrder())
+        .ifPresent(expiry -> certificate(use, () -> expiry));
+  }
+
+  /** The same for the certificates of members and venues, by their fingerprints. */
+  public void peerCertificates(Supplier<Map<String, Instant>> expiries) {
+    peerCertificates = expiries;
   }
 
   /**
@@ -162,7 +191,25 @@ public final class ProgramHealth {
         "alarm_time_seconds",
         "when an alarm was last raised, in seconds since 1970",
         labelled(counts.alarms(), raised -> raised.last().getEpochSecond()));
+    append(
+        text,
+        "certificate_expiry_time_seconds",
+        "when a certificate expires, in seconds since 1970",
+        expiries());
     return text.toString();
+  }
+
+  private Map<String, Long> expiries() {
+    Map<String, Long> series = new TreeMap<>();
+    certificates.forEach(
+        (use, expiry) -> series.put(",use=\"" + use + '"', expiry.get().getEpochSecond()));
+    peerCertificates
+        .get()
+        .forEach(
+            (fingerprint, expiry) ->
+                series.put(
+                    ",use=\"peer\",fingerprint=\"" + fingerprint + '"', expiry.getEpochSecond()));
+    return series;
   }
 
   private static <T> Map<String, Long> labelled(Map<String, T> byCode, ToLongFunction<T> value) {

@@ -7,10 +7,9 @@ import io.tallystick.program.lease.LeaseLog.Holder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -19,9 +18,9 @@ import java.util.function.Predicate;
  * <p>Invariants:
  *
  * <ol>
- *   <li>A holder counts its lease from before it sent the renewal. A standby counts from the
- *       renewal's timestamp to that of its own probe. So the holder stops first, whatever the
- *       offset between their clocks is.
+ *   <li>A holder counts its lease from before it sent the renewal. A standby counts from after it
+ *       first read that renewal, on its monotonic clock. So the holder stops first, whatever time
+ *       their wall clocks and the ledger show.
  *   <li>Renewal and takeover compete for one id. A holder whose late renewal succeeds therefore
  *       knows that no other server was active meanwhile, and continues its term.
  * </ol>
@@ -37,26 +36,37 @@ final class Lease {
   private final Server self;
   private final Predicate<Server> hasEnded;
   private final InstantSource clock;
+  private final LongSupplier nanoTime;
   private final FolderRule folder;
 
   /** When the last renewal was sent; empty once this server has lost or ended its term. */
-  private volatile Optional<Instant> renewed = Optional.empty();
+  private volatile Optional<Sent> renewed = Optional.empty();
 
   private final AtomicLong terms = new AtomicLong();
   private Optional<Holder> watched = Optional.empty();
   private boolean hasProbed;
-  private Instant watchedSince = Instant.EPOCH;
-  private Duration untilProbe = Duration.ZERO;
+  private long watchedSinceNs;
+
+  /** A holder whose lease had run out at this server's start, by the ledger's time. */
+  private Optional<Holder> lapsed = Optional.empty();
+
+  private record Sent(Instant time, long nanoTime) {}
 
   /**
    * @param hasEnded whether a server is known to have ended. Asked only at the start, so a wrong
    *     answer costs one needless takeover
    */
-  Lease(LeaseLog log, Server self, Predicate<Server> hasEnded, InstantSource clock) {
+  Lease(
+      LeaseLog log,
+      Server self,
+      Predicate<Server> hasEnded,
+      InstantSource clock,
+      LongSupplier nanoTime) {
     this.log = log;
     this.self = self;
     this.hasEnded = hasEnded;
     this.clock = clock;
+    this.nanoTime = nanoTime;
     this.folder = new FolderRule(self);
   }
 
@@ -85,7 +95,9 @@ final class Lease {
       hold(priority);
       return;
     }
-    folder.waited();
+    if (!holder.equals(lapsed)) {
+      folder.waited();
+    }
     if (priority > holder.get().note().priority() && !log.isYieldRequested()) {
       log.requestYield(new LeaseNote(Kind.REQUEST, priority, self));
     }
@@ -129,7 +141,7 @@ final class Lease {
   }
 
   private void hold(int priority) {
-    Instant sent = clock.instant();
+    Sent sent = new Sent(clock.instant(), nanoTime.getAsLong());
     if (log.append(new LeaseNote(Kind.HELD, priority, self))) {
       if (renewed.isEmpty()) {
         terms.incrementAndGet();
@@ -142,28 +154,23 @@ final class Lease {
     }
   }
 
-  /**
-   * The local clock only decides when to probe, so a standby writes nothing while renewals come.
-   */
   private boolean isFree(Holder holder, int priority) {
     Duration wait = waitAfter(holder.note(), priority);
     boolean isStart = terms() == 0 && watched.isEmpty();
     if (!watched.equals(Optional.of(holder))) {
       watched = Optional.of(holder);
-      // The first probe also shows whether this server's key can write.
-      probeIn(terms() == 0 && !hasProbed ? Duration.ZERO : wait);
+      watchedSinceNs = nanoTime.getAsLong();
     }
-    if (wait.isZero() || (isStart && hasEnded.test(holder.note().server()))) {
+    if (hasPassed(wait, watchedSinceNs) || (isStart && hasEnded.test(holder.note().server()))) {
       return true;
     }
-    if (isWithin(untilProbe, watchedSince)) {
-      return false;
+    if (terms() == 0 && !hasProbed) {
+      // Proves that the key can write. The ledger's time can jump, so it never shortens the wait.
+      Instant ledgerTime = log.probe(new LeaseNote(Kind.PROBE, priority, self));
+      hasProbed = true;
+      lapsed = watched.filter(last -> !ledgerTime.isBefore(last.time().plus(wait)));
     }
-    Instant expiry = holder.time().plus(wait);
-    Instant now = log.probe(new LeaseNote(Kind.PROBE, priority, self));
-    hasProbed = true;
-    probeIn(Collections.min(List.of(wait, Duration.between(now, expiry))));
-    return !now.isBefore(expiry);
+    return false;
   }
 
   private static Duration waitAfter(LeaseNote latest, int priority) {
@@ -174,18 +181,17 @@ final class Lease {
     };
   }
 
-  private void probeIn(Duration pause) {
-    watchedSince = clock.instant();
-    untilProbe = pause;
-  }
-
   private boolean isOwn(Holder holder) {
     return holder.note().kind() == Kind.HELD && holder.note().server().equals(self);
   }
 
-  /** A clock that was set back before the start ends the period too. */
-  private boolean isWithin(Duration period, Instant start) {
-    Instant now = clock.instant();
-    return !now.isBefore(start) && now.isBefore(start.plus(period));
+  /** By both clocks: the wall clock can be set back, and the monotonic one misses a suspension. */
+  private boolean isWithin(Duration period, Sent start) {
+    return !hasPassed(period, start.nanoTime())
+        && clock.instant().isBefore(start.time().plus(period));
+  }
+
+  private boolean hasPassed(Duration period, long sinceNs) {
+    return nanoTime.getAsLong() - sinceNs >= period.toNanos();
   }
 }

@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.LongSupplier;
 
 /** Runs a server's work only while it holds the lease, and reports its role. Thread-safe. */
 public final class ServerRole {
@@ -55,18 +56,29 @@ public final class ServerRole {
   private volatile String reported = "";
   private final AtomicBoolean isReportedActive = new AtomicBoolean();
 
+  public ServerRole(
+      LeasedProgram program, Ledger ledger, Path folder, InstantSource clock, ServerLog log) {
+    this(program, ledger, folder, clock, System::nanoTime, log);
+  }
+
   /**
    * @param folder contains the members' folder {@code in}
    */
   public ServerRole(
-      LeasedProgram program, Ledger ledger, Path folder, InstantSource clock, ServerLog log) {
+      LeasedProgram program,
+      Ledger ledger,
+      Path folder,
+      InstantSource clock,
+      LongSupplier nanoTime,
+      ServerLog log) {
     this.self = LocalProcesses.self(FolderId.of(folder));
     this.lease =
         new Lease(
             new LeaseLog(ledger, program),
             self,
             other -> LocalProcesses.hasEnded(other, self),
-            clock);
+            clock,
+            nanoTime);
     this.inbox = folder.resolve("in");
     this.log = log;
     this.guarded =

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.base.tls.PemFiles;
+import io.tallystick.config.tls.DevCertificates;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.ServerLog;
@@ -16,12 +18,16 @@ import java.io.Writer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What probes and Prometheus see of a program. */
 class HealthPortTest {
@@ -124,6 +130,26 @@ class HealthPortTest {
             "tallystick_program_alarm_time_seconds{program=\"fx\",code=\"bank_short\"} 1007\n",
             "tallystick_program_alarms_total{program=\"fx\",code=\"pay_out_refused\"} 1\n")
         .doesNotContain("ALPHA", "BETA", "routine");
+  }
+
+  @Test
+  void aServerReportsOnlyTheCertificatesThatItHas(@TempDir Path folder) {
+    Path tls = DevCertificates.withShortKeys().make(folder, 1, List.of()).get(0);
+    List<X509Certificate> chain = PemFiles.certificates(tls.resolve("tls.crt"));
+    health.certificate("fix", chain);
+    health.certificate("ledger", List.of());
+
+    assertThat(health.metrics().lines().filter(line -> line.contains("use=")))
+        .containsExactly(
+            "tallystick_program_certificate_expiry_time_seconds{program=\"fx\",use=\"fix\"} "
+                + chain.get(0).getNotAfter().toInstant().getEpochSecond());
+  }
+
+  @Test
+  void aPeersCertificateShowsByItsFingerprint() {
+    health.peerCertificates(() -> Map.of("ab12", now.get()));
+    assertThat(health.metrics())
+        .contains("_seconds{program=\"fx\",use=\"peer\",fingerprint=\"ab12\"} 1000\n");
   }
 
   @Test

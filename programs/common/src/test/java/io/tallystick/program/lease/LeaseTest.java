@@ -40,6 +40,9 @@ class LeaseTest {
   private long seconds;
   private int started;
 
+  /** Time that the monotonic clocks have missed. */
+  private long suspendedSeconds;
+
   /** That of the next server. */
   private int folder;
 
@@ -73,7 +76,8 @@ class LeaseTest {
         new LeaseLog(link, LeasedProgram.FX),
         new Server("host-" + started, 7, started, folder),
         other -> followsDeadProcess,
-        () -> origin.plusSeconds(clockSpeed * seconds));
+        () -> origin.plusSeconds(clockSpeed * seconds),
+        () -> Duration.ofSeconds(origin.getEpochSecond() + seconds - suspendedSeconds).toNanos());
   }
 
   private Lease holder() {
@@ -104,16 +108,17 @@ class LeaseTest {
   @CsvSource(
       textBlock =
           """
-          # the holder's last word, the standby's priority, its clock's speed, waits
+          # the holder's last word, the standby's priority, its wall clock's speed, waits
           HELD,     1, 1,  20
           HELD,     2, 1,  20
           HELD,     1, 50, 20
+          HELD,     1, -1, 20
           RELEASED, 1, 1,  0
           RELEASED, 0, 1,  0
           YIELDED,  2, 1,  0
           YIELDED,  1, 1,  5
           """)
-  void aStandbyWaitsByTheLedgersTime(Kind last, int priority, int clockSpeed, int waits) {
+  void aStandbyWaitsByItsMonotonicClock(Kind last, int priority, int clockSpeed, int waits) {
     Lease first = holder();
     if (last != Kind.HELD) {
       first.end(last);
@@ -121,6 +126,44 @@ class LeaseTest {
     assertThat(secondsUntilHeld(server(clockSpeed, false), priority)).isEqualTo(waits);
     assertThat(first.isHeld()).isFalse();
     assertThat(first.confirm()).isFalse();
+  }
+
+  /** A ledger whose time is ahead stands still until the clocks have caught up. */
+  @ParameterizedTest
+  @CsvSource({"PT0S", "PT8H"})
+  void theLedgersTimeNeitherDelaysNorHastensATakeover(Duration ledgerTimeEachSecond) {
+    Lease first = holder();
+    Lease second = server();
+    for (; seconds <= 20; seconds++) {
+      ledger.pass(ledgerTimeEachSecond);
+      second.advance(1);
+      assertThat(List.of(first.isHeld(), second.isHeld()))
+          .containsExactly(seconds < 20, seconds == 20);
+    }
+    assertThat(ledger.find(Query.of(Codes.FX_LEASE))).as("two terms and one probe").hasSize(3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0", "-1, 0", "1, 19"})
+  void aHolderStopsByWhicheverClockRunsOutFirst(int wallClockSpeed, int suspended) {
+    Lease first = server(wallClockSpeed, false);
+    first.advance(1);
+    run(19);
+    suspendedSeconds = suspended;
+    assertThat(first.isHeld()).isTrue();
+    run(1);
+    assertThat(first.isHeld()).isFalse();
+  }
+
+  @Test
+  void aRenewalMakesAStandbyOfAServerThatFoundTheLeaseLapsed() {
+    Lease first = holder();
+    folder++;
+    ledger.pass(Duration.ofHours(8));
+    Lease stray = server();
+    run(12, first, stray);
+
+    assertThatThrownBy(() -> stray.advance(1)).hasMessageContaining("another folder");
   }
 
   @Test
@@ -135,10 +178,11 @@ class LeaseTest {
   @Test
   void aLateRenewalThatWinsContinuesTheTerm() {
     Lease first = holder();
+    Lease second = server();
+    second.advance(1);
     run(60);
     assertThat(first.isHeld()).isFalse();
-    Lease second = server();
-    beforeWrite = () -> beforeWrite = () -> assertThat(first.confirm()).isTrue();
+    beforeWrite = () -> assertThat(first.confirm()).isTrue();
     second.advance(1);
     assertThat(List.of(first.isHeld(), second.isHeld())).containsExactly(true, false);
     assertThat(first.terms()).isEqualTo(1);
@@ -148,6 +192,7 @@ class LeaseTest {
   void aRenewalThatIsOvertakenEndsTheTerm() {
     Lease first = holder();
     Lease second = server();
+    second.advance(1);
     beforeWrite = () -> run(15, second);
     run(12, first);
     assertThat(List.of(first.isHeld(), second.isHeld())).containsExactly(false, true);
@@ -211,7 +256,7 @@ class LeaseTest {
     holder();
     folder++;
     run(20);
-    assertThat(secondsUntilHeld(server(), 1)).isZero();
+    assertThat(secondsUntilHeld(server(), 1)).isEqualTo(20);
   }
 
   @Test
@@ -219,8 +264,10 @@ class LeaseTest {
     Lease first = holder();
     folder++;
     run(20);
-    Lease stray = holder();
+    Lease stray = server();
+    run(21, stray);
     run(30, stray, first);
+    assertThat(stray.isHeld()).isTrue();
     stray.end(Kind.RELEASED);
 
     assertThat(secondsUntilHeld(first, 1)).isZero();

@@ -57,7 +57,7 @@ class ServerRoleTest {
 
   @Test
   void aFailureEndsWithTheTermOfItsRound(@TempDir Path folder) throws IOException {
-    ServerRole role = new ServerRole(LeasedProgram.FX, ledger, folder, now::get, log);
+    ServerRole role = new ServerRole(LeasedProgram.FX, ledger, folder, now::get, () -> 0, log);
     role.start(new Paused(), new ProgramHealth("fx", log.counts(), now::get), Optional.empty());
     Attempts failing =
         Attempts.part(
@@ -81,7 +81,7 @@ class ServerRoleTest {
   @Test
   void anExpiryIsLoggedOnceWhileTheRenewalWaits(@TempDir Path folder) {
     Paused scheduler = new Paused();
-    new ServerRole(LeasedProgram.FX, ledger, folder, now::get, log)
+    new ServerRole(LeasedProgram.FX, ledger, folder, now::get, () -> 0, log)
         .start(scheduler, new ProgramHealth("fx", log.counts(), now::get), Optional.empty());
     Runnable renewal = scheduler.tasks.get(0);
     Runnable watch = scheduler.tasks.get(1);

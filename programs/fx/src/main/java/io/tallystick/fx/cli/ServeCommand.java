@@ -144,7 +144,9 @@ final class ServeCommand extends LedgerCommand {
     Optional<FixSettings> fixSettings = fix.settings(place);
     log = new ServerLog(context, "fx", isJson());
     health = new ProgramHealth("fx", log.counts(), context.clock());
-    role = new ServerRole(LeasedProgram.FX, connected, place.folder, context.clock(), log);
+    role =
+        new ServerRole(
+            LeasedProgram.FX, connected, place.folder, context.clock(), context.nanoTime(), log);
     Ledger ledger = role.ledger();
     bank = new DeskBank(new DeskOfFolder(place, context.clock()));
     service = open(ledger);
@@ -169,6 +171,7 @@ final class ServeCommand extends LedgerCommand {
         Closeable browsers = console.start(pages, connection, log);
         FixGateway sessions = gateway.orElse(null);
         Scheduler tasks = context.schedulers().create(TASKS, log::failure)) {
+      reportCertificates(fixSettings);
       if (fixSettings.isPresent()) {
         try (FixWarmUp copy = new FixWarmUp(fixSettings.get(), ledger, context.clock())) {
           WarmUp.run(context, log, copy::round);
@@ -182,6 +185,13 @@ final class ServeCommand extends LedgerCommand {
       health.started();
       return tasks.await();
     }
+  }
+
+  private void reportCertificates(Optional<FixSettings> fixSettings) {
+    health.certificate("ledger", connection.certificates());
+    console.certificateExpiry().ifPresent(expiry -> health.certificate("console", expiry));
+    fixSettings.ifPresent(own -> health.certificate("fix", own.chain()));
+    gateway.ifPresent(sessions -> health.peerCertificates(sessions::peerExpiries));
   }
 
   private void startSessions(FixGateway sessions, Scheduler tasks) {

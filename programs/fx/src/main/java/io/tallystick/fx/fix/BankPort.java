@@ -1,5 +1,6 @@
 package io.tallystick.fx.fix;
 
+import io.tallystick.base.tls.PeerCertificates;
 import io.tallystick.fx.load.FixSession;
 import java.io.IOException;
 import java.net.SocketAddress;
@@ -62,7 +63,12 @@ final class BankPort implements AutoCloseable {
   }
 
   /** Shared by the ports of a gateway. */
-  record Shared(FixSettings own, DeskQueue desk, InstantSource clock, FixEvents events) {}
+  record Shared(
+      FixSettings own,
+      DeskQueue desk,
+      InstantSource clock,
+      FixEvents events,
+      PeerCertificates peers) {}
 
   /** Starts listening, or connecting to the session's host; fails if the port is in use. */
   static BankPort open(
@@ -76,7 +82,8 @@ final class BankPort implements AutoCloseable {
     SendQueue outgoing = new SendQueue(commit);
     try {
       SSLContext tls =
-          new PinnedCertificate(config.certificate(), shared.clock).context(shared.own.keys());
+          new PinnedCertificate(config.certificates(), shared.clock, shared.peers)
+              .context(shared.own.keys());
       Connections connections =
           new Connections(config, id(config, shared.own), tls, shared.events, outgoing);
       BankPort port =

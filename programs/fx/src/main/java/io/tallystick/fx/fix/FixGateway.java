@@ -1,6 +1,7 @@
 package io.tallystick.fx.fix;
 
 import io.tallystick.base.DaemonThreads;
+import io.tallystick.base.tls.PeerCertificates;
 import io.tallystick.client.Retries.Pause;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
@@ -10,6 +11,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -69,7 +71,7 @@ public final class FixGateway implements Closeable {
       FixEvents events) {
     this.settings = settings;
     this.desk = new DeskQueue(rules, inForce -> deskOf(inForce, open));
-    this.shared = new BankPort.Shared(settings, desk, clock, events);
+    this.shared = new BankPort.Shared(settings, desk, clock, events, new PeerCertificates());
     this.pause = pause;
     this.events = events;
 
@@ -130,6 +132,16 @@ public final class FixGateway implements Closeable {
             open.port
                 .alarm(shared.clock().instant())
                 .ifPresent(alarm -> events.alarm(session, alarm.code(), alarm.text())));
+  }
+
+  /** See {@link PeerCertificates#expiries}. Never blocks. */
+  public Map<String, Instant> peerExpiries() {
+    List<FixSession> sessions = desk.rules().fixSessions();
+    return shared
+        .peers()
+        .expiries(
+            fingerprint ->
+                sessions.stream().anyMatch(one -> one.certificates().contains(fingerprint)));
   }
 
   /** Fails while a session waits for another attempt to open, so that monitoring shows it. */

@@ -1,6 +1,7 @@
 package io.tallystick.fx.fix;
 
 import io.tallystick.base.Checks;
+import io.tallystick.base.tls.PeerCertificates;
 import io.tallystick.client.RowResult;
 import io.tallystick.fx.calendar.CutOff;
 import io.tallystick.fx.currency.Scales;
@@ -43,7 +44,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Scanner;
 import java.util.concurrent.CompletableFuture;
@@ -52,7 +52,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.X509KeyManager;
 import quickfix.NoopStore;
 
 /**
@@ -133,17 +132,11 @@ public final class FixWarmUp implements Closeable, FixEvents {
   }
 
   private void connect() throws IOException, GeneralSecurityException {
-    X509KeyManager keys = (X509KeyManager) own.keys().get(0);
-    String alias =
-        Stream.of("EC", "RSA", "EdDSA")
-            .map(type -> keys.chooseServerAlias(type, null, null))
-            .filter(Objects::nonNull)
-            .findFirst()
-            .orElseThrow();
-    String certificate = FixSessionTable.fingerprint(keys.getCertificateChain(alias)[0]);
-    SSLContext tls = new PinnedCertificate(certificate, clock).context(own.keys());
+    String certificate = FixSessionTable.fingerprint(own.chain().get(0));
+    PeerCertificates peers = new PeerCertificates();
+    SSLContext tls = new PinnedCertificate(List.of(certificate), clock, peers).context(own.keys());
     queue = new DeskQueue(rules(), any -> desk);
-    BankPort.Shared shared = new BankPort.Shared(own, queue, clock, this);
+    BankPort.Shared shared = new BankPort.Shared(own, queue, clock, this, peers);
     for (String bank : BANKS) {
       FixSession session = new FixSession(bank, bank, 0, certificate, FixSession.SideOf.BASE);
       BankPort port =

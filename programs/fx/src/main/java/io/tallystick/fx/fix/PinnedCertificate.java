@@ -1,5 +1,6 @@
 package io.tallystick.fx.fix;
 
+import io.tallystick.base.tls.PeerCertificates;
 import io.tallystick.fx.load.FixSessionTable;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
@@ -12,17 +13,19 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** Trusts one certificate while it is valid, whoever issued it. */
+/** Trusts a session's certificate and its successor while they are valid, whoever issued them. */
 final class PinnedCertificate implements X509TrustManager {
-  private final String fingerprint;
+  private final List<String> fingerprints;
   private final InstantSource clock;
+  private final PeerCertificates peers;
 
-  PinnedCertificate(String fingerprint, InstantSource clock) {
-    this.fingerprint = fingerprint;
+  PinnedCertificate(List<String> fingerprints, InstantSource clock, PeerCertificates peers) {
+    this.fingerprints = fingerprints;
     this.clock = clock;
+    this.peers = peers;
   }
 
-  /** For connections that present these keys and trust this certificate. */
+  /** For connections that present these keys and trust the pinned certificates. */
   SSLContext context(List<KeyManager> keys) throws GeneralSecurityException {
     SSLContext tls = SSLContext.getInstance("TLS");
     tls.init(keys.toArray(KeyManager[]::new), new TrustManager[] {this}, null);
@@ -32,10 +35,11 @@ final class PinnedCertificate implements X509TrustManager {
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
     String presented = FixSessionTable.fingerprint(chain[0]);
-    if (!presented.equals(fingerprint)) {
+    if (!fingerprints.contains(presented)) {
       throw new CertificateException(
           "the certificate " + presented + " is not that of this port in fix-sessions");
     }
+    peers.presented(presented, chain[0]);
     chain[0].checkValidity(Date.from(clock.instant()));
   }
 

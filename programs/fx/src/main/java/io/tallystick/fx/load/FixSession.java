@@ -2,15 +2,18 @@ package io.tallystick.fx.load;
 
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A bank's FIX session.
  *
  * @param compId the SenderCompID of the bank, or of its venue
  * @param certificate {@linkplain FixSessionTable#fingerprint(X509Certificate) fingerprint} of the
- *     only certificate that the other end may present
+ *     other end's certificate
+ * @param nextCertificate of its successor, which is accepted too during a renewal
  * @param statedVenue empty if the session is a venue of its own
  */
 public record FixSession(
@@ -18,6 +21,7 @@ public record FixSession(
     String compId,
     int port,
     String certificate,
+    Optional<String> nextCertificate,
     Dialect dialect,
     Optional<String> statedVenue,
     Optional<DailyReset> reset,
@@ -37,6 +41,7 @@ public record FixSession(
         compId,
         port,
         certificate,
+        Optional.empty(),
         dialect,
         statedVenue,
         reset,
@@ -100,6 +105,11 @@ public record FixSession(
         new Dialect(sideOf, Dialect.CONTRA_FIRM, false),
         Optional.empty(),
         Optional.empty());
+  }
+
+  /** The fingerprints of all certificates that the other end may present. */
+  public List<String> certificates() {
+    return Stream.concat(Stream.of(certificate), nextCertificate.stream()).toList();
   }
 
   /** The CompID in upper case, as it is stored with trades. */

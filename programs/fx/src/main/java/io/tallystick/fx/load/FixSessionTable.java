@@ -30,6 +30,9 @@ import java.util.stream.Collectors;
  * The table {@code fix-sessions}. Certificates are stored as fingerprints, so every desk has them.
  */
 public final class FixSessionTable {
+  static final String CERTIFICATE = "certificate";
+  static final String NEXT_CERTIFICATE = "next_certificate";
+
   private static final String PREFIX = "sha256:";
   private static final Pattern FINGERPRINT =
       Pattern.compile("(?i)(?:sha-?256(?: fingerprint)?[:=])?((?:[0-9a-f]{2}:?){32})");
@@ -56,12 +59,16 @@ public final class FixSessionTable {
         TableFiles.FIX_SESSIONS,
         TableColumns.FIX_SESSIONS,
         row -> {
+          Path table = files.file(TableFiles.FIX_SESSIONS);
           FixSession session =
               new FixSession(
                   row.required("member"),
                   row.required("comp_id"),
                   port(row),
-                  fingerprint(row, files.file(TableFiles.FIX_SESSIONS)),
+                  fingerprint(row, CERTIFICATE, table),
+                  row.text(NEXT_CERTIFICATE).isEmpty()
+                      ? Optional.empty()
+                      : Optional.of(fingerprint(row, NEXT_CERTIFICATE, table)),
                   new FixSession.Dialect(
                       sideOf(row),
                       counterpartyRole(row),
@@ -94,16 +101,26 @@ public final class FixSessionTable {
           if (!seen.add(session.port())) {
             throw Lines.repeated("port", row.text("port"));
           }
-          String owner = owners.computeIfAbsent(session.certificate(), any -> session.member());
-          if (!owner.equals(session.member())) {
-            throw Lines.invalid(
-                "certificate",
-                row.text("certificate"),
-                owner
-                    + " has the same one, and could report in this bank's name: give each bank its own");
-          }
+          claim(owners, session.certificate(), row, CERTIFICATE);
+          session.nextCertificate().ifPresent(next -> claim(owners, next, row, NEXT_CERTIFICATE));
           return session;
         });
+  }
+
+  /**
+   * @param owners the members of the earlier rows, by fingerprint
+   */
+  private static void claim(
+      Map<String, String> owners, String fingerprint, Row row, String column) {
+    String member = row.required("member");
+    String owner = owners.computeIfAbsent(fingerprint, any -> member);
+    if (!owner.equals(member)) {
+      throw Lines.invalid(
+          column,
+          row.text(column),
+          owner
+              + " has the same one, and could report in this bank's name: give each bank its own");
+    }
   }
 
   /** A warning for each bank with several sessions of which some state no venue. */
@@ -242,8 +259,8 @@ public final class FixSessionTable {
   }
 
   /** The cell is a fingerprint, or names a PEM file relative to the table. */
-  static String fingerprint(Row row, Path table) {
-    String text = row.required("certificate");
+  static String fingerprint(Row row, String column, Path table) {
+    String text = row.required(column);
     Matcher stated = FINGERPRINT.matcher(text);
     if (stated.matches()) {
       return PREFIX + stated.group(1).replace(":", "").toLowerCase(Locale.ROOT);
@@ -251,7 +268,7 @@ public final class FixSessionTable {
     if (text.chars().anyMatch(Character::isISOControl)
         || !Files.isRegularFile(table.resolveSibling(text))) {
       throw Lines.invalid(
-          "certificate",
+          column,
           text,
           "no such file: name a PEM file relative to the table's folder, or state its SHA-256 fingerprint");
     }

@@ -61,7 +61,7 @@ final class TableColumns {
           Column.name("member"),
           Column.name("comp_id"),
           Column.code("port"),
-          Column.text("certificate"),
+          Column.text(FixSessionTable.CERTIFICATE),
           Column.text("side_of"),
           Column.text("venue").optional(),
           Column.text("reset_at").optional(),
@@ -73,7 +73,8 @@ final class TableColumns {
           Column.text("own_comp_id").optional(),
           Column.code("multiplier").optional(),
           Column.text("swap_side").optional(),
-          Column.text("counterparty").optional());
+          Column.text("counterparty").optional(),
+          Column.text(FixSessionTable.NEXT_CERTIFICATE).optional());
 
   /**
    * By table, columns that are stored only if they have values, so that tables without them keep
@@ -101,7 +102,8 @@ final class TableColumns {
               "own_comp_id",
               "multiplier",
               "swap_side",
-              "counterparty"));
+              "counterparty",
+              FixSessionTable.NEXT_CERTIFICATE));
 
   private TableColumns() {}
 

@@ -208,8 +208,11 @@ public final class TableFiles {
   }
 
   private String cell(String table, Row row, String column) {
-    return table.equals(FIX_SESSIONS) && column.equals("certificate")
-        ? FixSessionTable.fingerprint(row, file(table))
+    boolean isCertificate =
+        column.equals(FixSessionTable.CERTIFICATE)
+            || column.equals(FixSessionTable.NEXT_CERTIFICATE);
+    return table.equals(FIX_SESSIONS) && isCertificate && !row.text(column).isEmpty()
+        ? FixSessionTable.fingerprint(row, column, file(table))
         : TableColumns.cell(row, column);
   }
 

@@ -16,6 +16,7 @@ import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.ServerTasks;
 import io.tallystick.program.memory.InMemoryLedger;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -122,6 +123,7 @@ class VenueSessionTest extends ApplicationAdapter implements FixEvents {
                   assertThat(problems)
                       .anyMatch(problem -> problem.contains("is not that of this port")));
       assertThat(venue.isLoggedOn()).isFalse();
+      assertThat(gateway.peerExpiries()).isEmpty();
       ahead = Duration.ofMinutes(2);
       gateway.listen(() -> {});
       assertThat(problems).contains("the venue is not logged on");
@@ -130,12 +132,43 @@ class VenueSessionTest extends ApplicationAdapter implements FixEvents {
     }
   }
 
-  private static FixSession row(boolean isFix5, boolean deskConnects, Path pinned) {
+  @ParameterizedTest(name = "the desk connects: {0}, certificate {1}, next {2}")
+  @CsvSource({"false, 1, 2", "false, 2, 1", "true, 2, 1"})
+  void eitherCertificateOfARenewalLogsOnAndReportsItsExpiry(boolean deskConnects, int old, int next)
+      throws Exception {
+    FixSession row = row(false, deskConnects, certificates.get(old), certificates.get(next));
+    Path presented = certificates.get(1);
+    Connector venue = venue(row);
+    venue.start();
+    try (FixGateway gateway = gateway(row)) {
+      gateway.listen(() -> {});
+      await().atMost(Duration.ofMinutes(1)).until(venue::isLoggedOn);
+      assertThat(gateway.peerExpiries())
+          .isEqualTo(
+              Map.of(fingerprint(presented), certificate(presented).getNotAfter().toInstant()));
+
+      gateway.use(Samples.withBics(List.of(row(false, deskConnects, certificates.get(2)))));
+      assertThat(gateway.peerExpiries()).isEmpty();
+    } finally {
+      venue.stop(true);
+    }
+  }
+
+  private static X509Certificate certificate(Path folder) {
+    return PemFiles.certificates(folder.resolve("tls.crt")).get(0);
+  }
+
+  private static String fingerprint(Path folder) {
+    return FixSessionTable.fingerprint(certificate(folder));
+  }
+
+  private static FixSession row(boolean isFix5, boolean deskConnects, Path... pinned) {
     return new FixSession(
         "A",
         "THE VENUE",
         Ports.freeRange(0, 1),
-        FixSessionTable.fingerprint(PemFiles.certificates(pinned.resolve("tls.crt")).get(0)),
+        fingerprint(pinned[0]),
+        Stream.of(pinned).skip(1).findFirst().map(VenueSessionTest::fingerprint),
         new FixSession.Dialect(FixSession.SideOf.BASE, 17, true),
         Optional.empty(),
         Optional.empty(),
