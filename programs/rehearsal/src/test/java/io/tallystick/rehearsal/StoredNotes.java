@@ -8,7 +8,7 @@ import io.tallystick.program.event.EventReader;
 import io.tallystick.program.event.ProgramEvents;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.memory.InMemoryLedger;
-import io.tallystick.queue.event.QueueEvents;
+import io.tallystick.queue.settle.event.QueueEvents;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -18,7 +18,7 @@ import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.ledger.TransferRow;
-import io.tallystick.queue.event.QueueEvents;
+import io.tallystick.queue.settle.event.QueueEvents;
 import io.tallystick.system.TestNode;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,6 @@
 package io.tallystick.program.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -17,11 +16,6 @@ class ProgramPackagesTest {
       new ClassFileImporter()
           .withImportOption(new DoNotIncludeTests())
           .importPackages("io.tallystick.program");
-
-  @Test
-  void packagesHaveNoCycles() {
-    slices().matching("io.tallystick.program.(*)..").should().beFreeOfCycles().check(CLASSES);
-  }
 
   @Test
   void theLedgerAsProgramsSeeItKnowsNoServer() {

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.DynamicTest;
  *
  * <p>A line has these columns, separated by tabs: the code, the note, words of the event's text,
  * and any of {@code debit=}, {@code credit=}, {@code ledger=}, {@code amount=}, {@code data64=} and
- * {@code data32=} that the reader requires. With {@code data128=digest}, the row has the digest of
- * the note. A comment begins with {@code #}.
+ * {@code data32=} that the reader requires. {@code data128=} takes a number, or {@code digest} for
+ * that of the note. A comment begins with {@code #}.
  */
 public final class StoredEvents {
   private static final int REQUIRED_COLUMNS = 3;
@@ -54,6 +54,10 @@ public final class StoredEvents {
         Stream.of(
             dynamicTest(
                 "every event has a sample", () -> checkComplete(samples, reader, packages))));
+  }
+
+  public static Stream<TransferRow> rows(String resource) throws IOException {
+    return samples(resource).stream().map(Sample::row);
   }
 
   private static void check(Sample sample, EventReader reader) {
@@ -104,9 +108,12 @@ public final class StoredEvents {
             fields.getOrDefault("credit", "b"),
             Long.parseLong(fields.getOrDefault("amount", "0")),
             fields.getOrDefault("ledger", Ops.LEDGER));
+    String data128 = fields.getOrDefault("data128", "0");
     UserData data =
         new UserData(
-            fields.containsKey("data128") ? new KeyedIds("").digest(note) : Id.ZERO,
+            data128.equals("digest")
+                ? new KeyedIds("").digest(note)
+                : Id.parse(data128, Id.OPERATOR),
             Long.parseLong(fields.getOrDefault("data64", "0")),
             Integer.parseInt(fields.getOrDefault("data32", "0")));
     return new Sample(

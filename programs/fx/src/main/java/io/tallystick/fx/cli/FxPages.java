@@ -27,7 +27,7 @@ import io.tallystick.program.event.EventReader;
 import io.tallystick.program.event.ProgramEvents;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.queue.cli.QueueTable;
-import io.tallystick.queue.event.QueueEvents;
+import io.tallystick.queue.settle.event.QueueEvents;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.tallystick.queue.settle;
 
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
-import io.tallystick.queue.event.PaymentEntered;
+import io.tallystick.queue.settle.event.PaymentEntered;
 import io.tallystick.queue.settle.payment.Entry;
 import io.tallystick.queue.settle.payment.Payment;
 import io.tallystick.queue.settle.payment.PaymentName;

@@ -6,7 +6,6 @@ import io.tallystick.cards.scheme.event.CardEvents;
 import io.tallystick.cards.scheme.ledger.Code;
 import io.tallystick.cards.scheme.ledger.Ids;
 import io.tallystick.client.UserData;
-import io.tallystick.program.event.Event;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.protocol.Id;
@@ -67,29 +66,8 @@ class SettlementEventsTest {
   }
 
   @ParameterizedTest
-  @CsvSource(
-      delimiter = ';',
-      textBlock =
-          """
-      # code ; note                             ; text
-      700 ; window 7 closed by a by b           ; Window 7 was closed by a by b.
-      747 ; close of 2026-12-21T17:00:00Z       ; scheduled for 2026-12-21T17:00:00Z
-      705 ; EUR A=-75000 B=75000                ; Nets of window 7 in EUR: A -750.00
-      707 ; 1 EUR 12 USD                        ; 1 in EUR, 12 in USD
-      720 ; covers members that are short       ; shortfalls of 1,250.00 EUR
-      760 ; suspend B: late: by 2 days by anna  ; go on. Reason: late: by 2 days. Requested by anna.
-      760 ; reinstate B:  by anna               ; B gets authorisations and pay-outs again.
-      721 ; debt-draw d|1 by anna               ; Draw 1,250.00 EUR of the collateral of A.
-      762 ; write-off set by court by anna      ; debt of B for good
-      730 ; correction error-1 by anna          ; A pays 1,250.00 EUR to B
-      763 ; return of 1,000 JPY of collateral to B as c as d by anna ; Return 1,000 JPY of collateral to B.
-      """)
-  void anEventPrintsBackWhatWasStored(int code, String note, String text) {
-    Event event = CardEvents.read(row(code, 0, note)).orElseThrow();
-
-    assertThat(event.code()).isEqualTo(code);
-    assertThat(event.note()).isEqualTo(note);
-    assertThat(event.text()).contains(text);
+  @ValueSource(ints = {700, 705, 707, 720, 721, 730, 747, 760, 762, 763})
+  void anEmptyNoteIsNoEvent(int code) {
     assertThat(CardEvents.read(row(code, 0, ""))).isEmpty();
   }
 }

@@ -1,4 +1,4 @@
-package io.tallystick.queue.event;
+package io.tallystick.queue.settle.event;
 
 import io.tallystick.client.UserData;
 import io.tallystick.program.event.Event;

@@ -1,4 +1,4 @@
-package io.tallystick.queue.event;
+package io.tallystick.queue.settle.event;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectReader;
