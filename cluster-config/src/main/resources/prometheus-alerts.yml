@@ -197,6 +197,40 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: A certificate or its CA expires within 14 days. Renew it.
+      - alert: TallystickProgramCertificateExpires
+        expr: tallystick_program_certificate_expiry_time_seconds - time() < 14 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: A certificate of a program or of its peer expires within 14 days. See docs/guides/renewals.md.
+      - alert: TallystickClientCertificateExpires
+        expr: min by (job) (tallystick_client_certificate_expiry_time_seconds) - time() < 14 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: A participant's client certificate expires within 14 days. See docs/guides/renewals.md.
+      - alert: TallystickKeyExpires
+        expr: min by (job) (tallystick_key_expiry_time_seconds) - time() < 14 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: A participant's key expires within 14 days. See docs/guides/renewals.md.
+      - alert: TallystickClockDrifts
+        expr: abs(tallystick_clock_offset_seconds) >= 2 <= 5
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The node's clock is 2 s or more from the majority's. Check its time service; beyond 5 s it stops serving.
+      - alert: TallystickClockWrong
+        expr: abs(tallystick_clock_offset_seconds) > 5
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: The node's clock is over 5 s from the majority's, so it answers 503. Correct its clock.
+      # Over the group: a node that is cut off sees no majority, and has other alerts.
+      - alert: TallystickClocksDisagree
+        expr: max by (job) (tallystick_clock_agreed) == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: No majority of the voters' clocks agrees, so the ledger's time continues from the last agreed time. Correct the clocks.
       # Not increase(): it misses the first error, with which the series begins.
       - alert: TallystickOutcomeUnknown
         expr: |
@@ -289,12 +323,12 @@ groups:
           summary: A program's work keeps failing; its log gives the reason.
       - alert: TallystickAuthorisationsFailing
         expr: |
-          sum by (job, instance) (rate(tallystick_program_responses_total{code="91"}[5m]))
+          sum by (job, instance) (rate(tallystick_program_responses_total{code=~"91|96"}[5m]))
           / sum by (job, instance) (rate(tallystick_program_responses_total[5m])) > 0.01
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: An acceptor answers over 1 % of its messages with 91. Check the ledger's latency, its limit on holds, and routed issuers' time-outs.
+          summary: An acceptor answers over 1 % of its messages with 91 or 96. Check its log, the ledger's latency, its limit on holds, and routed issuers' time-outs.
       - alert: TallystickIssuerUnlinked
         expr: tallystick_program_issuers_unlinked > 0
         for: 2m

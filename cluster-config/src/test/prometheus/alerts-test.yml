@@ -557,6 +557,118 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'tallystick_program_certificate_expiry_time_seconds{job="t",instance="a",program="fx",use="fix"}', values: 1123200x40}
+    alert_rule_test:
+      - alertname: TallystickProgramCertificateExpires
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, program: fx, use: fix, severity: warning}
+            exp_annotations:
+              summary: A certificate of a program or of its peer expires within 14 days. See docs/guides/renewals.md.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_program_certificate_expiry_time_seconds{job="t",instance="a",program="fx",use="fix"}', values: 1296000x40}
+    alert_rule_test:
+      - {alertname: TallystickProgramCertificateExpires, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_client_certificate_expiry_time_seconds{job="t",instance="a"}', values: 1123200x40}
+      - {series: 'tallystick_client_certificate_expiry_time_seconds{job="t",instance="b"}', values: 1296000x40}
+    alert_rule_test:
+      - alertname: TallystickClientCertificateExpires
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, severity: warning}
+            exp_annotations:
+              summary: A participant's client certificate expires within 14 days. See docs/guides/renewals.md.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_client_certificate_expiry_time_seconds{job="t",instance="a"}', values: 1296000x40}
+      - {series: 'tallystick_client_certificate_expiry_time_seconds{job="t",instance="b"}', values: Inf+0x40}
+    alert_rule_test:
+      - {alertname: TallystickClientCertificateExpires, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_key_expiry_time_seconds{job="t",instance="a"}', values: 1123200x40}
+      - {series: 'tallystick_key_expiry_time_seconds{job="t",instance="b"}', values: 1296000x40}
+    alert_rule_test:
+      - alertname: TallystickKeyExpires
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, severity: warning}
+            exp_annotations:
+              summary: A participant's key expires within 14 days. See docs/guides/renewals.md.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_key_expiry_time_seconds{job="t",instance="a"}', values: 1296000x40}
+      - {series: 'tallystick_key_expiry_time_seconds{job="t",instance="b"}', values: Inf+0x40}
+    alert_rule_test:
+      - {alertname: TallystickKeyExpires, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_clock_offset_seconds{job="t",instance="a"}', values: 2x40}
+      - {series: 'tallystick_clock_offset_seconds{job="t",instance="b"}', values: -5x40}
+    alert_rule_test:
+      - alertname: TallystickClockDrifts
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, severity: warning}
+            exp_annotations:
+              summary: The node's clock is 2 s or more from the majority's. Check its time service; beyond 5 s it stops serving.
+          - exp_labels: {job: t, instance: b, severity: warning}
+            exp_annotations:
+              summary: The node's clock is 2 s or more from the majority's. Check its time service; beyond 5 s it stops serving.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_clock_offset_seconds{job="t",instance="a"}', values: 1.9x40}
+      - {series: 'tallystick_clock_offset_seconds{job="t",instance="b"}', values: -15x40}
+    alert_rule_test:
+      - {alertname: TallystickClockDrifts, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_clock_offset_seconds{job="t",instance="a"}', values: 28800x40}
+      - {series: 'tallystick_clock_offset_seconds{job="t",instance="b"}', values: -15x40}
+    alert_rule_test:
+      - alertname: TallystickClockWrong
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, severity: critical}
+            exp_annotations:
+              summary: The node's clock is over 5 s from the majority's, so it answers 503. Correct its clock.
+          - exp_labels: {job: t, instance: b, severity: critical}
+            exp_annotations:
+              summary: The node's clock is over 5 s from the majority's, so it answers 503. Correct its clock.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_clock_offset_seconds{job="t",instance="a"}', values: 5x40}
+      - {series: 'tallystick_clock_offset_seconds{job="t",instance="b"}', values: -15x20 0x20}
+    alert_rule_test:
+      - {alertname: TallystickClockWrong, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_clock_agreed{job="t",instance="a"}', values: 0x40}
+      - {series: 'tallystick_clock_agreed{job="t",instance="b"}', values: 0x40}
+    alert_rule_test:
+      - alertname: TallystickClocksDisagree
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, severity: critical}
+            exp_annotations:
+              summary: No majority of the voters' clocks agrees, so the ledger's time continues from the last agreed time. Correct the clocks.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_clock_agreed{job="t",instance="a"}', values: 1x40}
+      - {series: 'tallystick_clock_agreed{job="t",instance="b"}', values: 0x40}
+    alert_rule_test:
+      - {alertname: TallystickClocksDisagree, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
       - {series: 'tallystick_http_problems_total{job="t",instance="a",code="outcome_unknown"}', values: _x25 1x15}
     alert_rule_test:
       - alertname: TallystickOutcomeUnknown
@@ -797,14 +909,15 @@ tests:
   - interval: 1m
     input_series:
       - {series: 'tallystick_program_responses_total{job="t",instance="a",program="acceptor",code="00"}', values: 0+980x40}
-      - {series: 'tallystick_program_responses_total{job="t",instance="a",program="acceptor",code="91"}', values: 0+20x40}
+      - {series: 'tallystick_program_responses_total{job="t",instance="a",program="acceptor",code="91"}', values: 0+7x40}
+      - {series: 'tallystick_program_responses_total{job="t",instance="a",program="acceptor",code="96"}', values: 0+7x40}
     alert_rule_test:
       - alertname: TallystickAuthorisationsFailing
         eval_time: 30m
         exp_alerts:
           - exp_labels: {job: t, instance: a, severity: critical}
             exp_annotations:
-              summary: An acceptor answers over 1 % of its messages with 91. Check the ledger's latency, its limit on holds, and routed issuers' time-outs.
+              summary: An acceptor answers over 1 % of its messages with 91 or 96. Check its log, the ledger's latency, its limit on holds, and routed issuers' time-outs.
   - interval: 1m
     input_series:
       - {series: 'tallystick_program_responses_total{job="t",instance="a",program="acceptor",code="00"}', values: 0+995x40}

@@ -2826,6 +2826,10 @@ components:
         node: {type: integer, description: Where its actor is.}
         version: {type: integer, description: Of the policy; 0 where there is none.}
         lost: {type: boolean, description: True if it had a policy that is lost; missing otherwise.}
+        retired_approvers:
+          type: array
+          description: Approvers' keys that expired, or were revoked or replaced, and have no successor in the policy; missing if there are none.
+          items: {type: string, pattern: '^[0-9a-f]{32}$'}
         digest: {$ref: '#/components/schemas/Hash'}
         policy: {$ref: '#/components/schemas/Policy'}
         incarnation: {type: integer, format: int64, description: Number of the record by which its actor claimed it.}

@@ -58,6 +58,15 @@ public final class MemberDirectory {
   private final Map<Integer, Id> keyIds = new ConcurrentHashMap<>();
   private final Map<Integer, ParticipantView> participants = new ConcurrentHashMap<>();
   private final Map<String, Integer> numbers = new ConcurrentHashMap<>();
+  private final CredentialExpiries expiries = new CredentialExpiries(this);
+
+  public CredentialExpiries expiries() {
+    return expiries;
+  }
+
+  Iterable<KeyView> keys() {
+    return keys.values();
+  }
 
   public Optional<Holder> key(Id keyId) {
     KeyView key = keys.get(keyId);

@@ -66,6 +66,19 @@ public record ApproverKeys(
         .isPresent();
   }
 
+  /**
+   * The listed keys that the policy should replace: they have ended, or a rotation or revocation
+   * will end them, and their holder has no other key in the list.
+   */
+  public List<Id> retired() {
+    List<Id> people = approvers.stream().filter(key -> !isRetired(key)).map(this::person).toList();
+    return approvers.stream().filter(key -> !people.contains(person(key))).toList();
+  }
+
+  private boolean isRetired(Id key) {
+    return isGone(key) || members.key(key).orElseThrow().key().isWithdrawn();
+  }
+
   /** Number of votes that can still be cast, now or later, without those of a key's holder. */
   int votesLeftWithout(Id excluded) {
     return (int)

@@ -65,6 +65,7 @@ public final class GuardDocument {
           if (state.policy().isPresent()) {
             policy(json, state.policy().get());
             used(json, state.policy().get(), incarnation, use, now);
+            retired(json, approvers.retired());
           }
           if (isLost) {
             json.writeBooleanField("lost", true);
@@ -205,6 +206,17 @@ public final class GuardDocument {
       json.writeEndObject();
     }
     json.writeEndObject();
+  }
+
+  private static void retired(JsonGenerator json, List<Id> keys) throws IOException {
+    if (keys.isEmpty()) {
+      return;
+    }
+    json.writeArrayFieldStart("retired_approvers");
+    for (Id key : keys) {
+      json.writeString(KeyIds.text(key));
+    }
+    json.writeEndArray();
   }
 
   private static void limit(JsonGenerator json, String name, long limit) throws IOException {

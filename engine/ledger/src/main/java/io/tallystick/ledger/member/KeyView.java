@@ -53,6 +53,11 @@ public record KeyView(
       boolean endsOthers,
       long revokedUntil) {}
 
+  /** Whether it was revoked or replaced, even if it stays valid for a while. */
+  public boolean isWithdrawn() {
+    return revoked || replaced;
+  }
+
   /** Whether it is valid at a given time. */
   public boolean valid(long timestamp) {
     return timestamp >= from && (until == 0 || timestamp < until);

@@ -74,7 +74,9 @@ public final class CertificateVerifier {
   public Submitter verify(ClientCertificate certificate) {
     check(certificate);
     Holder holder = members.key(certificate.keyId()).orElseThrow(() -> unknown(certificate));
-    holder.requireValid(nowNanos.getAsLong());
+    long now = nowNanos.getAsLong();
+    holder.requireValid(now);
+    members.expiries().presented(certificate.keyId(), certificate.until(), now);
     return holder.submitter();
   }
 

@@ -11,6 +11,7 @@ import io.tallystick.api.endpoint.batch.PublicLog;
 import io.tallystick.config.NodeOptions;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.pipeline.Pipelines;
+import io.tallystick.pipeline.WallClock;
 import io.tallystick.pipeline.ingress.Admission;
 import io.tallystick.query.EngineQueries;
 import io.tallystick.storage.folder.DiscardedPayOuts;
@@ -106,6 +107,7 @@ final class ReplicaApi {
     CassandraMeters.bind(registry, parts.cassandra());
     BatchMeters.bind(registry, pipelines, parts.journal());
     HoldMeters.bind(registry, pipelines);
+    CredentialMeters.bind(registry, pipelines.members().expiries(), WallClock::nowNanos);
     PositionMeters.bind(registry, pipelines);
   }
 

@@ -6,6 +6,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.tls.DevCertificates;
 import io.tallystick.ledger.member.KeyView;
+import io.tallystick.participant.MemberDirectory;
 import io.tallystick.participant.SampleMembers;
 import io.tallystick.protocol.key.PublicKeyInfo;
 import io.tallystick.protocol.key.SigningKey;
@@ -14,8 +15,11 @@ import io.tallystick.protocol.member.Roles;
 import java.nio.file.Path;
 import java.security.PublicKey;
 import java.security.cert.Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -80,6 +84,30 @@ class CertificateVerifierTest {
     assertThat(verified(certificate(publicKey))).as("for any use").isEqualTo(bank);
     assertThat(verified(certificate(PublicKeyInfo.of(SigningKey.generate().publicKey()), CLIENT)))
         .isEqualTo("certificate_unknown");
+  }
+
+  @Test
+  void anOldCertificateIsReportedUntilADayAfterItsLastUse() throws Exception {
+    MemberDirectory members =
+        SampleMembers.directory(
+            SampleMembers.participant(false), registered(SampleMembers.ADDED, 0, false));
+    AtomicLong now = new AtomicLong(NOW);
+    CertificateVerifier verifier = new CertificateVerifier(members, now::get);
+    Instant soon = CLOCK.plus(Duration.ofDays(10));
+    Instant later = CLOCK.plus(Duration.ofDays(365));
+    ClientCertificate old = certificate(publicKey, CLOCK, soon, CLIENT);
+    ClientCertificate renewed = certificate(publicKey, CLOCK, later, CLIENT);
+
+    for (ClientCertificate shown : List.of(renewed, old, old, renewed)) {
+      now.addAndGet(Duration.ofHours(23).toNanos());
+      verifier.verify(shown);
+    }
+    assertThat(members.expiries().ofCertificates(now.get())).isEqualTo(Map.of(1, soon));
+
+    now.addAndGet(Duration.ofHours(1).toNanos());
+    assertThat(members.expiries().ofCertificates(now.get())).isEmpty();
+    verifier.verify(renewed);
+    assertThat(members.expiries().ofCertificates(now.get())).isEqualTo(Map.of(1, later));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.tallystick.cards.authorisation;
 
+import io.tallystick.base.tls.PeerCertificates;
 import io.tallystick.cards.scheme.card.Acceptance;
 import io.tallystick.cards.scheme.card.CardAccounts;
 import io.tallystick.cards.scheme.card.CardRequest;
@@ -20,12 +21,14 @@ import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.projection.Projection;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +53,7 @@ public final class CardDirectory {
       Set.of(ResponseCode.APPROVED, ResponseCode.EXPIRED_CARD, ResponseCode.OTHER_CURRENCY);
 
   private final Ledger ledger;
+  private final PeerCertificates peers = new PeerCertificates();
   private final InstantSource clock;
   private final Catalogue catalogue;
   private final IssuerLimits limits;
@@ -152,6 +156,16 @@ public final class CardDirectory {
             .filter(LinkRow::isAcquirer)
             .allMatch(link -> link.member().equals(acquirer));
     return shares.take(acquirer, isAlone);
+  }
+
+  /** Notes the expiry of a certificate that the table {@code links} admits. */
+  public void presented(String fingerprint, X509Certificate certificate) {
+    peers.presented(fingerprint, certificate);
+  }
+
+  /** See {@link PeerCertificates#expiries}. */
+  public Map<String, Instant> peerExpiries() {
+    return peers.expiries(fingerprint -> !tables.links(fingerprint).isEmpty());
   }
 
   public Ledger ledger() {

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -64,8 +63,9 @@ public final class PageContent {
    */
   public PageContent allTasks(Collection<Task> all, ApprovalPolicy policy) {
     hasAllTasks = true;
-    Optional<String> cause = policy.flaw().map(flaw -> "Cause: " + flaw.text());
-    cause.ifPresent(why -> tasks.add(new Task(Tone.BAD, "The approval policy is unsafe", why)));
+    policy
+        .flaw()
+        .ifPresent(flaw -> tasks.add(new Task(Tone.BAD, flaw.title(), "Cause: " + flaw.text())));
     return tasks(all);
   }
 

@@ -52,6 +52,9 @@ public enum ProgramError implements ErrorCode {
   CONSOLE_EXPOSED(
       INVALID, "The console would be reachable from other machines without TLS or signatures."),
   CONTENT_TYPE_UNSUPPORTED(UNSUPPORTED, "A POST to the console is not `application/json`."),
+  CONTROL_POLICY_OUTDATED(
+      UNPROCESSABLE,
+      "Alarm: the policy of `control` lists an approver's key that was rotated or revoked, or has expired."),
   CONTROL_POLICY_UNPROTECTED(
       UNPROCESSABLE, "Alarm: one person could switch off the approvals of `control`."),
   CONTROL_POLICY_UNSAFE(

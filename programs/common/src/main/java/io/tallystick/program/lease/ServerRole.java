@@ -56,11 +56,6 @@ public final class ServerRole {
   private volatile String reported = "";
   private final AtomicBoolean isReportedActive = new AtomicBoolean();
 
-  public ServerRole(
-      LeasedProgram program, Ledger ledger, Path folder, InstantSource clock, ServerLog log) {
-    this(program, ledger, folder, clock, System::nanoTime, log);
-  }
-
   /**
    * @param folder contains the members' folder {@code in}
    */

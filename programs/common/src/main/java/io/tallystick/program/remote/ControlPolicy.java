@@ -9,6 +9,7 @@ import io.tallystick.client.LedgerClient;
 import io.tallystick.program.ledger.ApprovalPolicy;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -43,22 +44,26 @@ public final class ControlPolicy {
   }
 
   static ApprovalPolicy read(LedgerClient client, String account) {
-    JsonNode policy;
+    JsonNode shown;
     try {
-      policy = client.api().get(path(account)).path("policy");
+      shown = client.api().get(path(account));
     } catch (TallystickException problem) {
       if (problem.kind() != ErrorKind.NOT_FOUND) {
         throw problem;
       }
       return ApprovalPolicy.NO_APPROVERS;
     }
+    JsonNode policy = shown.path("policy");
+    List<String> retired = new ArrayList<>();
+    shown.path("retired_approvers").forEach(key -> retired.add(key.asText()));
     return new ApprovalPolicy(
         !policy.path("approvers").isEmpty(),
         policy.path("approvals").asInt(),
         policy.path("approvals_above").asLong(),
         policy.path("change_approvals").asInt(),
         policy.path("key_names").properties().stream()
-            .collect(Collectors.toMap(Map.Entry::getKey, name -> name.getValue().asText())));
+            .collect(Collectors.toMap(Map.Entry::getKey, name -> name.getValue().asText())),
+        retired);
   }
 
   /** Whether the server reports that the ledger knows of a policy which the server lacks. */

@@ -11,6 +11,7 @@ import io.tallystick.program.memory.InMemoryLedger;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +34,8 @@ class PolicyWatchTest {
           """)
   void aFlawIsReportedOnceWithItsRemedy(
       boolean approvers, int approvals, long above, int change, boolean fails, String alarm) {
-    ApprovalPolicy policy = new ApprovalPolicy(approvers, approvals, above, change, Map.of());
+    ApprovalPolicy policy =
+        new ApprovalPolicy(approvers, approvals, above, change, Map.of(), List.of());
     Ledger ledger =
         new ForwardingLedger(InMemoryLedger.unsigned(any -> true)) {
           @Override

@@ -49,9 +49,19 @@ class TaskTest {
   @ParameterizedTest
   @CsvSource({"0, 0", "100000, 1"})
   void anUnsafePolicyNeedsAttention(long approvalsAbove, int tasks) {
-    ApprovalPolicy policy = new ApprovalPolicy(true, 1, approvalsAbove, 1, Map.of());
+    ApprovalPolicy policy = new ApprovalPolicy(true, 1, approvalsAbove, 1, Map.of(), List.of());
     PageContent page = new PageContent("Now", CLOCK).allTasks(List.of(), policy);
     assertThat(page.toJson(Address.parse("now"), List.of()).path("tasks")).hasSize(tasks);
+  }
+
+  @Test
+  void anApproversOldKeyNeedsAttentionAndStopsNoStep() {
+    ApprovalPolicy policy =
+        new ApprovalPolicy(true, 1, 0, 1, Map.of("a1", "Anna"), List.of("a1", "b2"));
+    PageContent page = new PageContent("Now", CLOCK).allTasks(List.of(), policy);
+    assertThat(page.toJson(Address.parse("now"), List.of()).path("tasks").toString())
+        .contains("lists an old key", "Anna, b2", "policy set control --approvers");
+    policy.requireEffective();
   }
 
   @Test

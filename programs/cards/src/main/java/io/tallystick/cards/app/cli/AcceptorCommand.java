@@ -11,6 +11,7 @@ import io.tallystick.cards.scheme.error.CardError;
 import io.tallystick.cards.scheme.event.cardholder.ResponseCode;
 import io.tallystick.cards.scheme.file.WireNames;
 import io.tallystick.cards.scheme.token.CardKeys;
+import io.tallystick.config.tls.ServerTls;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.ServerLog;
@@ -21,8 +22,10 @@ import io.tallystick.program.health.ProgramHealth;
 import io.tallystick.program.ledger.Ledger;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -71,12 +74,19 @@ final class AcceptorCommand extends LedgerCommand {
     if (holdsMax != null) {
       within("--holds-max", holdsMax, 1, Integer.MAX_VALUE);
     }
+    InetSocketAddress address = link.address();
+    Optional<ServerTls> tls = link.serverTls();
     Acceptor.Settings settings =
         new Acceptor.Settings(
-            link.address(), link.serverTls(), Duration.ofSeconds(echoSeconds), Acceptor.DEADLINE);
+            address,
+            tls.map(engines -> engines),
+            Duration.ofSeconds(echoSeconds),
+            Acceptor.DEADLINE);
     CardKeys keys = cardKeys.keys(context, ledger);
     ServerLog log = new ServerLog(context, "cards", isJson());
     ProgramHealth health = new ProgramHealth("acceptor", log.counts(), context.clock());
+    health.certificate("ledger", connection.certificates());
+    tls.ifPresent(own -> health.certificate("link", own::expiry));
     try (Closeable probes = healthOption.open(health, ledger, log)) {
       if (cardNumbers == null) {
         return serve(ledger, keys, settings, log, health);
@@ -105,6 +115,7 @@ final class AcceptorCommand extends LedgerCommand {
     directory.refresh();
     Acceptor acceptor = new Acceptor(ledger, directory, keys, settings, context.clock(), events);
     addRoutingMetrics(health, acceptor);
+    health.peerCertificates(directory::peerExpiries);
     health.require(CardError.CARD_NUMBERS_UNAVAILABLE, acceptor::isFolderAvailable);
     Runtime.getRuntime().addShutdownHook(new Thread(acceptor::close, "card-acceptor-stop"));
     try (ServerTasks tasks = new ServerTasks(3, log::failure)) {

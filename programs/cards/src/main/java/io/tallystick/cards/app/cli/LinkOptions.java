@@ -6,9 +6,7 @@ import io.tallystick.config.tls.ServerTls;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLEngine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -58,7 +56,7 @@ final class LinkOptions {
     return address;
   }
 
-  Optional<Supplier<SSLEngine>> serverTls() {
+  Optional<ServerTls> serverTls() {
     return Optional.ofNullable(tls)
         .map(
             folder ->

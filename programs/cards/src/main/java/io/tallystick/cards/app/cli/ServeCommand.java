@@ -100,7 +100,9 @@ final class ServeCommand extends LedgerCommand {
     }
     log = new ServerLog(context, "cards", isJson());
     health = new ProgramHealth("cards", log.counts(), context.clock());
-    role = new ServerRole(LeasedProgram.CARDS, connected, folder, context.clock(), log);
+    role =
+        new ServerRole(
+            LeasedProgram.CARDS, connected, folder, context.clock(), context.nanoTime(), log);
     Ledger ledger = role.ledger();
     CardsPages pages = new CardsPages(ledger, bank, folder, context.clock());
     Path in = Files.createDirectories(folder.resolve("in"));
@@ -116,6 +118,8 @@ final class ServeCommand extends LedgerCommand {
         Closeable browsers =
             console.start(pages.console(CardsCommandLine.inside(context)), connection, log);
         Scheduler tasks = context.schedulers().create(8, log::failure)) {
+      health.certificate("ledger", connection.certificates());
+      console.certificateExpiry().ifPresent(expiry -> health.certificate("console", expiry));
       role.start(tasks, health, Optional.empty());
       MemberTurns members = new MemberTurns(exchange, context.clock(), this::log, log::failure);
       tasks.every(PAUSE, inFolder(() -> {}, members));

@@ -26,6 +26,7 @@ import io.tallystick.iso8583.ReceivedMessage;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -39,6 +40,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLSession;
 
 /** The connection of an acquirer, an issuer or both. Runs on its channel's thread. */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write or close ends in channelInactive.
@@ -328,18 +330,14 @@ final class Link extends ChannelInboundHandlerAdapter {
         endedBy = "closed: no TLS handshake: " + reason(handshake.cause());
         return;
       }
-      byte[] shown =
-          context
-              .pipeline()
-              .get(SslHandler.class)
-              .engine()
-              .getSession()
-              .getPeerCertificates()[0]
-              .getEncoded();
-      certificate = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(shown));
+      SSLSession session = context.pipeline().get(SslHandler.class).engine().getSession();
+      X509Certificate shown = (X509Certificate) session.getPeerCertificates()[0];
+      certificate =
+          HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(shown.getEncoded()));
       if (directory.tables().links(certificate).isEmpty()) {
         close(context, notAdmitted());
       } else {
+        directory.presented(certificate, shown);
         admit(context);
       }
     }

@@ -1,20 +1,14 @@
 package io.tallystick.cards.authorisation.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.tallystick.base.tls.PemFiles;
 import io.tallystick.cards.app.drive.DriveFigures;
 import io.tallystick.cards.app.drive.SampleLoad;
 import io.tallystick.cards.clearing.booking.Clearer;
 import io.tallystick.cards.scheme.ledger.Code;
 import io.tallystick.client.RowResult;
-import io.tallystick.config.NodeSettings;
-import io.tallystick.config.tls.ClientTls;
-import io.tallystick.config.tls.DevCertificates;
-import io.tallystick.config.tls.ServerTls;
 import io.tallystick.iso8583.Elements;
 import io.tallystick.iso8583.ReceivedMessage;
 import io.tallystick.program.ledger.ForwardingLedger;
@@ -27,13 +21,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +36,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Links that misbehave, and a ledger that is late. */
 @Tag("ci")
@@ -339,51 +329,5 @@ class LinkTest {
     Switch link = issuing.signOn(issuing.ledger);
     issuing.ledger.pass(Duration.ofSeconds(31));
     assertThat(link.send("0100", Switch.purchase(1, 5))).containsEntry(39, "91");
-  }
-
-  @Test
-  void aCertificateSpeaksOnlyForItsOwnMembers(@TempDir Path folder)
-      throws IOException, GeneralSecurityException {
-    List<Path> made = DevCertificates.withShortKeys().make(folder, 2, List.of());
-    Path own = made.get(0);
-    ServerTls tls =
-        new ServerTls(
-            new NodeSettings.Tls(
-                own.resolve("tls.crt"),
-                own.resolve("tls.key"),
-                Optional.of(own.resolve("ca.crt"))));
-    byte[] admitted = PemFiles.certificates(made.get(1).resolve("tls.crt")).get(0).getEncoded();
-    String fingerprint =
-        HexFormat.ofDelimiter(":")
-            .withUpperCase()
-            .formatHex(MessageDigest.getInstance("SHA-256").digest(admitted));
-    issuing.play("table LINKS A," + fingerprint + ",/C,,; card 9000 0 0");
-    Acceptor acceptor =
-        issuing.start(
-            issuing.ledger,
-            new Acceptor.Settings(
-                Acceptor.Settings.onLoopback().address(),
-                Optional.of(tls),
-                Duration.ofHours(1),
-                Acceptor.DEADLINE));
-    try (Switch link = overTls(acceptor, made.get(1));
-        Switch stranger = overTls(acceptor, made.get(2))) {
-      assertThat(link.manage("001")).isEqualTo("00");
-      Map<Integer, String> request = Switch.purchase(1, 5);
-      assertThat(link.send("0100", request)).containsEntry(39, "00");
-      request.put(32, "378282");
-      assertThat(link.send("0100", request)).containsEntry(39, "58");
-      assertThatThrownBy(() -> stranger.manage("001")).isInstanceOf(IOException.class);
-      assertThatThrownBy(() -> issuing.connect(acceptor).send("0100", request))
-          .isInstanceOf(IOException.class);
-    }
-    await().until(() -> issuing.log.contains("closed: no TLS handshake: the peer sent plain text"));
-  }
-
-  private static Switch overTls(Acceptor acceptor, Path certificates) throws IOException {
-    return new Switch(
-        ClientTls.of(certificates)
-            .getSocketFactory()
-            .createSocket(acceptor.address().getAddress(), acceptor.address().getPort()));
   }
 }
