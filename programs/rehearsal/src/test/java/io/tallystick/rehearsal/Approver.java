@@ -7,7 +7,6 @@ import io.tallystick.protocol.policy.Policy;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -21,15 +20,17 @@ final class Approver {
   private static final LocalTime LEAVES = LocalTime.of(15, 30);
 
   private final World world;
+  private final Dice dice;
   private final Auditor auditor;
   private final boolean goesHome;
 
   /** Sets a policy under which a request lasts a night, or also a weekend. */
   Approver(World world, Auditor auditor) {
     this.world = world;
+    this.dice = world.newDice("approver");
     this.auditor = auditor;
-    goesHome = world.chance(60);
-    Duration lifetime = Duration.ofDays(world.chance(60) ? 1 : 4);
+    goesHome = dice.chance(60);
+    Duration lifetime = Duration.ofDays(dice.chance(60) ? 1 : 4);
     List<Id> keys = world.ledger.policy().orElseThrow().approvers();
     world.ledger.setPolicy(
         new Policy(
@@ -51,17 +52,17 @@ final class Approver {
       return;
     }
     List<InMemoryLedger.Request> waiting = new ArrayList<>(world.ledger.waiting());
-    Collections.shuffle(waiting, world.random);
+    dice.shuffle(waiting);
     for (InMemoryLedger.Request request : waiting) {
       // Some requests are never looked at.
-      if (!world.isCalm() && (Math.floorMod(request.id().low(), 10) == 0 || world.chance(35))) {
+      if (!world.isCalm() && (Math.floorMod(request.id().low(), 10) == 0 || dice.chance(35))) {
         continue;
       }
       // Each approval takes time, in which a later request can lapse.
       if (request.expiresNs() <= world.ledger.newestNs()) {
         continue;
       }
-      if (world.fault(15)) {
+      if (dice.fault(15)) {
         world.ledger.decline(request);
         world.log("approver declines %s", notes(request));
       } else {

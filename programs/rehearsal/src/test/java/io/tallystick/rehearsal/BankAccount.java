@@ -46,6 +46,7 @@ final class BankAccount {
   final List<BankEntry> entries = new ArrayList<>();
   final List<BankOrder> orders = new ArrayList<>();
   private final World world;
+  private final Dice dice;
   private final SimulatedBank book;
   private final BankPost post;
   private final Map<Path, BankPost.Letter> unloaded = new LinkedHashMap<>();
@@ -54,12 +55,13 @@ final class BankAccount {
 
   BankAccount(World world, Program program, String currency, Nostro.Use use, boolean isListed) {
     this.world = world;
+    this.dice = world.newDice("account " + currency + " " + use.name());
     this.program = program;
     this.isListed = isListed;
     String name = currency + (use == Nostro.Use.COLLATERAL ? "2" : "1");
     Set<Habit> habits = EnumSet.of(Habit.ISO_STATEMENTS);
     Stream.of(Habit.ISO_NOTICES, Habit.ISO_NOTICES, Habit.LOST_NOTICES, Habit.REPEATS)
-        .filter(any -> world.chance(50))
+        .filter(any -> dice.chance(50))
         .forEach(habits::add);
     book =
         new SimulatedBank(
@@ -75,7 +77,7 @@ final class BankAccount {
                 world.today(),
                 0),
             habits);
-    post = new BankPost(book, 2, world.random);
+    post = new BankPost(book, 2, dice.random);
     postEmptied = world.now();
   }
 
@@ -97,13 +99,13 @@ final class BankAccount {
 
   /** A member's payment. Some name no payer, and some have a later value date. */
   void receive(String member, long amount) {
-    boolean isNameless = isListed && (world.fault(12) || !Scheme.members(program).contains(member));
+    boolean isNameless = isListed && (dice.fault(12) || !Scheme.members(program).contains(member));
     Counterparty payer =
         isNameless
             ? new Counterparty("BRANCH" + member, "", "A branch", Scheme.bic(member))
             : new Counterparty(Scheme.account(member), Scheme.bic(member), "");
     BankBooking draft = draft(amount, Kind.PAYMENT, Names.NONE, payer);
-    boolean isForward = isListed && world.fault(6);
+    boolean isForward = isListed && dice.fault(6);
     book(isForward ? draft.valuedOn(world.today().plusDays(1)) : draft, Cause.PAYMENT, member);
   }
 
@@ -158,18 +160,18 @@ final class BankAccount {
     for (BankOrder order : orders) {
       if (order.state != State.RECEIVED
           || order.settlementDay.isAfter(world.today())
-          || world.fault(30)) {
+          || dice.fault(30)) {
         continue;
       }
       boolean mayFail = isListed && !order.payee.isEmpty();
-      if (mayFail && world.fault(15)) {
+      if (mayFail && dice.fault(15)) {
         order.state = State.REJECTED;
         world.log("bank rejects %s", order);
-        if (world.chance(80)) {
+        if (dice.chance(80)) {
           post.answer(List.of(answer(order, "RJCT")));
         }
       } else {
-        pay(order, mayFail && world.fault(6));
+        pay(order, mayFail && dice.fault(6));
       }
     }
   }
@@ -210,8 +212,8 @@ final class BankAccount {
   /** Lets some files arrive, late and in any order; or all of them. */
   void deliver(boolean all) {
     boolean isOverdue = world.now().isAfter(postEmptied.plus(DELAY_MAX));
-    while (!post.isEmpty() && (all || isOverdue || !world.fault(25))) {
-      BankPost.Letter letter = post.deliver(!world.fault(20));
+    while (!post.isEmpty() && (all || isOverdue || !dice.fault(25))) {
+      BankPost.Letter letter = post.deliver(!dice.fault(20));
       Path file =
           world.path(program, "bank/in/" + nostro().name() + '-' + world.nextSerial() + ".xml");
       world.write(file, letter.bytes());

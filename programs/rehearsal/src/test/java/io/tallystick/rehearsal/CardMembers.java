@@ -8,7 +8,6 @@ import io.tallystick.iso8583.Luhn;
 import io.tallystick.program.ledger.Ledger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +31,7 @@ final class CardMembers {
   final Optional<RoutedCards> routed;
 
   private final World world;
+  private final Dice dice;
   private final Office office;
   private final Scheme scheme;
   private final Switch link;
@@ -45,6 +45,7 @@ final class CardMembers {
   /** Issues a card of each member in each currency. */
   CardMembers(World world, Office office, Scheme scheme, CardKeys keys, Ledger ledger) {
     this.world = world;
+    this.dice = world.newDice("card members");
     this.office = office;
     this.scheme = scheme;
     List<String> numbers = new ArrayList<>();
@@ -52,7 +53,7 @@ final class CardMembers {
     for (String member : Scheme.MEMBERS) {
       files.put(member, new ClearingFiles(world, member));
       for (String currency : Program.CARDS.currencies) {
-        long amount = 10_000L + world.random.nextInt(200_000);
+        long amount = 10_000L + dice.below(200_000);
         numbers.add(card(member, currency));
         tally.fund(card(member, currency), amount);
         rows.append("%s,%s,3912,%d,first\n".formatted(card(member, currency), currency, amount));
@@ -91,7 +92,7 @@ final class CardMembers {
     }
     routed.ifPresent(cards -> cards.act(this::routedSale));
     if (!world.isCalm()) {
-      for (int sales = world.random.nextInt(3); sales > 0; sales--) {
+      for (int sales = dice.below(3); sales > 0; sales--) {
         sell();
       }
       for (Sale sale : List.copyOf(presented)) {
@@ -99,15 +100,15 @@ final class CardMembers {
           revisit(sale);
         }
       }
-      if (!hasCheated && world.chance(1)) {
+      if (!hasCheated && dice.chance(1)) {
         cheat();
       }
-      if (left.isEmpty() && world.chance(2)) {
-        leave(List.of(world.anyOf(Scheme.MEMBERS)));
+      if (left.isEmpty() && dice.chance(2)) {
+        leave(List.of(dice.anyOf(Scheme.MEMBERS)));
       }
     }
     for (Sale sale : List.copyOf(approved)) {
-      if (!world.fault(60)) {
+      if (!dice.fault(60)) {
         approved.remove(sale);
         present(sale);
       }
@@ -121,32 +122,32 @@ final class CardMembers {
 
   private List<String> twoMembers() {
     List<String> members = new ArrayList<>(Scheme.MEMBERS);
-    Collections.shuffle(members, world.random);
+    dice.shuffle(members);
     return members.subList(0, 2);
   }
 
   /** Most sales are authorised. Some of those are reversed, and some are never presented. */
   private void sell() {
     List<String> pair = twoMembers();
-    String currency = world.chance(65) ? "EUR" : "GBP";
-    long amount = STEP * (1 + world.random.nextInt(30));
+    String currency = dice.chance(65) ? "EUR" : "GBP";
+    long amount = STEP * (1 + dice.below(30));
     Sale sale = sale(pair.get(0), card(pair.get(1), currency), currency, amount);
-    if (world.chance(25)) {
+    if (dice.chance(25)) {
       present(sale);
       return;
     }
     sale.networkId = link.authorise(sale);
-    if (!sale.networkId.isEmpty() && world.chance(8)) {
+    if (!sale.networkId.isEmpty() && dice.chance(8)) {
       link.reverse(sale);
-    } else if (!sale.networkId.isEmpty() && world.chance(92)) {
+    } else if (!sale.networkId.isEmpty() && dice.chance(92)) {
       approved.add(sale);
     }
   }
 
   private Sale routedSale() {
     List<String> pair = twoMembers();
-    String card = number(pair.get(1), Scheme.ROUTED * 10_000_000 + world.random.nextInt(2));
-    return sale(pair.get(0), card, world.anyOf(Program.CARDS.currencies), 0);
+    String card = number(pair.get(1), Scheme.ROUTED * 10_000_000 + dice.below(2));
+    return sale(pair.get(0), card, dice.anyOf(Program.CARDS.currencies), 0);
   }
 
   private void present(Sale sale) {
@@ -172,15 +173,15 @@ final class CardMembers {
 
   /** Refunds a sale, or takes a step of its dispute: mostly the next one, sometimes any. */
   private void revisit(Sale sale) {
-    if (world.chance(sale.stage.isEmpty() ? 3 : 8) && sale.amount != FALSE_SALE) {
+    if (dice.chance(sale.stage.isEmpty() ? 3 : 8) && sale.amount != FALSE_SALE) {
       refund(sale);
-    } else if (sale.stage.isEmpty() && world.chance(sale.amount == FALSE_SALE ? 50 : 4)) {
-      dispute(sale, Stage.CHARGEBACK, sale.issuer, sale.amount / (1 + world.random.nextInt(2)));
-    } else if (sale.stage.isPresent() && world.chance(45)) {
-      Stage any = world.anyOf(List.of(Stage.values()).subList(0, 5));
-      Stage stage = world.chance(70) ? sale.stage.get().next().orElse(any) : any;
+    } else if (sale.stage.isEmpty() && dice.chance(sale.amount == FALSE_SALE ? 50 : 4)) {
+      dispute(sale, Stage.CHARGEBACK, sale.issuer, sale.amount / (1 + dice.below(2)));
+    } else if (sale.stage.isPresent() && dice.chance(45)) {
+      Stage any = dice.anyOf(List.of(Stage.values()).subList(0, 5));
+      Stage stage = dice.chance(70) ? sale.stage.get().next().orElse(any) : any;
       boolean isAcquirers =
-          stage == Stage.REPRESENTMENT || (stage == Stage.ACCEPTANCE && world.chance(60));
+          stage == Stage.REPRESENTMENT || (stage == Stage.ACCEPTANCE && dice.chance(60));
       dispute(sale, stage, isAcquirers ? sale.acquirer : sale.issuer, sale.contested);
     }
   }
@@ -200,8 +201,7 @@ final class CardMembers {
   }
 
   private void refund(Sale sale) {
-    Sale refund =
-        sale(sale.acquirer, sale.card, sale.currency, sale.amount / (1 + world.random.nextInt(2)));
+    Sale refund = sale(sale.acquirer, sale.card, sale.currency, sale.amount / (1 + dice.below(2)));
     boolean isFinal =
         sale.stage.filter(one -> one == Stage.ACCEPTANCE || one == Stage.DECISION).isPresent();
     long rest = sale.amount - sale.refunded - (isFinal ? sale.chargedBack : 0);

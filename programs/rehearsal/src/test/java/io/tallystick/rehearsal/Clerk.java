@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.rehearsal.BankEntry.Cause;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +25,7 @@ final class Clerk {
       Pattern.compile("^The network has to pay in ([0-9,.]+) (\\w+)");
 
   private final World world;
+  private final Dice dice;
   private final Office office;
   private final SettlementBank bank;
   private final Payers payers;
@@ -33,6 +33,7 @@ final class Clerk {
 
   Clerk(World world, Office office, SettlementBank bank, Payers payers, Auditor auditor) {
     this.world = world;
+    this.dice = world.newDice("clerk");
     this.office = office;
     this.bank = bank;
     this.payers = payers;
@@ -71,10 +72,10 @@ final class Clerk {
             .flatMap(page -> page.steps().stream())
             .map(Dialog::new)
             .collect(Collectors.toCollection(ArrayList::new));
-    Collections.shuffle(dialogs, world.random);
+    dice.shuffle(dialogs);
     Set<String> handled = new HashSet<>();
     for (Dialog dialog : dialogs) {
-      if (!handled.contains(dialog.task()) && !world.fault(35)) {
+      if (!handled.contains(dialog.task()) && !dice.fault(35)) {
         Optional<List<String>> words = fill(dialog).flatMap(Dialog::words);
         if (words.isPresent()) {
           handled.add(dialog.task());
@@ -89,7 +90,7 @@ final class Clerk {
   /** Runs a command, and mostly asks again if it was declined before. */
   Office.Result request(List<String> words) {
     Office.Result result = office.run(words);
-    if (result.output().contains("--again") && !world.fault(30)) {
+    if (result.output().contains("--again") && !dice.fault(30)) {
       return office.run(Stream.concat(words.stream(), Stream.of("--again")).toList());
     }
     return result;
@@ -112,13 +113,13 @@ final class Clerk {
       case "order withdraw" -> when(withdraws(dialog), dialog);
       // It asserts that the issuer has corrected its holds without the messages.
       case "owed-message drop" -> Optional.empty();
-      case "window carry" -> when(world.fault(25), dialog);
+      case "window carry" -> when(dice.fault(25), dialog);
       case "window cover", "window draw" -> when(givesUpOn(dialog, shortMember(dialog)), dialog);
       case "default write-off" -> writeOff(dialog);
       case "default suspend", "default share-loss", "member write-off" ->
           when(givesUpOn(dialog, dialog.argument(0)), complete(dialog));
       case "member draw" -> when(givesUpOn(dialog, dialog.argument(0)), dialog);
-      case "member suspend" -> when(world.fault(20), complete(dialog));
+      case "member suspend" -> when(dice.fault(20), complete(dialog));
       case "default reinstate" -> when(mayReinstate(dialog.argument(0)), complete(dialog));
       case "default cover" -> cover(dialog);
       default -> Optional.of(complete(dialog));
@@ -127,7 +128,7 @@ final class Clerk {
 
   /** An approved order is mostly left to the server, which must judge it when it books it. */
   private boolean withdraws(Dialog dialog) {
-    return !dialog.task().contains("is approved") || world.chance(world.isCalm() ? 50 : 10);
+    return !dialog.task().contains("is approved") || dice.chance(world.isCalm() ? 50 : 10);
   }
 
   /** The desk shares no loss while every bank is suspended. */
@@ -162,7 +163,7 @@ final class Clerk {
 
   /** While faults go on, the clerk cannot tell a late member from one that will never pay. */
   private boolean givesUpOn(Dialog dialog, String member) {
-    return payers.neverPays(dialog.program(), member) || world.fault(35);
+    return payers.neverPays(dialog.program(), member) || dice.fault(35);
   }
 
   private static String shortMember(Dialog dialog) {
@@ -202,7 +203,7 @@ final class Clerk {
       payers.remind(Scheme.NETWORK, currency, missing + lackOfOthers(member, currency));
     }
     return bank.account(currency).entries.stream()
-        .filter(entry -> entry.isPaymentOf(member) && mayRecord(entry) && world.fault(50))
+        .filter(entry -> entry.isPaymentOf(member) && mayRecord(entry) && dice.fault(50))
         .findFirst()
         .map(entry -> record(dialog, entry));
   }
@@ -239,7 +240,7 @@ final class Clerk {
   void recordUnlisted() {
     for (BankAccount account : bank.accounts) {
       for (BankEntry entry : account.isListed ? List.<BankEntry>of() : account.entries) {
-        if (entry.cause == Cause.PAYMENT && !auditor.isRecorded(entry) && !world.fault(30)) {
+        if (entry.cause == Cause.PAYMENT && !auditor.isRecorded(entry) && !dice.fault(30)) {
           entry.isTyped = true;
           entry.reportAt(world.now());
           request(
@@ -271,7 +272,7 @@ final class Clerk {
     if (!dialog.asksFor("--leave-balances")) {
       return when(givesUpOn(dialog, defaulter), dialog);
     }
-    boolean isWanted = givesUpOn(dialog, defaulter) && world.chance(30);
+    boolean isWanted = givesUpOn(dialog, defaulter) && dice.chance(30);
     if (isWanted) {
       auditor.allowToKeepBalances(defaulter);
     }

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 
 /** Pays members what the ledger shows as theirs, with the documented commands. */
-record Departure(World world, Office office, SettlementBank bank, Clerk clerk, Auditor auditor) {
+record Departure(Dice dice, Office office, SettlementBank bank, Clerk clerk, Auditor auditor) {
   /** One member asks for its money, whether or not it should get it. */
   void payAny() {
-    Program program = world.anyOf(List.of(Program.CARDS, Program.FX));
-    pay(program, world.anyOf(Scheme.MEMBERS));
+    Program program = dice.anyOf(List.of(Program.CARDS, Program.FX));
+    pay(program, dice.anyOf(Scheme.MEMBERS));
   }
 
   /** Members take back a part of what they have paid in ahead for cards. */
@@ -21,7 +21,7 @@ record Departure(World world, Office office, SettlementBank bank, Clerk clerk, A
   /** While the provider has money at the desk, banks hurry to ask for all that is payable. */
   void claimShares() {
     for (String currency : Program.FX.currencies) {
-      if (auditor.deskBalance(Scheme.PROVIDER, currency) > 0 && world.chance(60)) {
+      if (auditor.deskBalance(Scheme.PROVIDER, currency) > 0 && dice.chance(60)) {
         for (JsonNode row : office.query("fx default list").findParents("payable")) {
           String member = row.path("member").asText();
           if (Scheme.MEMBERS.contains(member) && row.path("currency").asText().equals(currency)) {

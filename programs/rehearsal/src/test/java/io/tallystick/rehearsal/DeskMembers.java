@@ -2,7 +2,6 @@ package io.tallystick.rehearsal;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +13,7 @@ final class DeskMembers {
   static final String QUEUE_CURRENCY = Program.QUEUE.currencies.get(0);
 
   private final World world;
+  private final Dice dice;
   private final Office office;
   private final List<Trade> trades = new ArrayList<>();
   private final Map<String, String> states = new HashMap<>();
@@ -36,16 +36,17 @@ final class DeskMembers {
 
   DeskMembers(World world, Office office) {
     this.world = world;
+    this.dice = world.newDice("desk members");
     this.office = office;
   }
 
   /** Concludes a few trades near the table's rate, for today or tomorrow. Some are tiny. */
   void trade() {
-    for (int count = 1 + world.random.nextInt(3); count > 0; count--) {
+    for (int count = 1 + dice.below(3); count > 0; count--) {
       List<String> banks = new ArrayList<>(Scheme.MEMBERS);
-      Collections.shuffle(banks, world.random);
-      long sgd = 100L * (1 + world.random.nextInt(world.chance(15) ? 100 : 20_000));
-      conclude(banks.get(0), banks.get(1), sgd, world.today().plusDays(world.chance(75) ? 0 : 1));
+      dice.shuffle(banks);
+      long sgd = 100L * (1 + dice.below(dice.chance(15) ? 100 : 20_000));
+      conclude(banks.get(0), banks.get(1), sgd, world.today().plusDays(dice.chance(75) ? 0 : 1));
     }
   }
 
@@ -59,10 +60,10 @@ final class DeskMembers {
       for (String currency : Program.FX.currencies) {
         long worth =
             Scheme.value(balances.applyAsLong(bank, currency), currency) / Scheme.HKD_PER_SGD;
-        if (worth >= 1_000 && world.chance(25)) {
+        if (worth >= 1_000 && dice.chance(25)) {
           String other =
-              world.anyOf(Scheme.MEMBERS.stream().filter(one -> !one.equals(bank)).toList());
-          long sgd = worth / 200 * (1 + world.random.nextInt(3)) * 100;
+              dice.anyOf(Scheme.MEMBERS.stream().filter(one -> !one.equals(bank)).toList());
+          long sgd = worth / 200 * (1 + dice.below(3)) * 100;
           boolean buys = currency.equals("HKD");
           conclude(buys ? bank : other, buys ? other : bank, sgd, next);
         }
@@ -71,7 +72,7 @@ final class DeskMembers {
   }
 
   private void conclude(String buyer, String seller, long sgd, LocalDate valueDate) {
-    long hkd = sgd / 100 * (100 * Scheme.HKD_PER_SGD - 3 + world.random.nextInt(7));
+    long hkd = sgd / 100 * (100 * Scheme.HKD_PER_SGD - 3 + dice.below(7));
     Trade trade = new Trade("T" + world.nextSerial(), buyer, seller, sgd, hkd, valueDate);
     trades.add(trade);
     world.log("%s", trade);
@@ -133,11 +134,11 @@ final class DeskMembers {
   void useQueue() {
     submissions.removeIf(command -> !office.run("%s", command).asksForRepeat());
     List<String> banks = new ArrayList<>(Scheme.MEMBERS);
-    Collections.shuffle(banks, world.random);
+    dice.shuffle(banks);
     String payer = banks.get(0);
-    String money = QUEUE_CURRENCY + ' ' + Scheme.decimal(1_000 + world.random.nextInt(9_000));
+    String money = QUEUE_CURRENCY + ' ' + Scheme.decimal(1_000 + dice.below(9_000));
     int reference = world.nextSerial();
-    switch (world.random.nextInt(6)) {
+    switch (dice.below(6)) {
       case 0 -> office.run("queue run");
       case 1, 2 -> office.run("queue pay-out %s %s --reference q%d", payer, money, reference);
       default ->
@@ -155,7 +156,7 @@ final class DeskMembers {
 
   void fundQueue() {
     for (String bank : Scheme.MEMBERS) {
-      if (world.chance(60)) {
+      if (dice.chance(60)) {
         office.run("queue pay-in %s %s 150.00 --reference first", bank, QUEUE_CURRENCY);
       }
     }

@@ -25,7 +25,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +44,7 @@ final class Office {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final World world;
+  private final Dice dice;
   private final Ledger ledger;
   private final Map<Program, Server> servers = new EnumMap<>(Program.class);
   private final Map<Program, List<ConsolePage>> pages = new EnumMap<>(Program.class);
@@ -93,6 +93,7 @@ final class Office {
    */
   Office(World world, Ledger ledger) {
     this.world = world;
+    this.dice = world.newDice("machine");
     this.ledger = ledger;
   }
 
@@ -110,8 +111,8 @@ final class Office {
     world.ledger.pass(Duration.ofSeconds(1));
     world.log("$ %s", String.join(" ", words));
     Connection connection = new Connection(ledger);
-    if (world.fault(words.contains("pay-out") ? 30 : 10)) {
-      connection.doom(world.random);
+    if (dice.fault(words.contains("pay-out") ? 30 : 10)) {
+      connection.doom(dice.random);
     }
     StringWriter output = new StringWriter();
     int exitCode = execute(words, context("clerk", connection, output, ServerTasks::new));
@@ -135,8 +136,8 @@ final class Office {
     world.ledger.pass(ROUND);
     Server server = servers.computeIfAbsent(program, any -> new Server());
     server.connection.spare();
-    if (world.fault(6)) {
-      server.connection.doom(world.random);
+    if (dice.fault(6)) {
+      server.connection.doom(dice.random);
     }
     if (server.tasks.isEmpty()) {
       execute(
@@ -165,7 +166,7 @@ final class Office {
    * keep their place at the start: they stand for all renewals since the last round.
    */
   private boolean round(Server server) {
-    Collections.shuffle(server.tasks.subList(2, server.tasks.size()), world.random);
+    dice.shuffle(server.tasks.subList(2, server.tasks.size()));
     try {
       server.tasks.forEach(Runnable::run);
       return true;

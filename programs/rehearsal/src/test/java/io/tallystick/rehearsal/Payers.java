@@ -13,6 +13,7 @@ import java.util.Set;
 /** How the members pay. Each has one temper for cards and one for the desk. */
 final class Payers {
   private final World world;
+  private final Dice dice;
   private final SettlementBank bank;
   private final Map<String, Temper> tempers = new HashMap<>();
   private final Set<Path> paidNotices = new HashSet<>();
@@ -30,6 +31,7 @@ final class Payers {
 
   Payers(World world, SettlementBank bank, Scheme scheme) {
     this.world = world;
+    this.dice = world.newDice("payers");
     this.bank = bank;
     for (Program program : List.of(Program.CARDS, Program.FX)) {
       for (String member : Scheme.MEMBERS) {
@@ -41,9 +43,9 @@ final class Payers {
   }
 
   private Temper anyTemper() {
-    return world.chance(59)
+    return dice.chance(59)
         ? Temper.PROMPT
-        : world.anyOf(List.of(Temper.LATE, Temper.IN_PART, Temper.NEVER));
+        : dice.anyOf(List.of(Temper.LATE, Temper.IN_PART, Temper.NEVER));
   }
 
   private Temper temper(Program program, String member) {
@@ -81,7 +83,7 @@ final class Payers {
       remind(member, currency, amount);
       return;
     }
-    boolean waits = amount > 0 && world.timeOfDay().isBefore(LocalTime.NOON) && world.chance(60);
+    boolean waits = amount > 0 && world.timeOfDay().isBefore(LocalTime.NOON) && dice.chance(60);
     if (!waits
         && fundedNets.add(List.of(member, currency, due.get("value_date"), due.get("net")))) {
       pay(member, currency, amount);
@@ -124,8 +126,8 @@ final class Payers {
     long paid =
         switch (temper(account.program, member)) {
           case PROMPT, ONCE -> amount;
-          case LATE -> world.fault(88) ? 0 : amount;
-          case IN_PART -> world.isCalm() ? amount : amount / (2 + world.random.nextInt(8));
+          case LATE -> dice.fault(88) ? 0 : amount;
+          case IN_PART -> world.isCalm() ? amount : amount / (2 + dice.below(8));
           case NEVER -> 0;
         };
     if (paid > 0) {
@@ -140,15 +142,15 @@ final class Payers {
    */
   void deposit() {
     for (String member : Scheme.MEMBERS) {
-      if (world.chance(35)) {
-        bank.collateral().receive(member, 1_000 + world.random.nextInt(60_000));
+      if (dice.chance(35)) {
+        bank.collateral().receive(member, 1_000 + dice.below(60_000));
       }
-      if (temper(Program.CARDS, member) == Temper.PROMPT && world.chance(40)) {
-        bank.account("GBP").receive(member, 50_000 + world.random.nextInt(100_000));
+      if (temper(Program.CARDS, member) == Temper.PROMPT && dice.chance(40)) {
+        bank.account("GBP").receive(member, 50_000 + dice.below(100_000));
       }
-      if (temper(Program.FX, member) != Temper.PROMPT && world.chance(80)) {
-        bank.account(world.anyOf(Program.FX.currencies))
-            .receive(member, 200_000 + world.random.nextInt(400_000));
+      if (temper(Program.FX, member) != Temper.PROMPT && dice.chance(80)) {
+        bank.account(dice.anyOf(Program.FX.currencies))
+            .receive(member, 200_000 + dice.below(400_000));
       }
     }
   }

@@ -5,7 +5,6 @@ import io.tallystick.program.ledger.Ledger;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /**
@@ -26,6 +25,7 @@ final class Rehearsal {
   private static final List<Program> SERVERS = List.of(Program.CARDS, Program.FX);
 
   private final World world;
+  private final Dice dice;
   private final Office office;
   private final SettlementBank bank;
   private final Payers payers;
@@ -46,8 +46,9 @@ final class Rehearsal {
    */
   Rehearsal(World world, Ledger ledger) {
     this.world = world;
-    world.passTo(FIRST_DAY.plusDays(world.random.nextInt(7)), LocalTime.of(5, 0));
-    if (world.chance(25)) {
+    this.dice = world.newDice("calendar");
+    world.passTo(FIRST_DAY.plusDays(dice.below(7)), LocalTime.of(5, 0));
+    if (dice.chance(25)) {
       world.ledger.keepSnapshotsIn(world.folder.resolve("data/snapshots"));
     }
     CardKeys keys = TokenKeys.create(world);
@@ -62,7 +63,7 @@ final class Rehearsal {
     auditor = new Auditor(world, bank, desk);
     clerk = new Clerk(world, office, bank, payers, auditor);
     approver = new Approver(world, auditor);
-    departure = new Departure(world, office, bank, clerk, auditor);
+    departure = new Departure(world.newDice("departures"), office, bank, clerk, auditor);
     books = new Books(world, office, bank, cards, desk, auditor);
     funding = new Funding(world, desk, auditor);
     creditors = new Creditors(world, office, bank, desk, auditor);
@@ -77,12 +78,12 @@ final class Rehearsal {
     world.setCalm(false);
     payers.deposit();
     LocalDate day = world.today();
-    for (int busyDays = 2 + world.random.nextInt(5); busyDays > 0; busyDays--) {
+    for (int busyDays = 2 + dice.below(5); busyDays > 0; busyDays--) {
       busyDay(day);
       day = day.plusDays(1);
-      if (world.chance(20)) {
+      if (dice.chance(20)) {
         loadAllReports();
-        day = day.plusDays(world.random.nextInt(10));
+        day = day.plusDays(dice.below(10));
       }
     }
     world.setCalm(true);
@@ -111,16 +112,16 @@ final class Rehearsal {
                   () -> clerk.work(Program.FX),
                   () -> serve(Program.CARDS),
                   () -> serve(Program.FX)));
-      if (world.chance(30)) {
+      if (dice.chance(30)) {
         actors.add(desk::useQueue);
       }
-      if (world.chance(15)) {
+      if (dice.chance(15)) {
         actors.add(departure::payAny);
       }
-      if (world.chance(bank.account("GBP").isListed ? 5 : 40)) {
+      if (dice.chance(bank.account("GBP").isListed ? 5 : 40)) {
         actors.add(departure::withdrawFunds);
       }
-      Collections.shuffle(actors, world.random);
+      dice.shuffle(actors);
       actors.forEach(Runnable::run);
       departure.claimShares();
     }

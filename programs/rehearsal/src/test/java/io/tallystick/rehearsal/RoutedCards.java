@@ -20,6 +20,7 @@ final class RoutedCards {
   private static final int SALES_OF_A_RUSH = 5;
 
   private final World world;
+  private final Dice dice;
   private final RoutedTraffic traffic;
   private final Consumer<Sale> approved;
   private boolean hasEnded;
@@ -31,17 +32,18 @@ final class RoutedCards {
    */
   RoutedCards(World world, SimulatedNetwork.Site site, Consumer<Sale> approved) {
     this.world = world;
+    this.dice = world.newDice("routed cards");
     this.approved = approved;
     traffic =
         new RoutedTraffic(
             site,
             Scheme.MEMBERS.stream().collect(Collectors.toMap(member -> member, Scheme::bin)),
-            world.random);
+            dice.random);
   }
 
   /** Takes the sales of a rush from a source, and ignores their amounts. */
   void act(Supplier<Sale> sales) {
-    if (world.fault(20)) {
+    if (dice.fault(20)) {
       play(() -> rush(sales));
     } else if (world.isCalm() && !hasEnded) {
       hasEnded = true;
@@ -58,10 +60,10 @@ final class RoutedCards {
     world.log("a rush of routed sales begins");
     traffic.start(RUSH_MS);
     Stream.generate(sales).limit(SALES_OF_A_RUSH).forEach(this::sell);
-    if (world.chance(30)) {
+    if (dice.chance(30)) {
       traffic.silenceAnIssuer();
     }
-    if (world.chance(30)) {
+    if (dice.chance(30)) {
       traffic.runUntilPowerCut(RUSH_MS);
     } else {
       traffic.runUntilQuiet();
@@ -70,7 +72,7 @@ final class RoutedCards {
 
   private void sell(Sale begun) {
     traffic.sell(
-        world.random.nextInt(RUSH_MS),
+        dice.below(RUSH_MS),
         new RoutedSale.Terms(
             begun.number, Scheme.bin(begun.acquirer), begun.card, begun.currency, "5812"),
         routed -> {

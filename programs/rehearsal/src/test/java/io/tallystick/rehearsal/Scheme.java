@@ -47,12 +47,14 @@ final class Scheme {
   final boolean isPrefunded;
 
   private final World world;
+  private final Dice dice;
   private final Office office;
 
   Scheme(World world, Office office) {
     this.world = world;
+    this.dice = world.newDice("scheme");
     this.office = office;
-    isPrefunded = world.chance(25);
+    isPrefunded = dice.chance(25);
   }
 
   static String decimal(long minorUnits) {
@@ -176,7 +178,7 @@ final class Scheme {
     table(
         "fx/limits",
         "member,currency,short_limit",
-        MEMBERS.stream().filter(any -> !isPrefunded && world.chance(70)).toList(),
+        MEMBERS.stream().filter(any -> !isPrefunded && dice.chance(70)).toList(),
         bank -> bank + ",HKD,300000.00\n" + bank + ",SGD,50000.00");
     table(
         "fx/rates",

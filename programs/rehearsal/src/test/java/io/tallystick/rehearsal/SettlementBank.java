@@ -14,19 +14,21 @@ import java.util.stream.Stream;
 final class SettlementBank {
   final List<BankAccount> accounts = new ArrayList<>();
   private final World world;
+  private final Dice dice;
   private final Set<Path> received = new HashSet<>();
 
   SettlementBank(World world) {
     this.world = world;
+    this.dice = world.newDice("bank");
     for (String currency : Program.CARDS.currencies) {
       // Collateral is in euros, and its draws are matched with statements.
-      boolean isListed = currency.equals("EUR") || world.chance(75);
+      boolean isListed = currency.equals("EUR") || dice.chance(75);
       accounts.add(
           new BankAccount(world, Program.CARDS, currency, Nostro.Use.SETTLEMENT, isListed));
     }
     accounts.add(new BankAccount(world, Program.CARDS, "EUR", Nostro.Use.COLLATERAL, true));
     for (String currency : Program.FX.currencies) {
-      accounts.add(new BankAccount(world, Program.FX, currency, Nostro.Use.FX, world.chance(85)));
+      accounts.add(new BankAccount(world, Program.FX, currency, Nostro.Use.FX, dice.chance(85)));
     }
   }
 
@@ -98,19 +100,19 @@ final class SettlementBank {
   }
 
   private void surprise(BankAccount account) {
-    if (world.fault(2)) {
-      account.charge(100 + world.random.nextInt(3_000));
+    if (dice.fault(2)) {
+      account.charge(100 + dice.below(3_000));
     }
-    if (world.fault(1)) {
-      account.receiveStray(100 + world.random.nextInt(500_000));
+    if (dice.fault(1)) {
+      account.receiveStray(100 + dice.below(500_000));
     }
     List<BankEntry> reversible =
         account.entries.stream()
             .filter(entry -> Scheme.MEMBERS.stream().anyMatch(entry::isPaymentOf))
             .filter(entry -> entry.booking.day().plusDays(3).isAfter(world.today()))
             .toList();
-    if (!reversible.isEmpty() && world.fault(4)) {
-      account.reverse(world.anyOf(reversible));
+    if (!reversible.isEmpty() && dice.fault(4)) {
+      account.reverse(dice.anyOf(reversible));
     }
   }
 

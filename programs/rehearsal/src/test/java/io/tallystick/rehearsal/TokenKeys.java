@@ -16,7 +16,7 @@ final class TokenKeys {
 
   /** The keys follow from the seed, since tokens become parts of ids. */
   static CardKeys create(World world) {
-    CardKeys keys = CardKeys.create(world.random);
+    CardKeys keys = CardKeys.create(world.newDice("keys").random);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     ITERATIONS.forEach(property -> System.setProperty(property, "1"));
     try {

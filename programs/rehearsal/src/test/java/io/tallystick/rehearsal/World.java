@@ -21,18 +21,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Random;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** What all parties of one run share: chance, time, the ledger, the files and the transcript. */
+/** What all parties of one run share: time, the ledger, the files and the transcript. */
 final class World {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("EEE MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   final int seed;
-  final Random random;
   final Path folder;
 
   final InMemoryLedger ledger = InMemoryLedger.signed(this::isVisible);
@@ -44,8 +42,6 @@ final class World {
 
   World(int seed, Path folder) {
     this.seed = seed;
-    // Neighbouring seeds of Random begin with nearly the same numbers.
-    this.random = new Random(seed * 0x9E37_79B9_7F4A_7C15L);
     this.folder = folder;
   }
 
@@ -98,17 +94,9 @@ final class World {
     log(calm ? "== the faults stop" : "== the faults begin");
   }
 
-  boolean chance(int percent) {
-    return random.nextInt(100) < percent;
-  }
-
-  /** A {@link #chance} that never comes while it is calm. */
-  boolean fault(int percent) {
-    return !isCalm && chance(percent);
-  }
-
-  <T> T anyOf(List<T> choices) {
-    return choices.get(random.nextInt(choices.size()));
+  /** Call it once for each party: dice of the same name repeat the same numbers. */
+  Dice newDice(String party) {
+    return new Dice(seed, party, () -> isCalm ? 0 : 100);
   }
 
   /** Numbers references, so that each is unique in the run. */

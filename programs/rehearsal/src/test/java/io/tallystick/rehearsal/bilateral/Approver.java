@@ -7,9 +7,9 @@ import io.tallystick.fx.event.bilateral.PaymentEvent;
 import io.tallystick.fx.event.bilateral.ReceiptEvent;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.memory.InMemoryLedger;
+import io.tallystick.rehearsal.Dice;
 import io.tallystick.rehearsal.bilateral.Market.Currency;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /** The second person of a desk, who approves late, declines, or lets requests lapse. */
 final class Approver {
   private final World world;
+  private final Dice dice;
   private final Site site;
 
   /** The events of the requests that she has approved, with the ledger's time after each. */
@@ -28,21 +29,22 @@ final class Approver {
 
   Approver(World world, Site site) {
     this.world = world;
+    this.dice = world.newDice("approver " + site.name);
     this.site = site;
   }
 
   void act() {
     List<InMemoryLedger.Request> waiting = new ArrayList<>(site.ledger.waiting());
-    Collections.shuffle(waiting, world.random);
+    dice.shuffle(waiting);
     for (InMemoryLedger.Request request : waiting) {
       // She never looks at some requests. Each approval takes time, in which another can lapse.
       boolean isOverlooked = !world.isCalm() && request.expiresNs() / 3_600_000_000_000L % 11 == 0;
-      if (isOverlooked || world.fault(30) || request.expiresNs() <= site.ledger.newestNs()) {
+      if (isOverlooked || dice.fault(30) || request.expiresNs() <= site.ledger.newestNs()) {
         continue;
       }
       String text =
           events(request).map(BilateralEvent::text).findFirst().orElseGet(() -> notes(request));
-      if (world.fault(10)) {
+      if (dice.fault(10)) {
         site.ledger.decline(request);
         world.log("%s declines: %s", site.name, text);
       } else {

@@ -13,6 +13,7 @@ import io.tallystick.nostro.simulator.PacsFile;
 import io.tallystick.nostro.simulator.SimulatedBank;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
+import io.tallystick.rehearsal.Dice;
 import io.tallystick.rehearsal.bilateral.Market.Currency;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
 /** The bank that keeps all nostro accounts. Its own book is the truth about cash. */
 final class Bank {
   private final World world;
+  private final Dice dice;
   private final Map<String, Site> sites;
   private final Map<String, Account> accounts = new TreeMap<>();
   private final List<Entry> entries = new ArrayList<>();
@@ -76,6 +78,7 @@ final class Bank {
 
   Bank(World world, Map<String, Site> sites) {
     this.world = world;
+    this.dice = world.newDice("bank");
     this.sites = sites;
   }
 
@@ -100,7 +103,7 @@ final class Bank {
   /** Credits a scripted bank's payment, or a desk's own funding. Some name no payer. */
   void receive(String payer, String desk, Currency currency, long amount, String reference) {
     Counterparty party =
-        world.fault(12) ? new Counterparty("BRANCH", "", "A branch") : party(payer, currency);
+        dice.fault(12) ? new Counterparty("BRANCH", "", "A branch") : party(payer, currency);
     Entry credit =
         book(
             account(desk, currency),
@@ -162,15 +165,15 @@ final class Bank {
     for (Order order : orders) {
       if (order.state == Order.State.RECEIVED
           && !order.date.isAfter(world.today())
-          && !world.fault(15)) {
+          && !dice.fault(15)) {
         execute(order);
       }
     }
-    if (world.fault(5)) {
+    if (dice.fault(5)) {
       takeAnyBack();
     }
     for (Account account : accounts.values()) {
-      if (!account.unannounced.isEmpty() && !world.fault(20)) {
+      if (!account.unannounced.isEmpty() && !dice.fault(20)) {
         send(
             account.site,
             file ->
@@ -187,7 +190,7 @@ final class Bank {
   }
 
   private void execute(Order order) {
-    if (world.fault(10)) {
+    if (dice.fault(10)) {
       order.state = Order.State.REJECTED;
       world.log("bank rejects %s", order);
       answer(order, "RJCT", 0);
@@ -203,7 +206,7 @@ final class Bank {
         order.names,
         party(order.payee, order.currency),
         text);
-    if (world.fault(7)) {
+    if (dice.fault(7)) {
       giveBack(order);
     } else if (sites.containsKey(order.payee)) {
       credits.put(
@@ -222,10 +225,10 @@ final class Bank {
   /** Returns an order that it has paid, or reverses a scripted bank's credit. */
   void takeAnyBack() {
     List<Order> paid = orders.stream().filter(order -> order.state == Order.State.PAID).toList();
-    if (!reversible.isEmpty() && world.chance(50)) {
-      reverse(reversible.remove(world.random.nextInt(reversible.size())));
+    if (!reversible.isEmpty() && dice.chance(50)) {
+      reverse(reversible.remove(dice.below(reversible.size())));
     } else if (!paid.isEmpty()) {
-      giveBack(world.anyOf(paid));
+      giveBack(dice.anyOf(paid));
     }
   }
 
@@ -243,8 +246,7 @@ final class Bank {
   private void giveBack(Order order) {
     order.state = Order.State.RETURNED;
     Optional.ofNullable(credits.get(order)).ifPresent(this::reverse);
-    long charges =
-        world.chance(50) ? 0 : Math.min(order.amount / 2, 1 + world.random.nextInt(1_500));
+    long charges = dice.chance(50) ? 0 : Math.min(order.amount / 2, 1 + dice.below(1_500));
     sites
         .get(order.payer)
         .relations
@@ -259,7 +261,7 @@ final class Bank {
         order.names,
         party(order.payee, order.currency),
         "e" + world.nextSerial());
-    if (world.chance(40)) {
+    if (dice.chance(40)) {
       answer(order, "", charges);
     }
   }

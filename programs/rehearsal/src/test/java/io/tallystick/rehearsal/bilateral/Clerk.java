@@ -17,6 +17,7 @@ import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.orderbook.OrderDecisions;
 import io.tallystick.nostro.payout.PayOutFolders;
 import io.tallystick.nostro.table.Nostro;
+import io.tallystick.rehearsal.Dice;
 import io.tallystick.rehearsal.bilateral.Market.Currency;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ final class Clerk {
   private static final long FUNDING = 9_000_000;
 
   private final World world;
+  private final Dice dice;
   private final Site site;
   private final Bank bank;
   private final Dealers dealers;
@@ -45,6 +47,7 @@ final class Clerk {
 
   Clerk(World world, Site site, Bank bank, Dealers dealers, Map<String, Site> sites) {
     this.world = world;
+    this.dice = world.newDice("clerk " + site.name);
     this.site = site;
     this.bank = bank;
     this.dealers = dealers;
@@ -60,13 +63,13 @@ final class Clerk {
       List<BilateralTask.Remedy> sound =
           task.remedies().stream().filter(one -> isSound(task, one.words(), tasks)).toList();
       if (!sound.isEmpty()
-          && (world.isCalm() || world.chance(eagerness(task)))
+          && (world.isCalm() || dice.chance(eagerness(task)))
           && handled.add(matter(task))) {
         perform(
-            world.isCalm() || world.chance(60) ? sound.get(0).words() : world.anyOf(sound).words());
+            world.isCalm() || dice.chance(60) ? sound.get(0).words() : dice.anyOf(sound).words());
       }
     }
-    if (world.fault(6)) {
+    if (dice.fault(6)) {
       voidAny();
     }
   }
@@ -191,7 +194,7 @@ final class Clerk {
   /** Whether an entry is to go back: it fits no fixing, none is to come, and nobody bears it. */
   private boolean isSurplus(BilateralTask task, List<BilateralTask> tasks) {
     Amount rest = item(task);
-    if (rest.minor() > 0 && world.fault(15)) {
+    if (rest.minor() > 0 && dice.fault(15)) {
       return true;
     }
     boolean isFixingToCome =
@@ -214,7 +217,7 @@ final class Clerk {
   private void voidAny() {
     List<Fixing> open = desk().bilateral().book().fixings().filter(Fixing::isOpen).toList();
     if (!open.isEmpty()) {
-      perform(List.of("fx", "fixing", "void", world.anyOf(open).name().toString()));
+      perform(List.of("fx", "fixing", "void", dice.anyOf(open).name().toString()));
     }
   }
 
@@ -229,7 +232,7 @@ final class Clerk {
       for (OpenItem item : new OpenItems(server.money, server.rules.banks(), nostro).list()) {
         all.add(item);
 
-        if (item.kind() == ItemKind.UNIDENTIFIED && !world.fault(40)) {
+        if (item.kind() == ItemKind.UNIDENTIFIED && !dice.fault(40)) {
           bank.owner(site.name, Currency.valueOf(nostro.currency()), item)
               .ifPresent(owner -> assign(item.name(), owner));
         }

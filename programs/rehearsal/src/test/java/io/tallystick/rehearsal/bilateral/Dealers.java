@@ -2,10 +2,10 @@ package io.tallystick.rehearsal.bilateral;
 
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
+import io.tallystick.rehearsal.Dice;
 import io.tallystick.rehearsal.bilateral.Market.Currency;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,43 +19,45 @@ final class Dealers {
   final List<Deal> deals = new ArrayList<>();
 
   private final World world;
+  private final Dice dice;
   private final Map<String, Site> sites;
   private final Map<String, ScriptedBank> scripted;
   private final List<Integer> unusedLots = new ArrayList<>();
 
   Dealers(World world, Map<String, Site> sites, Map<String, ScriptedBank> scripted) {
     this.world = world;
+    this.dice = world.newDice("dealers");
     this.sites = sites;
     this.scripted = scripted;
     // Mistakes lie between these, so no mistake is another deal.
     IntStream.range(2, 60).forEach(tens -> unusedLots.add(10 * tens));
-    Collections.shuffle(unusedLots, world.random);
+    dice.shuffle(unusedLots);
   }
 
   private int newLots() {
-    return unusedLots.remove(0) * (world.chance(50) ? 1 : -1);
+    return unusedLots.remove(0) * (dice.chance(50) ? 1 : -1);
   }
 
   /** Makes a deal for today or one of the next two business days. */
   void deal() {
-    LocalDate valueDate = Market.businessDaysAfter(world.today(), world.anyOf(List.of(0, 1, 1, 2)));
+    LocalDate valueDate = Market.businessDaysAfter(world.today(), dice.anyOf(List.of(0, 1, 1, 2)));
     Terms terms =
-        new Terms(world.anyOf(List.of(Terms.Pair.values())), newLots(), world.today(), valueDate);
-    boolean isOfDesks = world.chance(60);
-    String first = isOfDesks ? "A" : world.anyOf(Market.DESKS);
-    String second = isOfDesks ? "B" : world.anyOf(Market.SCRIPTED);
-    String careless = world.chance(50) ? first : second;
-    if (world.fault(4)) {
+        new Terms(dice.anyOf(List.of(Terms.Pair.values())), newLots(), world.today(), valueDate);
+    boolean isOfDesks = dice.chance(60);
+    String first = isOfDesks ? "A" : dice.anyOf(Market.DESKS);
+    String second = isOfDesks ? "B" : dice.anyOf(Market.SCRIPTED);
+    String careless = dice.chance(50) ? first : second;
+    if (dice.fault(4)) {
       Deal imagined = add(first, second, terms, false);
       capture(imagined, careless, Optional.of(imagined.seenBy(careless)));
       captureTruth(imagined, careless, 40);
-    } else if (world.chance(8)) {
+    } else if (dice.chance(8)) {
       // Equal deals may match crosswise, so they never change.
       announce(add(first, second, terms, true));
       announce(add(first, second, terms, true));
     } else {
       Deal deal = add(first, second, terms, true);
-      if (world.fault(15)) {
+      if (dice.fault(15)) {
         capture(deal, careless, Optional.of(mistaken(deal.seenBy(careless))));
       }
       announce(deal);
@@ -65,7 +67,7 @@ final class Dealers {
 
   /** Finds a deal that both banks have overlooked since its value date. */
   void dealLate() {
-    Deal like = world.anyOf(deals);
+    Deal like = dice.anyOf(deals);
     announce(add(like.first, like.second, like.terms.withLots(newLots()), true));
   }
 
@@ -79,15 +81,16 @@ final class Dealers {
   }
 
   private Terms mistaken(Terms terms) {
-    return world.chance(75) ? terms.withLots(terms.lots() + 1) : terms.aDayLater();
+    return dice.chance(75) ? terms.withLots(terms.lots() + 1) : terms.aDayLater();
   }
 
   private void planChanges(Deal deal, String careless) {
-    for (int change = 0; change < 2 && world.chance(35); change++) {
-      world.within(55, () -> change(deal));
+    for (int change = 0; change < 2 && dice.chance(35); change++) {
+      world.within(dice, 55, () -> change(deal));
     }
-    if (world.fault(20)) {
+    if (dice.fault(20)) {
       world.within(
+          dice,
           45,
           () -> {
             if (deal.isLive) {
@@ -95,7 +98,9 @@ final class Dealers {
               capture(
                   deal,
                   careless,
-                  Optional.of(mistaken(deal.seenBy(careless))).filter(any -> world.chance(60)));
+                  dice.chance(60)
+                      ? Optional.of(mistaken(deal.seenBy(careless)))
+                      : Optional.empty());
               captureTruth(deal, careless, 30);
             }
           });
@@ -106,10 +111,10 @@ final class Dealers {
     if (!deal.isLive) {
       return;
     }
-    if (world.chance(35)) {
+    if (dice.chance(35)) {
       deal.isLive = false;
     } else {
-      deal.terms = world.chance(80) ? deal.terms.withLots(newLots()) : deal.terms.aDayLater();
+      deal.terms = dice.chance(80) ? deal.terms.withLots(newLots()) : deal.terms.aDayLater();
     }
     world.log("deal %d is now %s", deal.number, deal.isLive ? deal.terms : "cancelled");
     announce(deal);
@@ -117,13 +122,14 @@ final class Dealers {
 
   private void announce(Deal deal) {
     for (String bank : List.of(deal.first, deal.second)) {
-      captureTruth(deal, bank, world.fault(25) ? 30 : 0);
+      captureTruth(deal, bank, dice.fault(25) ? 30 : 0);
     }
   }
 
   private void captureTruth(Deal deal, String bank, int hoursMax) {
     deal.toCapture.merge(bank, 1, Integer::sum);
     world.within(
+        dice,
         hoursMax,
         () -> {
           deal.toCapture.merge(bank, -1, Integer::sum);

@@ -21,6 +21,7 @@ import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.RequestingLedger;
 import io.tallystick.program.ledger.RequestingLedger.Requester;
 import io.tallystick.rehearsal.Connection;
+import io.tallystick.rehearsal.Dice;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -44,6 +45,7 @@ final class Machine {
   final Path folder;
 
   private final World world;
+  private final Dice dice;
   private final String name;
   private final Ledger ledger;
   private final InstantSource clock;
@@ -98,6 +100,7 @@ final class Machine {
   /** The ledger may have a deliberate defect. */
   Machine(World world, String name, Ledger ledger) {
     this.world = world;
+    this.dice = world.newDice("machine " + name);
     this.name = name;
     this.ledger = ledger;
     this.folder = world.folder.resolve(name).resolve("data/fx");
@@ -113,8 +116,8 @@ final class Machine {
   End run(Requester requester, String what, Work work) {
     Connection connection =
         lives.containsKey(requester) ? lives.get(requester).connection : new Connection(ledger);
-    if (world.fault(10)) {
-      connection.doom(world.random);
+    if (dice.fault(10)) {
+      connection.doom(dice.random);
     }
     try {
       Object result = work.run(life(requester, connection));
@@ -154,7 +157,7 @@ final class Machine {
 
   /** One round of the server. Returns false if it was killed. */
   boolean serve() {
-    if (world.fault(2)) {
+    if (dice.fault(2)) {
       restart();
     }
     End end =
@@ -167,7 +170,7 @@ final class Machine {
               }
               return "";
             });
-    if (end == End.DONE && world.chance(8)) {
+    if (end == End.DONE && dice.chance(8)) {
       server().desk.save();
     }
     return end == End.DONE;
@@ -176,15 +179,15 @@ final class Machine {
   /** Ends all processes. The next ones find the last snapshot, or none. */
   void restart() {
     lives.clear();
-    boolean isLost = world.chance(30) && folder.resolve("desk.snapshot").toFile().delete();
+    boolean isLost = dice.chance(30) && folder.resolve("desk.snapshot").toFile().delete();
     world.log("%s restarts%s", name, isLost ? " without its snapshot" : "");
   }
 
   /** Runs a command line without quotes, in a process of its own. Returns the exit code. */
   int command(String line) {
     Connection connection = new Connection(ledger);
-    if (world.fault(8) && !line.matches("(table|bank) import.*")) {
-      connection.doom(world.random);
+    if (dice.fault(8) && !line.matches("(table|bank) import.*")) {
+      connection.doom(dice.random);
     }
     StringWriter written = new StringWriter();
     PrintWriter out = new PrintWriter(written, true);
@@ -206,7 +209,7 @@ final class Machine {
 
   /** Runs an operator's command: sometimes by its line, and else by the call that it makes. */
   void perform(String line, Work call) {
-    if (world.chance(1)) {
+    if (dice.chance(1)) {
       command(line + " --again");
     } else {
       run(Requester.PERSON_AGAIN, line, call);

@@ -7,6 +7,7 @@ import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.program.forgotten.ForgottenPayOuts;
 import io.tallystick.program.forgotten.Undecided;
 import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.rehearsal.Dice;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -18,6 +19,7 @@ import java.util.TreeSet;
 /** Loses the tail of a desk's ledger, and then takes the steps of the guides in their order. */
 final class Recovery {
   private final World world;
+  private final Dice dice;
   private final Site site;
   private final Bank bank;
   private final Dealers dealers;
@@ -27,6 +29,7 @@ final class Recovery {
 
   Recovery(World world, Site site, Bank bank, Dealers dealers) {
     this.world = world;
+    this.dice = world.newDice("recovery " + site.name);
     this.site = site;
     this.bank = bank;
     this.dealers = dealers;
@@ -39,10 +42,10 @@ final class Recovery {
 
   void happen() {
     List<Long> recent =
-        marks.descendingSet().stream().limit(world.anyOf(List.of(6, 20, 50))).toList();
-    long keptNs = world.anyOf(recent);
-    boolean hasList = world.chance(50);
-    boolean hasFiles = world.chance(50);
+        marks.descendingSet().stream().limit(dice.anyOf(List.of(6, 20, 50))).toList();
+    long keptNs = dice.anyOf(recent);
+    boolean hasList = dice.chance(50);
+    boolean hasFiles = dice.chance(50);
     world.log(
         "%s is recovered to %s, %s the node's list, %s its order files",
         site.name,
@@ -59,7 +62,7 @@ final class Recovery {
     site.auditor.recount();
     site.mayHaveItems = true;
     takeStock(hasFiles ? site.sentOrders : Map.of());
-    if (world.chance(50)) {
+    if (dice.chance(50)) {
       site.machine.serve();
     }
     site.importSince(keptNs);
@@ -98,7 +101,7 @@ final class Recovery {
                   .anyMatch(order -> order.stands() && order.payOut().equals(one.terms().key()));
       // The debit of a paid order is assigned before its withdrawal.
       if (!(isPaid && items.stream().anyMatch(item -> item.kind() == ItemKind.UNIDENTIFIED))
-          && !world.fault(30)) {
+          && !dice.fault(30)) {
         site.machine.perform(
             "bank order " + (isPaid ? "withdraw " : "release ") + one.terms().key(),
             life -> decide(life, one, isPaid));

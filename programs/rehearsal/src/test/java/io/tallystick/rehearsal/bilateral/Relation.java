@@ -1,5 +1,6 @@
 package io.tallystick.rehearsal.bilateral;
 
+import io.tallystick.rehearsal.Dice;
 import io.tallystick.rehearsal.bilateral.Market.Currency;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -23,11 +24,11 @@ final class Relation {
   /** Whether the counterparty never pays. */
   boolean isInDefault;
 
-  Relation(World world, int nettingPercent) {
-    if (world.chance(nettingPercent)) {
+  Relation(Dice dice, int nettingPercent) {
+    if (dice.chance(nettingPercent)) {
       for (Currency currency : Currency.values()) {
-        if (world.chance(88)) {
-          netting.put(currency, LocalTime.of(world.anyOf(List.of(8, 8, 10, 12)), 0));
+        if (dice.chance(88)) {
+          netting.put(currency, LocalTime.of(dice.anyOf(List.of(8, 8, 10, 12)), 0));
         }
       }
     }

@@ -1,5 +1,6 @@
 package io.tallystick.rehearsal.bilateral;
 
+import io.tallystick.rehearsal.Dice;
 import io.tallystick.rehearsal.bilateral.Market.Currency;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 /** A counterparty without our desk. It confirms, advises and pays as badly as the dice say. */
 final class ScriptedBank {
   private final World world;
+  private final Dice dice;
   private final String name;
   private final Map<String, Site> sites;
   private final Bank bank;
@@ -43,6 +45,7 @@ final class ScriptedBank {
 
   ScriptedBank(World world, String name, Map<String, Site> sites, Bank bank) {
     this.world = world;
+    this.dice = world.newDice("counterparty " + name);
     this.name = name;
     this.sites = sites;
     this.bank = bank;
@@ -51,7 +54,7 @@ final class ScriptedBank {
   /** Sends an MT300 unless its last one has these terms. Without terms it cancels the deal. */
   void confirm(Deal deal, Optional<Terms> wanted) {
     Optional<Sent> last = Optional.ofNullable(sent.get(deal));
-    if (last.isEmpty() && world.fault(12)) {
+    if (last.isEmpty() && dice.fault(12)) {
       unwritten.add(deal);
     }
     if (unwritten.contains(deal)
@@ -93,7 +96,7 @@ final class ScriptedBank {
         (batch, amounts) ->
             amounts.forEach(
                 (currency, amount) -> {
-                  if (batch.cutOff.isPresent() && amount != 0 && !world.fault(10)) {
+                  if (batch.cutOff.isPresent() && amount != 0 && !dice.fault(10)) {
                     sites
                         .get(batch.desk)
                         .post(
@@ -103,7 +106,7 @@ final class ScriptedBank {
                                 "V" + world.nextSerial(),
                                 batch.valueDate,
                                 currency,
-                                amount + (world.fault(10) ? 1 : 0)));
+                                amount + (dice.fault(10) ? 1 : 0)));
                   }
                   if (amount < 0) {
                     planPayment(batch, currency, -amount);
@@ -134,26 +137,26 @@ final class ScriptedBank {
 
   private void planPayment(Batch batch, Currency currency, long owed) {
     Relation relation = relation(batch.desk);
-    if (relation.isInDefault || world.fault(8)) {
+    if (relation.isInDefault || dice.fault(8)) {
       return;
     }
     long amount = owed;
-    if (world.fault(20)) {
-      amount -= 1 + world.random.nextInt(1_500);
-      relation.lost.merge(currency, world.chance(50) ? owed - amount : 0, Long::sum);
-    } else if (world.fault(8)) {
-      amount += 1 + world.random.nextInt(1_500);
-      relation.given.merge(currency, world.chance(50) ? amount - owed : 0, Long::sum);
+    if (dice.fault(20)) {
+      amount -= 1 + dice.below(1_500);
+      relation.lost.merge(currency, dice.chance(50) ? owed - amount : 0, Long::sum);
+    } else if (dice.fault(8)) {
+      amount += 1 + dice.below(1_500);
+      relation.given.merge(currency, dice.chance(50) ? amount - owed : 0, Long::sum);
     }
     long paid = amount;
-    int lateHours = world.fault(25) ? world.random.nextInt(80) - 40 : 0;
-    Instant time = batch.valueDate.atTime(6 + world.random.nextInt(6), 0).toInstant(ZoneOffset.UTC);
-    for (int times = world.fault(10) ? 2 : 1; times > 0; times--) {
+    int lateHours = dice.fault(25) ? dice.below(80) - 40 : 0;
+    Instant time = batch.valueDate.atTime(6 + dice.below(6), 0).toInstant(ZoneOffset.UTC);
+    for (int times = dice.fault(10) ? 2 : 1; times > 0; times--) {
       world.at(
           time.plus(Duration.ofHours(lateHours)),
           () ->
               bank.receive(
-                  name, batch.desk, currency, paid, world.chance(50) ? batch.reference : ""));
+                  name, batch.desk, currency, paid, dice.chance(50) ? batch.reference : ""));
     }
   }
 

@@ -13,6 +13,7 @@ import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.RequestingLedger.Requester;
 import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.protocol.policy.Policy;
+import io.tallystick.rehearsal.Dice;
 import io.tallystick.tables.ReadOptions;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,6 +53,7 @@ final class Site {
   final SortedMap<Path, String> sentOrders = new TreeMap<>();
 
   private final World world;
+  private final Dice dice;
   private final Bank bank;
   private final List<Letter> inbox = new ArrayList<>();
 
@@ -79,10 +81,11 @@ final class Site {
 
   Site(World world, String name, Bank bank, Function<InMemoryLedger, Ledger> defect) {
     this.world = world;
+    this.dice = world.newDice("site " + name);
     this.name = name;
     this.bank = bank;
     ledger =
-        world.chance(50)
+        dice.chance(50)
             ? InMemoryLedger.signed(Code::isOurs)
             : InMemoryLedger.unsigned(Code::isOurs);
     machine = new Machine(world, name, defect.apply(ledger));
@@ -90,7 +93,7 @@ final class Site {
     auditor = new Auditor(world, this, bank);
     Market.others(name)
         .forEach(
-            other -> limitsUsd.put(other, world.anyOf(List.of(0L, 4_000L, 10_000L, 1_000_000L))));
+            other -> limitsUsd.put(other, dice.anyOf(List.of(0L, 4_000L, 10_000L, 1_000_000L))));
   }
 
   void loadTables() {
@@ -143,16 +146,17 @@ final class Site {
   /** Sends it a counterparty's messages, which may come late and twice. */
   void post(String messages) {
     Letter letter = new Letter(Source.COUNTERPARTY, world.write(".fin", messages), messages, 0);
-    for (int copies = world.fault(15) ? 2 : 1; copies > 0; copies--) {
-      world.within(world.fault(copies == 1 ? 20 : 60) ? 28 : 0, () -> inbox.add(letter));
+    for (int copies = dice.fault(15) ? 2 : 1; copies > 0; copies--) {
+      world.within(dice, dice.fault(copies == 1 ? 20 : 60) ? 28 : 0, () -> inbox.add(letter));
     }
   }
 
   void postOfBank(Path file) {
-    for (int copies = world.fault(10) ? 2 : 1; copies > 0; copies--) {
+    for (int copies = dice.fault(10) ? 2 : 1; copies > 0; copies--) {
       bankFilesUnderWay++;
       world.within(
-          world.fault(copies == 1 ? 15 : 60) ? 16 : 0,
+          dice,
+          dice.fault(copies == 1 ? 15 : 60) ? 16 : 0,
           () -> {
             bankFilesUnderWay--;
             inbox.add(new Letter(Source.BANK, file, "", 0));
@@ -206,7 +210,7 @@ final class Site {
     messages.forEach(auditor::arrives);
     Machine.End end =
         machine.run(
-            world.chance(70) ? Requester.SERVER : Requester.PERSON_AGAIN,
+            dice.chance(70) ? Requester.SERVER : Requester.PERSON_AGAIN,
             what,
             life ->
                 letter.source == Source.BANK
@@ -269,7 +273,7 @@ final class Site {
   void sendMessages(Site other) {
     for (String file :
         World.collect(machine.folder.resolve("messages").resolve(other.name), ".fin").values()) {
-      (world.fault(30) ? SwiftTexts.split(file) : List.of(file)).forEach(other::post);
+      (dice.fault(30) ? SwiftTexts.split(file) : List.of(file)).forEach(other::post);
     }
   }
 }

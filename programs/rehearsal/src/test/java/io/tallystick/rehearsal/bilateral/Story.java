@@ -8,8 +8,8 @@ import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.memory.InMemoryLedger;
+import io.tallystick.rehearsal.Dice;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +24,7 @@ final class Story {
   private static final int CALM_STEPS_MAX = 60;
 
   private final World world;
+  private final Dice dice;
   private final Map<String, Site> sites = new TreeMap<>();
   private final Map<String, ScriptedBank> scripted = new TreeMap<>();
   private final List<Staff> staffs = new ArrayList<>();
@@ -38,17 +39,18 @@ final class Story {
   /** The defect gives a desk's view of its ledger. */
   Story(World world, Function<InMemoryLedger, Ledger> defect) {
     this.world = world;
+    this.dice = world.newDice("story");
     bank = new Bank(world, sites);
     dealers = new Dealers(world, sites, scripted);
     Market.DESKS.forEach(name -> sites.put(name, new Site(world, name, bank, defect)));
     Market.SCRIPTED.forEach(name -> scripted.put(name, new ScriptedBank(world, name, sites, bank)));
-    Relation ofDesks = new Relation(world, 75);
+    Relation ofDesks = new Relation(dice, 75);
     for (Site site : sites.values()) {
       Site other = sites.get(Market.others(site.name).get(0));
       site.relations.put(other.name, ofDesks);
-      site.relations.put("C", new Relation(world, 90));
-      site.relations.put("D", new Relation(world, 10));
-      site.relations.get(world.anyOf(Market.SCRIPTED)).isInDefault = world.chance(15);
+      site.relations.put("C", new Relation(dice, 90));
+      site.relations.put("D", new Relation(dice, 10));
+      site.relations.get(dice.anyOf(Market.SCRIPTED)).isInDefault = dice.chance(15);
       staffs.add(
           new Staff(
               site,
@@ -61,23 +63,23 @@ final class Story {
   void play() {
     sites.values().forEach(Site::loadTables);
     staffs.forEach(staff -> staff.recovery.mark());
-    for (int deals = 3 + world.random.nextInt(5); deals > 0; deals--) {
-      world.within(30, dealers::deal);
+    for (int deals = 3 + dice.below(5); deals > 0; deals--) {
+      world.within(dice, 30, dealers::deal);
     }
-    int recoveryStep = world.chance(50) ? 4 + world.random.nextInt(ROUGH_STEPS - 4) : -1;
+    int recoveryStep = dice.chance(50) ? 4 + dice.below(ROUGH_STEPS - 4) : -1;
     for (int step = 0; step < ROUGH_STEPS; step++) {
-      step(2 + world.random.nextInt(5));
+      step(2 + dice.below(5));
       if (step == recoveryStep) {
-        world.anyOf(staffs).recovery.happen();
+        dice.anyOf(staffs).recovery.happen();
       }
     }
-    boolean isAbsent = world.chance(12);
+    boolean isAbsent = dice.chance(12);
     world.calm();
     if (isAbsent) {
       leaveAlone(9);
     }
     windUp();
-    if (!isAbsent && world.chance(20)) {
+    if (!isAbsent && dice.chance(20)) {
       surpriseLate();
     }
   }
@@ -103,7 +105,7 @@ final class Story {
           site.name);
     }
     for (int surprise = 0; surprise < 2; surprise++) {
-      if (world.chance(50)) {
+      if (dice.chance(50)) {
         dealers.dealLate();
       } else {
         bank.takeAnyBack();
@@ -153,7 +155,7 @@ final class Story {
       scripted.values().forEach(one -> one.plan(dealers.deals));
     }
     open.clear();
-    Collections.shuffle(staffs, world.random);
+    dice.shuffle(staffs);
     for (Staff staff : staffs) {
       bank.act();
       world.runAgenda();
@@ -188,7 +190,7 @@ final class Story {
     boolean hasRequests = !site.ledger.waiting().isEmpty();
     site.approver.act();
     staff.recovery.mark();
-    if (hasRequests && !world.fault(50)) {
+    if (hasRequests && !dice.fault(50)) {
       round(staff);
     }
   }
@@ -209,7 +211,7 @@ final class Story {
     boolean isAlive = staff.site.machine.serve();
     staff.site.auditor.read();
     staff.recovery.mark();
-    if (!world.fault(15)) {
+    if (!dice.fault(15)) {
       staff.site.sendOrders();
       staff.site.sendMessages(staff.other);
     }

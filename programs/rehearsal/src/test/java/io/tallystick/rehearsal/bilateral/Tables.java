@@ -1,5 +1,6 @@
 package io.tallystick.rehearsal.bilateral;
 
+import io.tallystick.rehearsal.Dice;
 import io.tallystick.rehearsal.bilateral.Market.Currency;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ final class Tables {
 
   /** Returns their folder. */
   static Path write(World world, Site site) {
+    Dice dice = world.newDice("tables " + site.name);
     List<String> others = Market.others(site.name);
     Map<String, Stream<String>> tables = new TreeMap<>();
     tables.put("own-bank member", Stream.of(site.name));
@@ -52,7 +54,7 @@ final class Tables {
                         Market.account(site.name, one),
                         Market.bic(site.name),
                         Market.FIRST_DAY,
-                        one.decimal(world.anyOf(List.of(0L, 500_000L, 90_000_000L))))));
+                        one.decimal(dice.anyOf(List.of(0L, 500_000L, 90_000_000L))))));
     tables.put(
         "settlement-instructions member,currency,bic,account",
         others.stream()

@@ -1,6 +1,7 @@
 package io.tallystick.rehearsal.bilateral;
 
 import io.tallystick.base.Checks;
+import io.tallystick.rehearsal.Dice;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,18 +14,17 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.Random;
 import java.util.SortedMap;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The clock, the dice and the transcript that all parties share. */
+/** The clock, the agenda and the transcript that all parties share. */
 final class World {
-  final Random random;
+
   final Path folder;
 
+  private final int seed;
   private final StringBuilder transcript = new StringBuilder();
   private final NavigableMap<Instant, List<Runnable>> agenda = new TreeMap<>();
 
@@ -36,12 +36,12 @@ final class World {
   private int serial;
 
   World(int seed, Path folder) {
-    // Neighbouring seeds would otherwise begin with similar numbers.
-    this.random = new Random(new SplittableRandom(seed).nextLong());
+    this.seed = seed;
     this.folder = folder;
-    roughness = anyOf(List.of(30, 100, 100, 150));
+    Dice dice = newDice("world");
+    roughness = dice.anyOf(List.of(30, 100, 100, 150));
     // No cut-off falls on this minute.
-    now = Market.FIRST_DAY.plusDays(random.nextInt(3)).atTime(6, 7).toInstant(ZoneOffset.UTC);
+    now = Market.FIRST_DAY.plusDays(dice.below(3)).atTime(6, 7).toInstant(ZoneOffset.UTC);
   }
 
   Instant now() {
@@ -65,8 +65,8 @@ final class World {
   }
 
   /** Puts work on the agenda, for any of the next hours. */
-  void within(int hours, Runnable work) {
-    at(now.plus(Duration.ofHours(random.nextInt(hours + 1))), work);
+  void within(Dice dice, int hours, Runnable work) {
+    at(now.plus(Duration.ofHours(dice.below(hours + 1))), work);
   }
 
   void at(Instant time, Runnable work) {
@@ -83,17 +83,9 @@ final class World {
     return !agenda.isEmpty();
   }
 
-  boolean chance(int percent) {
-    return random.nextInt(100) < percent;
-  }
-
-  /** A chance that ends once the world is calm. */
-  boolean fault(int percent) {
-    return !isCalm && random.nextInt(10_000) < Math.min(9_000, percent * roughness);
-  }
-
-  <T> T anyOf(List<T> choices) {
-    return choices.get(random.nextInt(choices.size()));
+  /** Call it once for each party: dice of the same name repeat the same numbers. */
+  Dice newDice(String party) {
+    return new Dice(seed, party, () -> isCalm ? 0 : roughness);
   }
 
   boolean isCalm() {
