@@ -3,7 +3,7 @@ package io.tallystick.commands;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the commands of a cluster on one machine. */
-@Tag("cluster")
+@Tag("ci")
 @Tag("elections")
 final class ClusterTranscriptTest extends TranscriptRuns {
   static final String TRANSCRIPT = "cluster";

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the guide to a secure cluster, with the files and commands on its page. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("cluster")
+@Tag("ci")
 @Tag("elections")
 final class SecureClusterGuideTest {
   private SecureClusterSession session;

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The simulations of the Gatling archive, against a node and against the programs. */
-@Tag("packages")
+@Tag("ci")
 final class GatlingSimulationsTest {
   private static final String SHORT_RUN =
       " --quiet --without-cassandra -Drate=50 -Dseconds=3 -DwarmUpSeconds=1 -Dp99Ms=60000";

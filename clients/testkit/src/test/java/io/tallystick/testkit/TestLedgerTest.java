@@ -30,7 +30,6 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -70,7 +69,6 @@ class TestLedgerTest {
   }
 
   @Test
-  @Tag("ci")
   void moreHoldsExpireThanOneBatchTakes() {
     for (int list = 0; list < 8; list++) {
       int first = list * LedgerClient.ROWS_MAX;

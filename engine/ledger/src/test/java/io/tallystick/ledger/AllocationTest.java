@@ -6,7 +6,6 @@ import com.sun.management.ThreadMXBean;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
 import java.lang.management.ManagementFactory;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Creating a transfer allocates nothing once the ledger's memory has grown. */
@@ -30,14 +29,12 @@ class AllocationTest {
   }
 
   @Test
-  @Tag("ci")
   void pendingTransfersAndTheirPostsAllocateNothing() {
     Bulk bulk = bulk();
     assertThat(allocated(bulk, TransferFlags.PENDING, true)).isZero();
   }
 
   @Test
-  @Tag("ci")
   void transfersBetweenParticipantsAllocateNothing() {
     Harness harness =
         Script.run(

@@ -8,7 +8,6 @@ import io.tallystick.protocol.AccountRequest;
 import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +16,6 @@ class CheckpointTest {
   private static final LedgerLimits LIMITS = new LedgerLimits(5_000, 3_000, 4);
 
   @Property(tries = 60, seed = "1")
-  @Tag("ci")
   void aCheckpointRestoresTheStateAtItsBeginningByteForByte(
       @ForAll long seed,
       @ForAll @IntRange(max = 30) int begin,

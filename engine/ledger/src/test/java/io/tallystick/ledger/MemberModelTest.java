@@ -19,7 +19,6 @@ import java.util.Random;
 import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -56,7 +55,6 @@ class MemberModelTest {
   }
 
   @Test
-  @Tag("ci")
   void chanceReachesAlmostEveryResult() {
     for (long seed = 0; seed < 150; seed++) {
       run(seed, 60);

@@ -11,7 +11,6 @@ import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** For any input, the engine returns the same results as the naive model and has the same state. */
@@ -30,7 +29,6 @@ class ModelPropertyTest {
   }
 
   @Test
-  @Tag("ci")
   void chanceReachesAlmostEveryResult() {
     Set<TransferResult> seen = new HashSet<>();
     for (long seed = 0; seed < 60; seed++) {

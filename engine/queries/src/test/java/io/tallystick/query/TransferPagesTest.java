@@ -16,7 +16,6 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 import net.jqwik.api.lifecycle.AfterTry;
@@ -144,7 +143,6 @@ class TransferPagesTest {
   }
 
   @Property(tries = 12, seed = "1")
-  @Tag("ci")
   void pagesStayTheSameAfterARestartWithMissingDamagedAndShortColumns(
       @ForAll @LongRange(min = 0, max = 1L << 40) long seed) throws IOException {
     SplittableRandom random = new SplittableRandom(seed);

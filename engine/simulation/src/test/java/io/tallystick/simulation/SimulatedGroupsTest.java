@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tallystick.base.Seeds;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -66,7 +65,6 @@ class SimulatedGroupsTest {
   }
 
   @Test
-  @Tag("ci")
   void aSeedReplaysExactly() {
     SimulationMemory used = new SimulationMemory();
     for (int seed : Seeds.from(1, 2, 6)) {
@@ -82,7 +80,6 @@ class SimulatedGroupsTest {
    * useless when faults or their weights change.
    */
   @Test
-  @Tag("ci")
   void seedsThatFoundSomethingHold() {
     SimulationMemory memory = new SimulationMemory();
     for (long seed : new long[] {911_554, 7_701_043, 21_003_348, 7_120_029_077L}) {
@@ -91,7 +88,6 @@ class SimulatedGroupsTest {
   }
 
   @Test
-  @Tag("ci")
   void everySeedIsARunOfItsOwn() {
     SimulationMemory memory = new SimulationMemory();
     assertThat(run(1, memory).traceHash()).isNotEqualTo(run(2, memory).traceHash());

@@ -11,7 +11,6 @@ import io.tallystick.persistence.file.TemporaryFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A crash between any two steps of packing and deleting loses nothing. */
@@ -37,7 +36,6 @@ class ArchiveCrashTest {
   }
 
   @Test
-  @Tag("ci")
   void aKilledProcessLosesNothing() {
     try (TemporaryFolder original = new TemporaryFolder()) {
       List<String> batches;

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -89,7 +88,6 @@ class PackRepairTest {
 
   /** The store is the reference. Every round is a restart, with any damage but a total loss. */
   @ParameterizedTest
-  @Tag("ci")
   @SeedSource(few = 6, many = 36)
   void afterAnyDamageBothHoldTheWholeHistoryAgain(long seed) throws IOException {
     Random random = new Random(seed * 7_919);

@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -156,7 +155,6 @@ class RestoreReadingTest {
 
   /** The restored store gets the source's batches again from their seed. */
   @ParameterizedTest(name = "from {0} to height {1}, with the archive in {2}")
-  @Tag("ci")
   @CsvSource(
       delimiter = '|',
       textBlock =

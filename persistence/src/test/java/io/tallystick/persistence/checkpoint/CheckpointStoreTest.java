@@ -24,7 +24,6 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 import org.junit.jupiter.api.Test;
@@ -170,7 +169,6 @@ class CheckpointStoreTest {
   }
 
   @Property(tries = 80, seed = "1")
-  @Tag("ci")
   void aFlippedBitOrACutAnywhereFallsBackToTheOneBefore(
       @ForAll @LongRange(min = 0, max = 1L << 40) long place, @ForAll boolean cut)
       throws IOException {

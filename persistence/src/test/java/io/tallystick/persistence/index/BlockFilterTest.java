@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Arrays;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,7 +13,6 @@ class BlockFilterTest {
   private static final int STRANGERS = 400_000;
 
   @ParameterizedTest
-  @Tag("ci")
   @ValueSource(ints = {0, 1, 2, 3, 7, 31, 100, 511, 4_099, 50_000, 262_144, 1_500_000})
   void passesEveryKeyAndOneOf30000StrangersAtMost(int count) {
     SplittableRandom random = new SplittableRandom(count);

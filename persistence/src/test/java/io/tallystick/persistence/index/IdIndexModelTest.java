@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 import net.jqwik.api.constraints.Size;
@@ -106,7 +105,6 @@ class IdIndexModelTest {
   }
 
   @Property(tries = 40, seed = "1")
-  @Tag("ci")
   void aCrashBetweenAnyTwoChangesOfTheDiskLosesNothingThatTheRecordsHave(
       @ForAll @IntRange(min = 0, max = 90) int changes,
       @ForAll @LongRange(min = 0, max = 1_000_000) long seed) {
@@ -130,7 +128,6 @@ class IdIndexModelTest {
   }
 
   @Property(tries = 40, seed = "1")
-  @Tag("ci")
   void aFlippedBitInAnyFileIsNoticedAndTheIndexRebuiltFromTheRecords(
       @ForAll @LongRange(min = 0, max = 1L << 40) long place,
       @ForAll @LongRange(min = 0, max = 1_000_000) long seed) {

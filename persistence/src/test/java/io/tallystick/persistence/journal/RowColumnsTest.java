@@ -13,7 +13,6 @@ import java.util.Random;
 import java.util.function.IntToLongFunction;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
@@ -125,7 +124,6 @@ class RowColumnsTest {
   }
 
   @Property(tries = 1_000, seed = "1")
-  @Tag("ci")
   void damagedColumnsAreNeverTakenForWhole(
       @ForAll @IntRange(min = 1, max = 60) int rows, @ForAll long seed) {
     Random random = new Random(seed);

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.stream.LongStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
@@ -67,7 +66,6 @@ class CheckedRecordsTest {
   }
 
   @Property(seed = "1")
-  @Tag("ci")
   void aBitThatRottedBelowTheCheckpointIsNeverReadAndIsTold(
       @ForAll @IntRange(min = 0, max = 1 << 20) int place) {
     try (TemporaryFolder folder = new TemporaryFolder()) {
@@ -90,7 +88,6 @@ class CheckedRecordsTest {
   }
 
   @Property(seed = "1")
-  @Tag("ci")
   void aBitThatRottedInAnExtraFamilyIsNeverReadAndIsTold(
       @ForAll @IntRange(min = 0, max = 1 << 20) int place) {
     try (TemporaryFolder folder = new TemporaryFolder()) {

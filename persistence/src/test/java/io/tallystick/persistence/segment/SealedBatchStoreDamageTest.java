@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 import org.junit.jupiter.api.Assumptions;
@@ -67,7 +66,6 @@ class SealedBatchStoreDamageTest {
   }
 
   @Property(tries = 250, seed = "1")
-  @Tag("ci")
   void aFlippedBitAnywhereIsRefusedOrCutAwayButNeverRead(
       @ForAll @LongRange(min = 0, max = 1L << 40) long place) {
     try (TemporaryFolder folder = new TemporaryFolder()) {
@@ -80,7 +78,6 @@ class SealedBatchStoreDamageTest {
   }
 
   @Property(tries = 120, seed = "1")
-  @Tag("ci")
   void aFileCutAnywhereIsRefusedOrCutAwayButNeverRead(
       @ForAll @LongRange(min = 0, max = 1L << 40) long place) {
     try (TemporaryFolder folder = new TemporaryFolder()) {
@@ -106,7 +103,6 @@ class SealedBatchStoreDamageTest {
     }
   }
 
-  @org.junit.jupiter.api.Tag("ci")
   @ParameterizedTest
   @ValueSource(strings = {"headers", "records", "sides", "roots", "entries"})
   void theLastBatchCutAtAnyByteOfAnyFamilyIsTornAboveTheForcedHeightAndDamageBelow(String family) {
@@ -139,7 +135,6 @@ class SealedBatchStoreDamageTest {
   }
 
   @Property(tries = 60, seed = "1")
-  @Tag("ci")
   void damageBelowTheCheckedHeightsIsFoundWhenTheBatchIsRead(
       @ForAll @IntRange(min = 0, max = 200_000) int place) {
     try (TemporaryFolder folder = new TemporaryFolder()) {

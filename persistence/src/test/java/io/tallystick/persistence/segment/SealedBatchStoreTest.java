@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SealedBatchStoreTest {
@@ -59,7 +58,6 @@ class SealedBatchStoreTest {
   }
 
   @Test
-  @Tag("ci")
   void heightAndHashOfTheNewestBatchAreOfOneBatchWhileOthersAreAppended() throws Exception {
     try (SealedBatchStore store = BatchFixture.open(folder.path(), 1)) {
       assertThat(store.newest().height()).isZero();

@@ -25,7 +25,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -176,7 +175,6 @@ final class BalancesDecideTest {
   }
 
   @ParameterizedTest(name = "{0}")
-  @Tag("ci")
   @MethodSource
   void inAnyOrder(String name, long north, long south, List<String> files) throws IOException {
     for (List<String> order : RepeatedReportsTest.orders(files)) {
@@ -290,7 +288,6 @@ final class BalancesDecideTest {
   }
 
   @ParameterizedTest
-  @Tag("ci")
   @CsvSource({"1, true", "2, true", "3, true", "1, false", "2, false", "3, false"})
   void anInterruptedLoadIsAnAlarmUntilEitherFormatCompletesIt(int requests, boolean isIso)
       throws IOException {

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -65,13 +64,11 @@ final class BankModelTest {
   }
 
   @Test
-  @Tag("ci")
   void intradayReportsCountOnce() {
     runSeeds(Seeds.from(1, 20, 150), ModelRun::withIntradayReports);
   }
 
   @Test
-  @Tag("ci")
   void afterRecoveriesEachMemberIsPaidExactlyOnce() {
     runSeeds(Seeds.from(1, 15, 60), RecoveryRun::new);
   }

@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
@@ -23,7 +22,6 @@ final class BooksSnapshotTest {
   Path folder;
 
   @ParameterizedTest
-  @Tag("ci")
   @SeedSource(few = 4, many = 20)
   void aSnapshotEqualsAReplay(int seed) throws IOException {
     ModelRun run = ModelRun.withIntradayReports(seed, folder);

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,7 +22,6 @@ final class OldEntriesModelTest {
   Path folder;
 
   @Test
-  @Tag("ci")
   void droppingOldEntriesChangesNoTransfer() throws IOException {
     int shortened = 0;
     for (int seed : SEEDS) {

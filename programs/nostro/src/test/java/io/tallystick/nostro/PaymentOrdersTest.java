@@ -23,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -139,7 +138,6 @@ final class PaymentOrdersTest {
   }
 
   @ParameterizedTest
-  @Tag("ci")
   @MethodSource("answers")
   void moneyComesBackOnceInWhateverOrderTheBankAnswers(List<Answer> answers) throws IOException {
     Placed order = program.payApproved(PAY_OUT);

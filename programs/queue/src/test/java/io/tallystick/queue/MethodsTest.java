@@ -20,7 +20,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,7 +135,6 @@ class MethodsTest {
   }
 
   @Property(tries = 6, seed = "1")
-  @Tag("ci")
   void largeIsNeverWorseThanTheSimpleMethods(@ForAll @IntRange(max = 1_000) int seed) {
     PaymentQueue queue = QueueGenerator.make(new QueueGenerator.Settings(1_000, 20, 5, 2, seed));
     Solution large =

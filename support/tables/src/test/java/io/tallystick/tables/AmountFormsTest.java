@@ -14,7 +14,6 @@ import java.util.Locale;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 import net.jqwik.api.constraints.Size;
@@ -31,7 +30,6 @@ final class AmountFormsTest {
       List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, Charset.forName("windows-1252"));
 
   @Property(tries = 2_000, seed = "36", shrinking = ShrinkingMode.OFF)
-  @Tag("ci")
   void noAmountIsReadAsAnother(
       @ForAll @Size(min = 1, max = 4) List<@LongRange(min = 0, max = 99_999_999) Long> minorUnits,
       @ForAll boolean isWhole,

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.apache.poi.ss.usermodel.Row;
 import org.apache.poi.ss.usermodel.Sheet;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -37,7 +36,6 @@ final class AnyFileTest {
   private final Random random = new Random(20261222);
 
   @Test
-  @Tag("ci")
   void changedTextsEndInRowsOrARefusal() throws IOException {
     List<byte[]> originals =
         Stream.of("UTF-8", "UTF-16LE", "windows-1252")
@@ -49,7 +47,6 @@ final class AnyFileTest {
   }
 
   @Test
-  @Tag("ci")
   void changedSpreadsheetsEndInRowsOrARefusal() throws IOException {
     byte[] original = spreadsheet();
     for (int i = 0; i < SPREADSHEET_TRIES; i++) {

@@ -17,7 +17,6 @@ import org.apache.poi.ss.usermodel.Row;
 import org.apache.poi.ss.usermodel.Sheet;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -229,7 +228,6 @@ final class SpreadsheetTest {
   }
 
   @Test
-  @Tag("ci")
   void aPartThatUnpacksToMuchMoreIsRefused() throws IOException {
     Sheet sheet = workbook.createSheet();
     row(sheet, HEADER);

@@ -20,7 +20,6 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 
@@ -73,7 +72,6 @@ class ApprovalMixtureTest {
   }
 
   @ParameterizedTest
-  @Tag("ci")
   @SeedSource(few = 3, many = 16)
   void noTradeSettlesTwiceOrInPartAndNoWindowIsOverspent(long seed) {
     Random random = new Random(seed);

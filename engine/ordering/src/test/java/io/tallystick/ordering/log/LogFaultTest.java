@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.SplittableRandom;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Disk faults, and the resulting state of the log. */
@@ -141,7 +140,6 @@ class LogFaultTest {
 
   /** Flips one bit in every byte of a small log: the change is detected or harmless. */
   @Test
-  @Tag("ci")
   void noFlippedBitInDurableBytesIsEverTakenForATearOrForData() {
     SimulatedFiles files = threeGroups();
     List<String> expected = new TestLog(files.copy()).contents();

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Queue;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +30,6 @@ class SegmentPreparerTest {
   }
 
   @ParameterizedTest(name = "{0} of 32 MiB used: {1} MiB of the next file filled")
-  @Tag("ci")
   @CsvSource({"0, 0", "2, 0", "3, 3", "4, 5", "10, 17", "17, 31", "18, 32", "32, 32"})
   void theNextFileIsFilledTwiceAsFastAsTheCurrentOne(int used, int filled, @TempDir Path folder)
       throws IOException {

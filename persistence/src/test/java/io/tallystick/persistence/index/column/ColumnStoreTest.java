@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.SplittableRandom;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 import org.awaitility.Awaitility;
@@ -83,7 +82,6 @@ class ColumnStoreTest {
   }
 
   @Property(tries = 60, seed = "1")
-  @Tag("ci")
   void damagedOrMissingColumnsAreMadeAnewAndAnswersStayRight(
       @ForAll @LongRange(min = 0, max = 1L << 40) long place, @ForAll boolean delete)
       throws Exception {

@@ -47,7 +47,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -393,7 +392,6 @@ class CardDayTest {
   }
 
   @Test
-  @Tag("ci")
   void aWeekWithSimulatedBanksNeedsOnlyApprovals() throws IOException {
     PayOutRunner desk = withBank("A", "B", "C");
     List<String> members = List.of("A", "B", "C");

@@ -30,7 +30,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
@@ -53,7 +52,6 @@ class QuarterModelTest {
   private Instant served;
 
   @ParameterizedTest
-  @Tag("ci")
   @SeedSource(first = 0, few = 1, many = 3)
   void everyResultStatementAndPositionAgrees(int seed) throws IOException {
     random = new Random(seed);

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random books with chains of a few trades, so that nearly every book exceeds one. */
@@ -88,7 +87,6 @@ class SelectionTest {
 
   /** Banks pay in halves and in any order. A run follows each payment, and may be cut short. */
   @Test
-  @Tag("ci")
   void theDuesOfTheMorningSettleEveryTradeWhateverSettlesMeanwhile() {
     for (int seed : SEEDS) {
       Day day = new Day(seed);

@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,7 +43,6 @@ final class BankFileFuzzTest {
   @TempDir Path folder;
 
   @Test
-  @Tag("ci")
   void neverFailsOtherwiseThanByARefusal() throws IOException {
     List<String> samples =
         List.of(

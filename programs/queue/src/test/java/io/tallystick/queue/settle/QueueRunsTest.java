@@ -29,7 +29,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -183,7 +182,6 @@ class QueueRunsTest {
   }
 
   @Test
-  @Tag("ci")
   void whatIsTooMuchForOneChainSettlesInParts() {
     List<Payment> payments =
         IntStream.range(0, 20_000)

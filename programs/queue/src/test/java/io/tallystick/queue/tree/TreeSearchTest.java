@@ -16,7 +16,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import net.jqwik.api.Assume;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 class TreeSearchTest {
@@ -36,7 +35,6 @@ class TreeSearchTest {
    * unless both prove their optimum in more than a third of the tries.
    */
   @Property(tries = 40, maxDiscardRatio = 1, seed = "1")
-  @Tag("ci")
   void findsTheValueOfTheSolver(
       @ForAll @IntRange(max = 100_000) int seed,
       @ForAll @IntRange(min = 20, max = 60) int payments,

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the checks: each must find a deliberate defect. */
-@Tag("rehearsal")
+@Tag("ci")
 class TwoDesksDefectsTest {
   /** A change of the desk can change what a seed plays, so the following seeds are tried too. */
   private static final int SEEDS_MAX = 40;

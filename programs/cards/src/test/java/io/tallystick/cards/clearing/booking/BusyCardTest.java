@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +19,6 @@ class BusyCardTest {
 
   /** Up to three submissions accept the file, charge its fee and finish it. */
   @ParameterizedTest(name = "{0}, {1} records apart")
-  @Tag("ci")
   @CsvSource(
       textBlock =
           """

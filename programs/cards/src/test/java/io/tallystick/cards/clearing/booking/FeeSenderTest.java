@@ -19,7 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,7 +33,6 @@ class FeeSenderTest {
   private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
 
   @ParameterizedTest(name = "killed after {0} bodies")
-  @Tag("ci")
   @ValueSource(ints = {1, 2, 3, 4, 5})
   void moreFeesThanABodyHoldsAreChargedOnce(int bodies) {
     StringBuilder members = new StringBuilder("A,,,CHF EUR GBP SEK USD\n");

@@ -19,7 +19,6 @@ import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.Tag;
 
 /** Random files result in the same balances as a plain model that processes records one by one. */
 class RandomFilesTest {
@@ -32,7 +31,6 @@ class RandomFilesTest {
   private final Set<String> reversed = new HashSet<>();
 
   @Property(tries = 150, seed = "33", shrinking = ShrinkingMode.OFF)
-  @Tag("ci")
   void membersEndWhereTheirPresentmentsPutThem(@ForAll long seed) {
     // The test runner uses one instance for all tries.
     new RandomFilesTest().run(new Random(seed));
