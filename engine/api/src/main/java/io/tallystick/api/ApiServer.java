@@ -17,6 +17,7 @@ import io.tallystick.api.endpoint.batch.BatchStream;
 import io.tallystick.api.endpoint.batch.PublicLog;
 import io.tallystick.api.endpoint.gateway.ReplicaProxy;
 import io.tallystick.api.endpoint.gateway.ReplicaUrls;
+import io.tallystick.api.endpoint.gateway.ReplicaWatch;
 import io.tallystick.api.endpoint.node.Activity;
 import io.tallystick.api.endpoint.node.NodeReads;
 import io.tallystick.api.http.ApiSettings;
@@ -130,7 +131,7 @@ public final class ApiServer {
       ReplicaClient client,
       PrometheusMeterRegistry registry) {
     Edge edge = edge(system, settings, Gate.OPEN, client.threads());
-    ReplicaProxy proxy = new ReplicaProxy(edge, replicas, client);
+    ReplicaProxy proxy = new ReplicaProxy(edge, new ReplicaWatch(replicas, client), client);
     EdgeContext context = EdgeContext.of(edge, intake, lookups);
     Router router = Routes.ofGateway(context, proxy, registry);
     return bind(
@@ -154,7 +155,7 @@ public final class ApiServer {
       ApiSettings settings,
       boolean signed,
       NodeState node,
-      ReplicaUrls replicas,
+      ReplicaWatch replicas,
       ReplicaClient client,
       PrometheusMeterRegistry registry) {
     Edge edge = edge(system, settings, signed ? new PassedGate() : Gate.OPEN, client.threads());
@@ -190,7 +191,12 @@ public final class ApiServer {
     /** Without background measurements. */
     static Served idle(Edge edge, NodeState node, Router router, OpenStreams streams) {
       return new Served(
-          edge, node, router, streams, StageMetrics.NONE, system -> Cancellable.alreadyCancelled());
+          edge,
+          node,
+          router,
+          streams,
+          StageMetrics.none(),
+          system -> Cancellable.alreadyCancelled());
     }
   }
 

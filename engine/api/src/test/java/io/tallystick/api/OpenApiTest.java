@@ -13,6 +13,7 @@ import io.tallystick.api.endpoint.EdgeContext;
 import io.tallystick.api.endpoint.batch.BatchStream;
 import io.tallystick.api.endpoint.batch.PublicLog;
 import io.tallystick.api.endpoint.gateway.ReplicaProxy;
+import io.tallystick.api.endpoint.gateway.ReplicaWatch;
 import io.tallystick.api.endpoint.node.Activity;
 import io.tallystick.api.endpoint.node.NodeReads;
 import io.tallystick.api.format.Json;
@@ -144,7 +145,7 @@ final class OpenApiTest {
                         method ->
                             documented.add(method.toUpperCase(Locale.ROOT) + " " + path.getKey())));
     assertThat(documented).isEqualTo(served);
-    ReplicaProxy proxy = new ReplicaProxy(context.edge(), List::of, null);
+    ReplicaProxy proxy = new ReplicaProxy(context.edge(), new ReplicaWatch(List::of, null), null);
     assertThat(routes(Routes.ofGateway(context, proxy, server.registry))).isEqualTo(served);
     NodeReads node = new NodeReads(server.engine, PublicLog.OFF, server.registry, Runnable::run);
     assertThat(routes(Routes.ofRelay(proxy, node, ApiSettings.development(0).console())))

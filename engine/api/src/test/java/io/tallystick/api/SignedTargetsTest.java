@@ -7,6 +7,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tallystick.api.auth.SignedGate;
 import io.tallystick.api.client.ReplicaClient;
+import io.tallystick.api.endpoint.gateway.ReplicaWatch;
 import io.tallystick.api.format.Json;
 import io.tallystick.api.http.ApiSettings;
 import io.tallystick.participant.SampleMembers;
@@ -58,14 +59,16 @@ final class SignedTargetsTest {
                 new SignedGate(
                     verifier, () -> CompletableFuture.completedFuture(0L), Runnable::run, 8));
     ApiSettings settings = usual.withBinding(anyName);
+    ReplicaClient client = new ReplicaClient(server.system, settings, true, Optional.empty());
     relay =
         ApiServer.startRelay(
                 server.system,
                 settings,
                 true,
                 server.engine,
-                () -> List.of(URI.create("http://127.0.0.1:" + server.port)),
-                new ReplicaClient(server.system, settings, true, Optional.empty()),
+                new ReplicaWatch(
+                    () -> List.of(URI.create("http://127.0.0.1:" + server.port)), client),
+                client,
                 new PrometheusMeterRegistry(PrometheusConfig.DEFAULT))
             .toCompletableFuture()
             .join();

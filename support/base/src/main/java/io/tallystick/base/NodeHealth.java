@@ -28,6 +28,11 @@ public final class NodeHealth {
     return true;
   }
 
+  /** Ends the pause after the latest probe. */
+  public void makeProbeDue() {
+    dueMs = Long.MIN_VALUE;
+  }
+
   public void endProbe(boolean isReady, long nowMs) {
     isProbing = false;
     dueMs = nowMs + (isReady ? READY_VALID_MS : FAILED_PAUSE_MS);

@@ -1,8 +1,6 @@
 package io.tallystick.api.client;
 
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
 import io.netty.channel.pool.AbstractChannelPoolHandler;
 import io.netty.channel.pool.AbstractChannelPoolMap;
@@ -23,9 +21,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Reuses connections to other nodes, each for one request at a time. A request is sent by the
- * server thread that received it, and its response arrives there, so no other thread has to wake
- * up.
+ * Reuses connections to other nodes, each for one request at a time. A forwarded request is sent by
+ * the server thread that received it, and its response arrives there, so no other thread has to
+ * wake up.
  */
 final class KeptConnections {
   /**
@@ -95,15 +93,17 @@ final class KeptConnections {
   /**
    * Sends a request to a node.
    *
+   * @param thread each has its own connections
    * @return fails with a {@link java.net.SocketException} or a {@link
    *     javax.net.ssl.SSLHandshakeException} if there is no connection
    */
-  CompletionStage<Response> ask(URI node, FullHttpRequest request, Patience patience) {
+  CompletionStage<Response> ask(
+      URI node, EventLoop thread, FullHttpRequest request, Patience patience) {
     CompletableFuture<Response> answer = new CompletableFuture<>();
     // Called on the connection's thread.
     Promise<Channel> connected = ImmediateEventExecutor.INSTANCE.newPromise();
     pools
-        .get(new Place(node, connector.thread()))
+        .get(new Place(node, thread))
         .acquire(connected)
         .addListener(
             done -> {
@@ -112,37 +112,6 @@ final class KeptConnections {
               } else {
                 request.release();
                 answer.completeExceptionally(done.cause());
-              }
-            });
-    return answer;
-  }
-
-  /** As {@link #ask}, on a connection that serves only this request. */
-  CompletionStage<Response> askOnNewConnection(
-      URI node, FullHttpRequest request, Patience patience) {
-    CompletableFuture<Response> answer = new CompletableFuture<>();
-    connector
-        .to(node, connector.thread())
-        .handler(
-            new ChannelInitializer<Channel>() {
-              @Override
-              protected void initChannel(Channel connection) {
-                connector.prepare(connection, node);
-                connection
-                    .pipeline()
-                    .addLast(
-                        new HttpObjectAggregator(ANSWER_BYTES_MAX),
-                        new WholeAnswer(silentMsMax, Channel::close));
-              }
-            })
-        .connect()
-        .addListener(
-            (ChannelFuture connected) -> {
-              if (connected.isSuccess()) {
-                send(connected.channel(), request, patience, answer);
-              } else {
-                request.release();
-                answer.completeExceptionally(connected.cause());
               }
             });
     return answer;

@@ -8,12 +8,14 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpVersion;
@@ -26,6 +28,8 @@ import io.tallystick.api.http.Hop;
 import io.tallystick.api.http.Listener;
 import io.tallystick.api.http.Response;
 import java.net.URI;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -45,6 +49,9 @@ public final class ReplicaClient {
   private static final byte[] NO_BODY = new byte[0];
   private static final long PROBE_MS_MAX = 3_000;
 
+  /** Only a new connection shows that a certificate has expired, or that a name has moved. */
+  private static final int PROBES_PER_CONNECTION = 60;
+
   /** A stream has a heartbeat every 15 s. */
   private static final int STREAM_QUIET_S_MAX = 20;
 
@@ -54,6 +61,16 @@ public final class ReplicaClient {
   private final long silentMsMax;
   private final Connector connector;
   private final KeptConnections kept;
+
+  /**
+   * One connection to each node: a TLS handshake for each probe would overload a struggling node.
+   */
+  private final KeptConnections probes;
+
+  private final EventLoop probeThread = threads.next();
+
+  /** By node. Confined to {@link #probeThread}. */
+  private final Map<URI, Long> probesSent = new HashMap<>();
 
   /**
    * @param signed whether only nodes that verify signatures may receive requests
@@ -71,6 +88,7 @@ public final class ReplicaClient {
         new Connector(
             threads, system.dispatchers().lookup(Dispatchers.DefaultBlockingDispatcherId()), tls);
     this.kept = new KeptConnections(connector, silentMsMax);
+    this.probes = new KeptConnections(connector, silentMsMax);
   }
 
   /**
@@ -81,7 +99,7 @@ public final class ReplicaClient {
    */
   public CompletionStage<Response> ask(
       URI node, ApiRequest request, byte[] body, long leftMs, Patience patience) {
-    return kept.ask(node, passed(node, request, body, leftMs), patience);
+    return kept.ask(node, connector.thread(), passed(node, request, body, leftMs), patience);
   }
 
   /** Sends a request whose response is streamed; completes with the head. */
@@ -122,11 +140,19 @@ public final class ReplicaClient {
     return answer;
   }
 
-  /** Asks for a node's readiness on a new connection, since a kept one may have been forgotten. */
+  /** Asks for a node's readiness on a connection that no request uses. */
   public CompletionStage<Response> probe(URI node) {
+    return CompletableFuture.completedStage(node).thenComposeAsync(this::sendProbe, probeThread);
+  }
+
+  private CompletionStage<Response> sendProbe(URI node) {
     HttpHeaders fields = new DefaultHttpHeaders().set(HttpHeaderNames.HOST, node.getRawAuthority());
-    return kept.askOnNewConnection(
+    if (probesSent.merge(node, 1L, Long::sum) % PROBES_PER_CONNECTION == 0) {
+      fields.set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+    }
+    return probes.ask(
         node,
+        probeThread,
         request(HttpMethod.GET, "/health/ready", NO_BODY, fields),
         waitedMs -> waitedMs >= PROBE_MS_MAX);
   }

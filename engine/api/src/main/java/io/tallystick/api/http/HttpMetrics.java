@@ -3,7 +3,6 @@ package io.tallystick.api.http;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -68,16 +67,12 @@ final class HttpMetrics {
     }
 
     private Timer timer(int group) {
-      Duration[] buckets = new Duration[BUCKETS_MICROS.length];
-      for (int i = 0; i < buckets.length; i++) {
-        buckets[i] = Duration.ofNanos(BUCKETS_MICROS[i] * 1_000);
-      }
       return Timer.builder("tallystick.http.requests")
           .description("Time from the end of a request's head to its response")
           .tag("method", method)
           .tag("path", template)
           .tag("status", group + "xx")
-          .serviceLevelObjectives(buckets)
+          .serviceLevelObjectives(Buckets.ofMicros(BUCKETS_MICROS))
           .register(registry);
     }
   }

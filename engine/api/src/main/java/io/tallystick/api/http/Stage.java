@@ -2,12 +2,9 @@ package io.tallystick.api.http;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
-import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.LongStream;
 
 /** The stages of a transfer: the values of the label {@code stage} in their histogram. */
 public enum Stage {
@@ -58,10 +55,7 @@ public enum Stage {
         .description(
             "Time of a request's transfers in each stage. No caller waits for seal and journal")
         .tag("stage", label())
-        .serviceLevelObjectives(
-            LongStream.of(BUCKETS_MICROS)
-                .mapToObj(micros -> Duration.of(micros, ChronoUnit.MICROS))
-                .toArray(Duration[]::new))
+        .serviceLevelObjectives(Buckets.ofMicros(BUCKETS_MICROS))
         .register(registry);
   }
 }

@@ -9,9 +9,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Records the stages of the requests that this node received. */
 public final class StageMetrics {
-  /** For a gateway, which does not learn the stages. */
-  public static final StageMetrics NONE =
-      new StageMetrics(List.of(), reading -> OptionalLong.empty());
 
   private final List<Timer> timers;
   private final ClockReading.Converter clocks;
@@ -28,6 +25,11 @@ public final class StageMetrics {
   public static StageMetrics of(MeterRegistry registry, ClockReading.Converter clocks) {
     return new StageMetrics(
         Stage.OF_REQUEST.stream().map(stage -> stage.timer(registry)).toList(), clocks);
+  }
+
+  /** For a gateway, which does not learn the stages. */
+  public static StageMetrics none() {
+    return new StageMetrics(List.of(), reading -> OptionalLong.empty());
   }
 
   void record(RequestTimes times, long endNanos) {

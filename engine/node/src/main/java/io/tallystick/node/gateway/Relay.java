@@ -44,7 +44,7 @@ public final class Relay {
     ProbedReplicas replicas = ProbedReplicas.start(system.classicSystem(), client, urls, !signed);
     NodeState state = new State(new GatewayStatus("gateway-" + number, group, () -> 0), replicas);
     return ApiServer.startRelay(
-            system.classicSystem(), api, signed, state, replicas, client, registry)
+            system.classicSystem(), api, signed, state, replicas.watch(), client, registry)
         .whenComplete(
             (server, failure) -> {
               if (failure != null) {

@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.tallystick.account.AccountActorStats;
+import io.tallystick.api.http.Buckets;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.config.tls.CertificateExpiry;
 import io.tallystick.ordering.Ordering;
@@ -20,19 +21,15 @@ import io.tallystick.storage.folder.NodeFolder;
 import io.tallystick.storage.journal.JournalFollower;
 import java.io.File;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.LongStream;
 import java.util.stream.StreamSupport;
 
 /** The node's own meters; the API registers those of HTTP and the JVM. */
 final class NodeMeters {
   /** Upper bounds of the histogram buckets for fsyncs. */
   private static final Duration[] FSYNC_BUCKETS =
-      LongStream.of(250, 500, 1_000, 2_500, 5_000, 10_000, 25_000, 50_000, 100_000, 1_000_000)
-          .mapToObj(micros -> Duration.of(micros, ChronoUnit.MICROS))
-          .toArray(Duration[]::new);
+      Buckets.ofMicros(250, 500, 1_000, 2_500, 5_000, 10_000, 25_000, 50_000, 100_000, 1_000_000);
 
   private NodeMeters() {}
 

@@ -50,9 +50,9 @@ public final class ReplicaProxy {
   /**
    * @param replicas tried in their order
    */
-  public ReplicaProxy(Edge edge, ReplicaUrls replicas, ReplicaClient client) {
+  public ReplicaProxy(Edge edge, ReplicaWatch replicas, ReplicaClient client) {
     this.edge = edge;
-    this.replicas = new ReplicaWatch(replicas, client);
+    this.replicas = replicas;
     this.client = client;
     this.streams = new OpenStreams(edge.settings().streams().subscribersMax(), RETRY_AFTER_MS);
   }

@@ -1,6 +1,7 @@
 package io.tallystick.api.endpoint.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import akka.actor.ActorSystem;
@@ -18,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -40,7 +42,9 @@ class ProbedReplicasTest {
   /** The part of a ledger node that a gateway reads. */
   private static final class Node {
     final HttpServer http;
+    final Set<InetSocketAddress> callers = ConcurrentHashMap.newKeySet();
     volatile String role;
+    volatile boolean hasForgottenCallers;
 
     Node(String role) throws IOException {
       this.role = role;
@@ -48,6 +52,13 @@ class ProbedReplicasTest {
       http.createContext(
           "/health/ready",
           exchange -> {
+            if (!callers.add(exchange.getRemoteAddress()) && hasForgottenCallers) {
+              return;
+            }
+            // A ledger node confirms that it closes a connection.
+            if ("close".equals(exchange.getRequestHeaders().getFirst("Connection"))) {
+              exchange.getResponseHeaders().set("Connection", "close");
+            }
             String now = this.role;
             byte[] body =
                 ("{\"status\":\"ready\",\"role\":\"" + now + "\"}")
@@ -85,6 +96,37 @@ class ProbedReplicasTest {
       first.add(replicas.inOrder().get(0));
     }
     return first;
+  }
+
+  private int probe(Node node) {
+    return client.probe(node.url()).toCompletableFuture().join().status();
+  }
+
+  @Test
+  void sixtyProbesShareAConnectionWhetherOrNotTheNodeIsReady() throws IOException {
+    Node node = new Node("leader");
+    nodes.add(node);
+    for (int pairs = 0; pairs < 30; pairs++) {
+      node.role = "leader";
+      assertThat(probe(node)).isEqualTo(200);
+      node.role = "";
+      assertThat(probe(node)).isEqualTo(503);
+    }
+    assertThat(node.callers).hasSize(1);
+
+    probe(node);
+    assertThat(node.callers).hasSize(2);
+  }
+
+  @Test
+  void aForgottenConnectionFailsOnlyOneProbe() throws IOException {
+    Node node = new Node("leader");
+    nodes.add(node);
+    probe(node);
+    node.hasForgottenCallers = true;
+
+    assertThatThrownBy(() -> probe(node)).hasMessageContaining("no response after");
+    assertThat(probe(node)).isEqualTo(200);
   }
 
   @Test
