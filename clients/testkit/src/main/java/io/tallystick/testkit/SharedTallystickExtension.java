@@ -53,12 +53,7 @@ public final class SharedTallystickExtension
    */
   public synchronized TestMember member(String name) {
     SiteNode node = current();
-    return members.computeIfAbsent(
-        name,
-        code -> {
-          node.enrol(code);
-          return new TestMember(site, code);
-        });
+    return members.computeIfAbsent(name, node::newMember);
   }
 
   @Override

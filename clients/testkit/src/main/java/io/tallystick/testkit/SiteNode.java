@@ -25,6 +25,11 @@ record SiteNode(
     node.enrolMember(member, site.keyOf(member).key().publicKey());
   }
 
+  TestMember newMember(String name) {
+    enrol(name);
+    return new TestMember(site, name);
+  }
+
   @Override
   public void close() {
     node.close();

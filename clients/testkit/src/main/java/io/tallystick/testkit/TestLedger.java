@@ -53,12 +53,7 @@ public final class TestLedger {
    */
   public synchronized TestMember member(String name) {
     SiteNode node = running();
-    return members.computeIfAbsent(
-        name,
-        code -> {
-          node.enrol(code);
-          return new TestMember(node.site(), code);
-        });
+    return members.computeIfAbsent(name, node::newMember);
   }
 
   /**

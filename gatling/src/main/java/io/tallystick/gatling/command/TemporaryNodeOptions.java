@@ -1,7 +1,7 @@
 package io.tallystick.gatling.command;
 
 import io.tallystick.base.process.Launcher;
-import java.nio.file.Files;
+import io.tallystick.load.common.TemporaryNodeSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,13 +40,7 @@ final class TemporaryNodeOptions {
 
   /** Why no node can start with these options. */
   Optional<String> problem() {
-    if (config != null && !(Files.isRegularFile(config) && Files.isReadable(config))) {
-      return Optional.of("--config must name a readable settings file, not " + config);
-    }
-    return words().stream()
-        .filter(word -> !word.startsWith("-"))
-        .findFirst()
-        .map(word -> "--node-java-options takes JVM options without spaces in them, not " + word);
+    return settings().problem();
   }
 
   /** Says which process gets the options in the environment, if there are any. */
@@ -64,7 +58,7 @@ final class TemporaryNodeOptions {
 
   Launcher launcher(Path script) {
     Launcher launcher = Launcher.of(script);
-    return javaOptions == null ? launcher : launcher.withJavaOptions(words());
+    return javaOptions == null ? launcher : launcher.withJavaOptions(settings().javaOptions());
   }
 
   /** Further arguments of {@code start}. */
@@ -79,9 +73,7 @@ final class TemporaryNodeOptions {
     return arguments;
   }
 
-  private List<String> words() {
-    return javaOptions == null || javaOptions.isBlank()
-        ? List.of()
-        : List.of(javaOptions.strip().split("\\s+"));
+  private TemporaryNodeSettings settings() {
+    return TemporaryNodeSettings.of(config, javaOptions);
   }
 }

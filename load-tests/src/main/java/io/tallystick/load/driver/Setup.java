@@ -3,7 +3,6 @@ package io.tallystick.load.driver;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.account.error.AccountError;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Waiting;
@@ -14,6 +13,7 @@ import io.tallystick.client.NewAccount;
 import io.tallystick.client.Retries;
 import io.tallystick.client.RowResult;
 import io.tallystick.load.error.LoadError;
+import io.tallystick.load.process.FirstPolicy;
 import io.tallystick.protocol.signature.RequestSigner;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -150,14 +150,7 @@ final class Setup {
         .putArray("windows")
         .add(policy.objectNode().put("seconds", 60).put("count_max", 1_000_000_000))
         .add(policy.objectNode().put("seconds", 86_400).put("amount_max", 1_000_000_000_000_000L));
-    try {
-      retries.run(() -> client.api().post("/v1/accounts/" + account + "/policy", policy));
-    } catch (TallystickException refused) {
-      // An earlier run or another generator has set it.
-      if (!refused.is(AccountError.VERSION_CONFLICT)) {
-        throw refused;
-      }
-    }
+    FirstPolicy.set(client, retries, account, policy);
   }
 
   private static void accept(String result, String what) {

@@ -1,10 +1,9 @@
 package io.tallystick.load.driver;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.nio.file.Files;
+import io.tallystick.load.common.TemporaryNodeSettings;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import picocli.CommandLine.Option;
 
 /** Options of the nodes that a run without {@code --url} starts. */
@@ -56,9 +55,11 @@ final class TemporaryNodeOptions {
   String javaOptions;
 
   List<String> javaOptions() {
-    return javaOptions == null || javaOptions.isBlank()
-        ? List.of()
-        : List.of(javaOptions.strip().split("\\s+"));
+    return settings().javaOptions();
+  }
+
+  private TemporaryNodeSettings settings() {
+    return TemporaryNodeSettings.of(config, javaOptions);
   }
 
   /** Adds the settings that were given to a report's facts about the server. */
@@ -73,9 +74,7 @@ final class TemporaryNodeOptions {
 
   /** Whether both start the same processes, given the same number of nodes. */
   boolean startsSameAs(TemporaryNodeOptions other) {
-    return withoutCassandra == other.withoutCassandra
-        && Objects.equals(config, other.config)
-        && javaOptions().equals(other.javaOptions());
+    return withoutCassandra == other.withoutCassandra && settings().equals(other.settings());
   }
 
   /** Why this number of nodes cannot start with these options, or null. */
@@ -83,14 +82,7 @@ final class TemporaryNodeOptions {
     if (spread && count == 1) {
       return "--spread requires a cluster: add --nodes 3";
     }
-    if (config != null && !(Files.isRegularFile(config) && Files.isReadable(config))) {
-      return "--config must name a readable settings file, not " + config;
-    }
-    return javaOptions().stream()
-        .filter(option -> !option.startsWith("-"))
-        .findFirst()
-        .map(word -> "--node-java-options takes JVM options without spaces in them, not " + word)
-        .orElse(null);
+    return settings().problem().orElse(null);
   }
 
   /** Why these options contradict {@code --url}, or null. */

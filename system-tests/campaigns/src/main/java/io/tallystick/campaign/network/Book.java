@@ -2,7 +2,6 @@ package io.tallystick.campaign.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.tallystick.account.error.AccountError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Waiting;
 import io.tallystick.campaign.error.CampaignError;
@@ -14,6 +13,7 @@ import io.tallystick.client.Retries;
 import io.tallystick.client.RowResult;
 import io.tallystick.client.Transfer;
 import io.tallystick.client.TransferState;
+import io.tallystick.load.process.FirstPolicy;
 import io.tallystick.load.process.Required;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -64,19 +64,7 @@ final class Book {
     GUARDED.forEach(id -> accounts.add(NewAccount.of(id, LEDGER, 1).with(AccountFlag.GUARDED)));
     ledger.createAccounts(accounts);
     JsonNode policy = new ObjectMapper().readTree(POLICY);
-    GUARDED.forEach(account -> setPolicy(ledger, account, policy));
-  }
-
-  /** Repeats the request as the manual requires: the accounts of a new cluster are still moving. */
-  private static void setPolicy(LedgerClient ledger, String account, JsonNode policy) {
-    try {
-      Retries.of(POLICY_MS_MAX).run(() -> ledger.api().post(policyPath(account), policy));
-    } catch (TallystickException refused) {
-      // An attempt without a response has set it.
-      if (!refused.is(AccountError.VERSION_CONFLICT)) {
-        throw refused;
-      }
-    }
+    GUARDED.forEach(account -> FirstPolicy.set(ledger, Retries.of(POLICY_MS_MAX), account, policy));
   }
 
   private static String policyPath(String account) {

@@ -2,7 +2,6 @@ package io.tallystick.campaign.nodes;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.account.error.AccountError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.process.Launcher;
 import io.tallystick.base.process.Waiting;
@@ -16,7 +15,8 @@ import io.tallystick.campaign.history.LoadPlan;
 import io.tallystick.campaign.history.LoadSession;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.load.error.LoadError;
+import io.tallystick.client.Retries;
+import io.tallystick.load.process.FirstPolicy;
 import io.tallystick.load.process.GroupPlan;
 import io.tallystick.load.process.Network;
 import io.tallystick.load.process.NodeGroup;
@@ -132,28 +132,14 @@ final class GuardedFailover {
   private void setPolicies(List<Id> accounts) {
     try (LedgerClient client = withoutRetries(group.url(1))) {
       for (int account = 0; account < accounts.size(); account++) {
-        String path = policyPath(accounts.get(account));
         ObjectNode policy = JsonNodeFactory.instance.objectNode().put("version", 0);
         policy
             .putArray("windows")
             .addObject()
             .put("seconds", 86_400)
             .put("amount_max", Long.toString(limit(account)));
-        Required.that(
-            Waiting.until(() -> set(client, path, policy), SETTLED_MS_MAX),
-            LoadError.SETUP_REFUSED,
-            "no policy for account " + account);
+        FirstPolicy.set(client, Retries.of(SETTLED_MS_MAX), accounts.get(account).toHex(), policy);
       }
-    }
-  }
-
-  private static boolean set(LedgerClient client, String path, ObjectNode policy) {
-    try {
-      client.api().post(path, policy);
-      return true;
-    } catch (TallystickException refused) {
-      // An earlier attempt has set it.
-      return refused.is(AccountError.VERSION_CONFLICT);
     }
   }
 
