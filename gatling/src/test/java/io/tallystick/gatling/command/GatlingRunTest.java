@@ -99,23 +99,32 @@ final class GatlingRunTest {
     // it.
     assertThat(named.get("p50_ms")).isCloseTo(percentile(succeeded, count, 50), within(2.0));
     assertThat(recording.latenciesOf("all").getTotalCount()).isEqualTo(count);
-    assertThat(named.get("p99_ms")).isGreaterThan(percentile(succeeded, count, 99) - 1.1);
+    double p99 = percentile(succeeded, count, 99);
+    assertThat(named.get("p99_ms")).isBetween(p99 - 1.1, p99 * 1.25);
     assertThat(log.groupCumulatedResponseTimeGeneralStats(P99_GROUP, Option.empty()).get().max())
-        .isEqualTo((int) percentile(succeeded, count, 99));
+        .isEqualTo((int) p99);
     assertThat(lines.get(lines.size() - 1))
         .contains(count + " requests succeeded", "failed: queue_full " + (all - count));
   }
 
-  /** Like a node that refuses every third transfer, and takes up to 40 ms for the others. */
+  /** Like a node that refuses every third transfer. */
   private String answer(ScriptedServer.Request request) {
     if (request.target().startsWith("/v1/transfers")) {
       int number = transfers.incrementAndGet();
       if (number % 3 == 0) {
         return ScriptedServer.json(429, "{\"status\":429,\"code\":\"queue_full\"}");
       }
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(number % 40));
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(latencyMs(number)));
     }
     return ScriptedServer.json(200, request.body().isEmpty() ? "{}" : "[{\"result\":\"created\"}]");
+  }
+
+  /** Sets p95, p99 and the maximum far apart, so that the bounds of p99 admit neither neighbour. */
+  private static int latencyMs(int number) {
+    if (number == 301) {
+      return 1_500;
+    }
+    return number % 32 == 0 ? 500 : number % 40;
   }
 
   /** The value at the rank, found by counting. */

@@ -22,6 +22,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -105,6 +106,7 @@ class SealedBatchStoreDamageTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"headers", "records", "sides", "roots", "entries"})
+  @Tag("ci")
   void theLastBatchCutAtAnyByteOfAnyFamilyIsTornAboveTheForcedHeightAndDamageBelow(String family) {
     try (TemporaryFolder folder = new TemporaryFolder()) {
       fill(folder.path());

@@ -34,14 +34,14 @@ enum Defect {
     }
   },
   /** The desk's nostro position stays as it is after a pay-out. */
-  PAY_OUTS_LEAVE_THE_POSITION(Check.CASH_IS_THERE, 10) {
+  PAY_OUTS_LEAVE_THE_POSITION(Check.CASH_IS_THERE, 1) {
     @Override
     Posting write(Posting row) {
       return row.movement().debit().startsWith("nostro:") ? withAmount(row, 0) : row;
     }
   },
   /** The collateral that a member pays in is credited to another. */
-  CREDIT_GOES_ASTRAY(Check.CREDITED_ONCE, 10) {
+  CREDIT_GOES_ASTRAY(Check.CREDITED_ONCE, 1) {
     @Override
     Posting write(Posting row) {
       Movement money = row.movement();
@@ -51,7 +51,7 @@ enum Defect {
     }
   },
   /** A suspension pays a cent of the bank's balance in the queue out. */
-  QUEUE_PAYS_THE_DEFAULTER(Check.NO_DEFAULTER_IS_PAID, 5) {
+  QUEUE_PAYS_THE_DEFAULTER(Check.NO_DEFAULTER_IS_PAID, 3) {
     @Override
     void after(Posting row, InMemoryLedger ledger) {
       if (row.code() == Codes.FX_DEFAULT_RECORD && row.note().startsWith("suspended ")) {
@@ -65,7 +65,7 @@ enum Defect {
     }
   },
   /** A bank that has no trades bears every loss. */
-  PROVIDER_BEARS_THE_LOSS(Check.NO_BYSTANDER_LOSES, 5) {
+  PROVIDER_BEARS_THE_LOSS(Check.NO_BYSTANDER_LOSES, 10) {
     @Override
     Posting write(Posting row) {
       return row.with(row.note().replaceFirst("^(claim \\w+ \\w+) \\w+", "$1 " + Scheme.PROVIDER));
@@ -79,7 +79,7 @@ enum Defect {
     }
   },
   /** Clearing finds no holds, and its first file suspends every member. */
-  HOLDS_ARE_NOT_FOUND(Check.APPROVED_SALES_CLEAR, 10) {
+  HOLDS_ARE_NOT_FOUND(Check.APPROVED_SALES_CLEAR, 2) {
     @Override
     void after(Posting row, InMemoryLedger ledger) {
       if (row.code() == Codes.CARD_FILE_TAKEN) {
@@ -90,7 +90,7 @@ enum Defect {
     }
   },
   /** A partial reversal reaches the issuer as a full one. */
-  REVERSAL_TAKES_ALL(Check.APPROVALS_STAND, 19) {
+  REVERSAL_TAKES_ALL(Check.APPROVALS_STAND, 9) {
     @Override
     Posting write(Posting row) {
       return MessageOwed.read(row)
@@ -111,7 +111,7 @@ enum Defect {
   },
 
   /** The switch passes on the acquirers' messages, but reverses nothing by itself. */
-  SWITCH_REVERSES_NOTHING(Check.ISSUERS_HOLDS_ARE_KNOWN, 19) {
+  SWITCH_REVERSES_NOTHING(Check.ISSUERS_HOLDS_ARE_KNOWN, 9) {
     @Override
     Posting write(Posting row) {
       return MessageOwed.read(row)
@@ -122,7 +122,7 @@ enum Defect {
   },
 
   /** What a bank pays in for its trades is reserved for something else until the close. */
-  FUNDING_IS_TAKEN(Check.FUNDED_TRADES_SETTLE, 17) {
+  FUNDING_IS_TAKEN(Check.FUNDED_TRADES_SETTLE, 5) {
     @Override
     void after(Posting row, InMemoryLedger ledger) {
       String account = row.movement().credit();
@@ -140,7 +140,7 @@ enum Defect {
     }
   },
   /** The pay-outs of the desk's close never reach the approver. */
-  REQUESTS_ARE_LOST(Check.PAYABLE_MONEY_MOVES, 1) {
+  REQUESTS_ARE_LOST(Check.PAYABLE_MONEY_MOVES, 3) {
     @Override
     void after(Posting row, InMemoryLedger ledger) {
       if (row.code() == Codes.BANK_ORDER && row.note().contains("\"day-")) {
@@ -156,7 +156,7 @@ enum Defect {
     }
   },
   /** Every scheme fee is a cent too high. */
-  FEE_IS_ROUNDED_UP(Check.WINDS_UP, 10) {
+  FEE_IS_ROUNDED_UP(Check.WINDS_UP, 1) {
     @Override
     Posting write(Posting row) {
       return row.code() == Codes.CARD_SCHEME_FEE
@@ -165,14 +165,14 @@ enum Defect {
     }
   },
   /** Collateral looks empty, so it can be neither drawn nor returned. */
-  COLLATERAL_IS_STRANDED(Check.WINDS_UP, 10) {
+  COLLATERAL_IS_STRANDED(Check.WINDS_UP, 1) {
     @Override
     Balances read(String account, Balances real) {
       return account.startsWith("col:") ? Balances.ZERO : real;
     }
   },
   /** A note is written without an event. */
-  NOTE_IS_FREE_TEXT(Check.NOTES_ARE_EVENTS, 4) {
+  NOTE_IS_FREE_TEXT(Check.NOTES_ARE_EVENTS, 1) {
     @Override
     Posting write(Posting row) {
       return row.code() == Codes.FX_LEG ? row.with("as agreed") : row;

@@ -10,6 +10,7 @@ import io.tallystick.cards.scheme.window.Suspensions;
 import io.tallystick.cards.settlement.bank.CardBank;
 import io.tallystick.cards.settlement.closing.WindowClosing;
 import io.tallystick.cards.settlement.closing.WindowRound;
+import io.tallystick.nostro.payout.UnwrittenFiles;
 import io.tallystick.nostro.simulator.BankDay;
 import io.tallystick.program.ledger.Ledger;
 import java.io.IOException;
@@ -306,16 +307,32 @@ class PayOutGateTest {
     day.serve();
     day.run("member pay-out C EUR 250 --reference manual");
     day.ledger.approve(day.ledger.waiting().get(2));
-    day.run("member pay-out C EUR 250 --reference manual");
+    day.serve();
     assertThat(day.euros("set:C")).isZero();
     day.owe("B", "C", 100_00, "EUR");
     bank.receive("B", "EUR", 100_00, "B/window-2");
     bank.report();
     day.settle();
+    day.serve();
+    assertThat(day.euros("set:C")).isEqualTo(100_00);
 
     day.run("bank order withdraw out-1-C");
     day.serve();
 
     assertThat(approveOrders()).containsExactly("out-1-A 75000", "out-2-C 10000");
+  }
+
+  @Test
+  void theServerWritesTheAdviceOfAManualPayOutWhoseCommandDied() throws IOException {
+    day.payIn("A USD 100");
+    day.ledger.loseAnswerAfter(0);
+    day.run("member pay-out A USD 40 --reference own");
+    assertThat(day.ledger.net("set:A:USD")).isEqualTo(60_00);
+
+    day.ledger.pass(UnwrittenFiles.BOOKERS_TIME);
+
+    assertThat(day.serve()).containsExactly("own 4000");
+    assertThat(day.serve()).isEmpty();
+    assertThat(day.ledger.net("set:A:USD")).isEqualTo(60_00);
   }
 }

@@ -86,4 +86,17 @@ class BilateralOffsetTest extends OwnDesk {
     assertThat(pay()).containsExactly("C/USD/T1-1-C 1250");
     assertThat(tasks()).containsExactly("fixing_offset C/T1-2 EUR");
   }
+
+  @Test
+  void noVoidIsOfferedForOppositeAmountsOfDifferentValueDates() throws IOException {
+    pay();
+    String terms = "EUR,USD,1000,1250,1.25,2027-01-11," + DAY.plusDays(1);
+    ok("trade import " + file(TRADE_COLUMNS + "T2,A,C,buy," + terms + ",amend,T1"));
+    ok("trade import " + file(TRADE_COLUMNS + "XT2,C,A,sell," + terms + ",amend,XT1"));
+
+    assertThat(tasks()).contains("fixing_offset C/T1-2 EUR", "fixing_offset C/T1-3 USD");
+    assertThat(ok("fixing run"))
+        .contains("fx fixing write-off C/T1-3 USD")
+        .doesNotContain("fixing void");
+  }
 }

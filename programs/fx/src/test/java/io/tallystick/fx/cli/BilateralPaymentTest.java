@@ -401,4 +401,30 @@ class BilateralPaymentTest extends OwnDesk {
     assertThat(legs()).contains(NET + " USD -1250 ordered");
     assertThat(tasks()).isEmpty();
   }
+
+  @Test
+  void aReleasedOrderThatTheBankIgnoresAsACopyIsPaidAfterTwoPeopleRejectIt() throws IOException {
+    agreedNet();
+    receive("B", "EUR", 1000, "");
+    long keptNs = ledger.newestNs();
+    pay();
+    String lost = nameOfOrder();
+    ledger.recover(keptNs, Long.MAX_VALUE);
+    ledger.confirmRestore();
+    assertThat(pay()).isEmpty();
+    ok("bank order release N270113-1-B");
+    ledger.approveAll();
+    assertThat(pay()).containsExactly(ORDER);
+    assertThat(nameOfOrder()).isEqualTo(lost);
+
+    approved("bank order reject N270113-1-B");
+    assertThat(refused("fixing pay " + NET + " USD")).contains("pay_out_undecided");
+    ok("bank order release N270113-1.2-B");
+    ledger.approveAll();
+    ok("fixing pay " + NET + " USD");
+
+    assertThat(pay()).hasSize(2).containsOnlyOnce(ORDER);
+    assertThat(legs()).contains(NET + " USD -1250 ordered");
+    assertThat(tasks()).isEmpty();
+  }
 }

@@ -83,6 +83,19 @@ class FundingTotalsTest extends BankedDesk {
     assertTasksEndWith("D", 54_000, "D is short of 54,000.00 HKD", "D has to pay in 54,000.00 HKD");
   }
 
+  @Test
+  void aProvidersPayInIsOfferedOnlyWhileABankIsNotInDefault() throws IOException {
+    closeWithDShort();
+    List.of("D", "A", "B").forEach(bank -> approved("default suspend " + bank));
+    assertThat(ShownPage.json(pages(), "now").toString()).contains("Record a provider's HKD");
+
+    approved("default suspend P");
+
+    assertThat(ShownPage.json(pages(), "now").toString())
+        .contains("D is suspended")
+        .doesNotContain("Record a provider's");
+  }
+
   private void nextDay() {
     ledger.pass(Duration.ofDays(1));
   }

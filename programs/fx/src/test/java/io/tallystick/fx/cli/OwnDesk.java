@@ -50,7 +50,7 @@ abstract class OwnDesk {
   static final LocalDate DAY = LocalDate.of(2027, 1, 13);
   static final String NET = "B/N270113-1";
   private static final Map<String, String> ACCOUNTS = Map.of("EUR", "111111", "USD", "222222");
-  private static final String TRADE_COLUMNS =
+  static final String TRADE_COLUMNS =
       "trade_id,party,counterparty,side,base,quote,base_amount,quote_amount,rate,trade_date,value_date,action,replaces\n";
 
   @TempDir Path folder;

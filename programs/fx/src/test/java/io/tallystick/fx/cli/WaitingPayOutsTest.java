@@ -6,6 +6,7 @@ import io.tallystick.fx.funding.bank.DeskBank;
 import io.tallystick.program.console.ShownPage;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.LocalDate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -150,5 +151,18 @@ class WaitingPayOutsTest extends ServedDesk {
     assertThat(served()).isEmpty();
     close();
     assertThat(served()).containsExactly("day-A 600");
+  }
+
+  @Test
+  void aValueDateThatTheServerHasMissedIsATaskUntilItIsOpened() throws IOException {
+    LocalDate missed = today();
+    trade("B", "A", 100);
+    assertThat(tasks()).doesNotContain("has to be opened");
+
+    nextMorning();
+    assertThat(tasks()).contains("Value date " + missed + " has to be opened");
+
+    ok("value-date open " + missed);
+    assertThat(tasks()).doesNotContain("has to be opened");
   }
 }

@@ -24,10 +24,10 @@ import java.util.function.UnaryOperator;
 enum Defect {
   AFFIRMATION_NEEDS_NO_APPROVER(
       Check.ONLY_CONFIRMED_TRADES, 1, ledger -> approving(ledger, "affirmed ")),
-  AGREEMENT_NEEDS_NO_APPROVER(Check.ONLY_AGREED_NETS, 2, ledger -> approving(ledger, "agreed ")),
+  AGREEMENT_NEEDS_NO_APPROVER(Check.ONLY_AGREED_NETS, 3, ledger -> approving(ledger, "agreed ")),
   RELEASE_NEEDS_NO_APPROVER(Check.RISK_IS_LIMITED, 1, ledger -> approving(ledger, "released ")),
   WRITE_OFF_NEEDS_NO_APPROVER(
-      Check.CASH_EQUALS_TRADES, 9, ledger -> approving(ledger, "written-off ")),
+      Check.CASH_EQUALS_TRADES, 5, ledger -> approving(ledger, "written-off ")),
   RECOVERY_IS_OVERLOOKED(Check.PAID_ONCE, 15, Defect::withoutRecovery),
   ORDER_REQUESTS_VANISH(Check.PAYABLES_ARE_ATTENDED, 1, Defect::withoutOrderRequests),
   RELEASES_VANISH(

@@ -8,15 +8,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("ci")
 class TwoDesksTest {
-  /**
-   * With {@code -Drehearsal.seed=N}, only that one. All but the first have found a fault, but any
-   * change of a party or the desk changes what a seed plays.
-   */
+  /** With {@code -Drehearsal.seed=N}, only that one. */
   static IntStream seeds() {
     Integer given = Integer.getInteger(Run.SEED);
-    return given == null
-        ? IntStream.of(1, 15, 27, 43, 58, 657366314, 925453159)
-        : IntStream.of(given);
+    return given == null ? IntStream.rangeClosed(1, 7) : IntStream.of(given);
   }
 
   @ParameterizedTest
