@@ -1,5 +1,6 @@
 /* Shifts the wall clock of a process by CLOCK_SHIFT seconds, or by the 64-bit number in CLOCK_SHIFT_FILE, which may
- * grow meanwhile, as if the machine had slept. Monotonic clocks stay as they are.
+ * grow meanwhile, as if the machine had slept. With CLOCK_SHIFT_STEPS set, a change in either direction is a step of
+ * the wall clock instead. Monotonic clocks stay as they are.
  * libfaketime slows Java down four to five times, since it takes a lock for each reading of the clock. */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -57,7 +58,7 @@ int gettimeofday(struct timeval *restrict now, void *restrict zone) {
 
 /* A node reads /proc/uptime to tell a sleep, which its timestamps follow, from a wrong clock. */
 int open64(const char *path, int flags, ...) {
-  if (*shift_seconds != first_seconds && strcmp(path, "/proc/uptime") == 0) {
+  if (*shift_seconds != first_seconds && strcmp(path, "/proc/uptime") == 0 && !getenv("CLOCK_SHIFT_STEPS")) {
     struct timespec up;
     real_clock(CLOCK_BOOTTIME, &up);
     int file = memfd_create("uptime", MFD_CLOEXEC);

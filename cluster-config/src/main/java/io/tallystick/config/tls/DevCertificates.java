@@ -78,7 +78,8 @@ public final class DevCertificates {
     return new DevCertificates(new SecureRandom(), Clock.systemUTC(), SHORT_KEY_BITS);
   }
 
-  DevCertificates(SecureRandom random, Clock clock) {
+  /** The clock gives the time of issue. */
+  public DevCertificates(SecureRandom random, Clock clock) {
     this(random, clock, KEY_BITS);
   }
 

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -84,10 +85,14 @@ final class Book {
     return ORDINARY.get(random.nextInt(ORDINARY.size()));
   }
 
-  /** Settles a new transfer. If the client gives up, it is sent again, as the manual requires. */
-  void pay(LedgerClient ledger, String payer) {
+  /**
+   * Settles a new transfer. If the client gives up, it is sent again, as the manual requires.
+   *
+   * @param rejected receives the code of each 401
+   */
+  void pay(LedgerClient ledger, String payer, Consumer<String> rejected) {
     Transfer transfer = draw(payer);
-    while (!settles(ledger, transfer)) {
+    while (!settles(ledger, transfer, rejected)) {
       Waiting.pause(RETRY_MS);
     }
     synchronized (this) {
@@ -95,13 +100,18 @@ final class Book {
     }
   }
 
-  private static boolean settles(LedgerClient ledger, Transfer transfer) {
+  private static boolean settles(
+      LedgerClient ledger, Transfer transfer, Consumer<String> rejected) {
     RowResult result;
     try {
       result = ledger.submit(List.of(transfer)).rows().get(0);
     } catch (TallystickException failure) {
       return switch (failure.kind()) {
         case OUTCOME_UNKNOWN, UNAVAILABLE, TOO_MANY -> false;
+        case UNAUTHENTICATED -> {
+          rejected.accept(failure.code());
+          yield false;
+        }
         default -> throw failure;
       };
     }

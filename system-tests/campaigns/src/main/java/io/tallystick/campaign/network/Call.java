@@ -1,4 +1,6 @@
 package io.tallystick.campaign.network;
 
-/** A payment from its first attempt until it settled, in readings of {@link System#nanoTime()}. */
+/**
+ * A request from its first attempt until it succeeded, in readings of {@link System#nanoTime()}.
+ */
 record Call(long beganNanos, long endedNanos) {}

@@ -45,10 +45,11 @@ final class Caller implements AutoCloseable {
     return name;
   }
 
-  synchronized void resume(RandomGenerator random) {
+  synchronized void resume(RandomGenerator random, int rateDivisor) {
+    long delayMs = intervalMs * rateDivisor;
     schedule =
         threads.scheduleWithFixedDelay(
-            this::begin, random.nextLong(intervalMs), intervalMs, TimeUnit.MILLISECONDS);
+            this::begin, random.nextLong(delayMs), delayMs, TimeUnit.MILLISECONDS);
   }
 
   /** No payment begins after this method has returned. */

@@ -8,12 +8,14 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 
 /** Runs one case on a whole cluster: load, the fault, the healing, and the verdict. */
 final class CaseRun {
+  private static final long STRIKE_MS = 60_000;
   private static final long WHOLE_MS_MAX = 90_000;
   private static final long HOSTED_MS_MAX = 60_000;
   private static final long HOSTED_POLL_MS = 1_000;
@@ -45,7 +47,10 @@ final class CaseRun {
     }
   }
 
-  CaseResult run(long faultMs) throws IOException {
+  CaseResult run(OptionalLong requestedMs) throws IOException {
+    if (fault.longHistory()) {
+      workloads.addLongHistory(log);
+    }
     int leader = nodes.get(Role.LEADER);
     cluster.lead(leader);
     workloads.cards().startAcceptor(nodes.get(fault.exposed()));
@@ -58,13 +63,19 @@ final class CaseRun {
                 acquirer,
                 random.split(),
                 log::found);
-        NodeWatch watch = new NodeWatch(cluster, log::found)) {
+        NodeWatch watch = new NodeWatch(cluster, log::found);
+        HoldWatch holds =
+            new HoldWatch(cluster.node(nodes.get(Role.OTHER_FOLLOWER)).client(), log)) {
       traffic.start();
       // A busy machine may have caused an election meanwhile.
       cluster.lead(leader);
       log.note(
           "node " + leader + " leads; the acceptor began at node " + nodes.get(fault.exposed()));
-      long struckNanos = holdFault(faultMs, traffic, watch);
+      Scene scene = new Scene(cluster, nodes, traffic, watch, holds, requestedMs, random, log);
+      long struckNanos =
+          fault.script() instanceof NetworkCase.Course course
+              ? course.run(scene)
+              : holdFault((NetworkCase.Strike) fault.script(), scene);
       cluster.heal();
       long healedNanos = System.nanoTime();
       log.note("the fault has ended");
@@ -72,7 +83,10 @@ final class CaseRun {
       long wholeMs = Waiting.msSince(healedNanos);
       Restarts restarts = whole ? watchAftermath(watch) : repair(watch);
       traffic.drain();
-      workloads.bank().ifPresent(bank -> bank.finishSlice(log::found));
+      holds.finish();
+      if (fault.imports()) {
+        workloads.bank().ifPresent(bank -> bank.finishSlice(log::found));
+      }
       Pauses during = traffic.pauses(struckNanos, healedNanos);
       Pauses healing = traffic.pauses(healedNanos, System.nanoTime());
       return judge(
@@ -81,13 +95,14 @@ final class CaseRun {
   }
 
   /** Returns the time from which pauses count. */
-  private long holdFault(long faultMs, Traffic traffic, NodeWatch watch) throws IOException {
+  private long holdFault(NetworkCase.Strike strike, Scene scene) throws IOException {
+    long faultMs = scene.requestedMs().orElse(STRIKE_MS);
     long beganNanos = System.nanoTime();
-    fault.strike().with(new Faults(cluster, nodes, traffic, random, log));
+    strike.with(new Faults(scene));
     long struckNanos = System.nanoTime();
     // A quiet time or a restart may use up most of the fault's time.
     long judgedMs = Math.max(faultMs - Waiting.msSince(beganNanos), faultMs / 2);
-    watch.beginRequests();
+    scene.watch().beginRequests();
     // The start of the import's JVM must not lengthen the failover that is being measured.
     Sleep.forMs(judgedMs / 4);
     if (workloads.bank().isPresent()) {

@@ -11,6 +11,8 @@ import io.tallystick.protocol.signature.RequestSigner;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +27,10 @@ final class Credentials {
 
   Credentials(Path folder, List<Integer> nodes) throws IOException {
     this.folder = folder;
-    new DevCertificates().make(folder, nodes.size(), nodes.stream().map(Router::address).toList());
+    // Issued a year ago, so that a node whose clock is a year off still reaches the others.
+    Clock issued = Clock.offset(Clock.systemUTC(), DevCertificates.VALID.dividedBy(-2));
+    new DevCertificates(new SecureRandom(), issued)
+        .make(folder, nodes.size(), nodes.stream().map(Router::address).toList());
     KeyFile.write(keyFile(), key);
     this.trust = ClientTls.of(folder);
   }

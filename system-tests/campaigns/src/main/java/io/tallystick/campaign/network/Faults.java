@@ -26,18 +26,13 @@ final class Faults {
   private final RandomGenerator random;
   private final CaseLog log;
 
-  Faults(
-      RoutedCluster cluster,
-      Map<Role, Integer> nodes,
-      Traffic traffic,
-      RandomGenerator random,
-      CaseLog log) {
-    this.cluster = cluster;
+  Faults(Scene scene) {
+    this.cluster = scene.cluster();
     this.router = cluster.router();
-    this.nodes = nodes;
-    this.traffic = traffic;
-    this.random = random;
-    this.log = log;
+    this.nodes = scene.nodes();
+    this.traffic = scene.traffic();
+    this.random = scene.random();
+    this.log = scene.log();
   }
 
   void silence(Role victim) throws IOException {

@@ -16,4 +16,6 @@ record Limits(long ordinaryMs, long guardedMs, boolean throughSomeNode, boolean 
 
   static final Limits FORGOTTEN_CONNECTION = new Limits(30_000, 30_000, false, true);
   static final Limits STALLED_DISK = new Limits(10_000, 15_000, false, false);
+  static final Limits STEPPED_CLOCK = new Limits(5_000, 5_000, false, false);
+  static final Limits SLOW_MACHINES = new Limits(10_000, 15_000, false, false);
 }

@@ -1,6 +1,7 @@
 package io.tallystick.campaign.network;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.base.process.Waiting;
 import io.tallystick.campaign.history.Findings;
 import io.tallystick.load.process.SharedCassandra;
 import java.io.IOException;
@@ -13,18 +14,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 
 /** Runs cases one after another on one cluster, also after one has failed. */
 final class NetworkCampaign {
   private final List<NetworkCase> cases;
-  private final long faultMs;
+  private final OptionalLong faultMs;
   private final long seed;
   private final PrintWriter out;
   private final List<CaseLog> logs = new ArrayList<>();
   private final List<String> table = new ArrayList<>(List.of(CaseResult.TABLE_HEAD));
 
-  NetworkCampaign(List<NetworkCase> cases, long faultMs, long seed, PrintWriter out) {
+  NetworkCampaign(List<NetworkCase> cases, OptionalLong faultMs, long seed, PrintWriter out) {
     this.cases = cases;
     this.faultMs = faultMs;
     this.seed = seed;
@@ -45,9 +47,10 @@ final class NetworkCampaign {
       cluster.start();
       log.note("the cluster is whole");
       Optional<BankYear> bank = Optional.empty();
-      if (Files.isDirectory(bankData)) {
-        bank = Optional.of(new BankYear(cluster, bankData, cases.size()));
-      } else {
+      int slices = (int) cases.stream().filter(NetworkCase::imports).count();
+      if (slices > 0 && Files.isDirectory(bankData)) {
+        bank = Optional.of(new BankYear(cluster, bankData, slices));
+      } else if (slices > 0) {
         log.note("skipped the import of the bank's year: " + bankData + " does not exist");
       }
       try (Workloads workloads = new Workloads(cluster, seed, bank)) {
@@ -65,12 +68,14 @@ final class NetworkCampaign {
           randoms.computeIfAbsent(
               fault.name(), name -> new SplittableRandom(seed + name.hashCode()));
       CaseLog log = log(fault.name());
+      long beganNanos = System.nanoTime();
       try {
         CaseResult result =
             new CaseRun(fault, cluster, workloads, random.split(), log).run(faultMs);
-        log.note(result.summary(verdict(log)));
+        log.note(
+            result.summary(verdict(log)) + ", took " + Pause.seconds(Waiting.msSince(beganNanos)));
         table.add(result.row(verdict(log)));
-      } catch (TallystickException | UncheckedIOException failure) {
+      } catch (TallystickException | IOException | UncheckedIOException failure) {
         log.found("the case was aborted, so all nodes are restarted: " + failure.getMessage());
         table.add("| " + fault.name() + " | ABORTED | | | | | | |");
         cluster.heal();

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.OptionalLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -15,9 +16,10 @@ import picocli.CommandLine.Option;
     name = "load-tests/campaign",
     mixinStandardHelpOptions = true,
     description = {
-      "Drops packets between three secure nodes with the default timers, and measures how long"
+      "Drops packets between three secure nodes with the default timers, sets their clocks wrong"
+          + " or slows them down, and measures how long"
           + " clients and a card acceptor wait during each fault. Also checks restarts and all"
-          + " balances. Requires Linux, root or sudo, iproute2 and nftables.",
+          + " balances. Requires Linux, root or sudo, iproute2, nftables and a C compiler.",
       "TALLYSTICK_LAUNCHER names the launcher of nodes and commands (default: this checkout's).",
       "Exit codes: 0 no findings, 1 findings, 2 wrong usage, 3 the campaign could not be run.",
       "Example: load-tests/campaign --network --case silent-leader,link-followers --seed 7"
@@ -31,20 +33,21 @@ public final class NetworkCommand extends RunCommand {
       split = ",",
       paramLabel = "NAME",
       completionCandidates = Names.class,
-      description = "The cases to run, in order (default: all): ${COMPLETION-CANDIDATES}.")
+      description =
+          "The groups or cases to run, in order (default: the groups network,machines). A name may"
+              + " end with *. The cases: ${COMPLETION-CANDIDATES}.")
   List<String> names = new ArrayList<>();
 
   @Option(
       names = "--seconds",
-      defaultValue = "60",
       description =
-          "Duration of each fault (default: ${DEFAULT-VALUE}). A fault that is shorter than the"
-              + " pause that it may cause proves nothing.")
-  int seconds;
+          "Duration of each fault except freeze-* (default: 60; clock-* 16; slow-cpu 300)."
+              + " A fault that is shorter than the pause that it may cause proves nothing.")
+  Integer seconds;
 
   @Option(
       names = "--seed",
-      description = "Draws nodes, directions and connections (default: the clock).")
+      description = "Draws nodes, directions, connections and offsets (default: the clock).")
   Long seed;
 
   @Option(
@@ -58,7 +61,7 @@ public final class NetworkCommand extends RunCommand {
   static final class Names implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
-      return NetworkCase.ALL.stream().map(NetworkCase::name).iterator();
+      return NetworkCases.all().stream().map(NetworkCase::name).iterator();
     }
   }
 
@@ -66,27 +69,33 @@ public final class NetworkCommand extends RunCommand {
   protected Request request() {
     String problem =
         names.stream()
-            .filter(name -> NetworkCase.named(name).isEmpty())
+            .filter(name -> NetworkCases.select(name, 0).isEmpty())
             .map(
-                name -> "--case must be one of " + String.join(", ", new Names()) + ", not " + name)
+                name ->
+                    "--case must be network, machines or one of "
+                        + String.join(", ", new Names())
+                        + ", not "
+                        + name)
             .findFirst()
-            .orElse(seconds < 1 ? "--seconds must be at least 1" : null);
+            .orElse(seconds != null && seconds < 1 ? "--seconds must be at least 1" : null);
     return new Request("campaign-network", seed, data, problem);
   }
 
   @Override
   protected int run(long usedSeed, Path folder) throws IOException {
     List<NetworkCase> cases =
-        names.isEmpty()
-            ? NetworkCase.ALL
-            : names.stream().map(name -> NetworkCase.named(name).orElseThrow()).toList();
-    NetworkCampaign campaign = new NetworkCampaign(cases, 1_000L * seconds, usedSeed, out());
+        (names.isEmpty() ? NetworkCases.GROUPS : names)
+            .stream().flatMap(name -> NetworkCases.select(name, usedSeed).stream()).toList();
+    OptionalLong faultMs =
+        seconds == null ? OptionalLong.empty() : OptionalLong.of(1_000L * seconds);
+    NetworkCampaign campaign = new NetworkCampaign(cases, faultMs, usedSeed, out());
     Path checkout = root.toAbsolutePath().normalize();
     String named = System.getenv().getOrDefault("TALLYSTICK_LAUNCHER", "");
     Path script =
         named.isEmpty() ? checkout.resolve("tallystick") : Path.of(named).toAbsolutePath();
     boolean finished = false;
     try {
+      NodeClock.compile(checkout, folder);
       campaign.run(script, folder, checkout.resolveSibling("shared/data/czech-bank"));
       finished = true;
     } catch (IOException | TallystickException failure) {

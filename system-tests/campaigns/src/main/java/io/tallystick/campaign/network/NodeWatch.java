@@ -20,7 +20,7 @@ final class NodeWatch implements AutoCloseable {
   private static final long RESPONSE_MS_MAX = 12_000;
 
   /** The ledger orders and then refuses it, so it moves no money. */
-  private static final String TRANSFER =
+  static final String TRANSFER =
       """
       [{"id": "probe", "debit_account_id": "absent:1", "credit_account_id": "absent:2",
         "amount": "1", "ledger": "EUR", "code": 1}]

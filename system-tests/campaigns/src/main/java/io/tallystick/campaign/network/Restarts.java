@@ -14,7 +14,7 @@ record Restarts(List<Integer> counts) {
     return counts.stream().mapToInt(Integer::intValue).sum();
   }
 
-  /** One of the removable nodes may restart, once. */
+  /** One of the removable nodes may restart, once. If all are removable, each may. */
   List<String> beyond(Set<Integer> removable) {
     List<String> findings = new ArrayList<>();
     for (int node = 1; node <= counts.size(); node++) {
@@ -24,7 +24,7 @@ record Restarts(List<Integer> counts) {
         findings.add("restarts of node %d: %d, allowed: %d".formatted(node, count, allowed));
       }
     }
-    if (findings.isEmpty() && total() > 1) {
+    if (findings.isEmpty() && total() > 1 && removable.size() < counts.size()) {
       findings.add("both ends of the link restarted");
     }
     return findings;

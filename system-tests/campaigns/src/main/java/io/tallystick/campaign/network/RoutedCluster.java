@@ -18,6 +18,7 @@ import io.tallystick.settlement.SettlementError;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -59,7 +60,7 @@ final class RoutedCluster implements AutoCloseable {
     requireWhole();
   }
 
-  /** Repairs a cluster that has not healed, so that the next case can run. */
+  /** Kills the nodes that still run, starts all, and waits until the cluster is whole. */
   void restart() {
     nodes.forEach(RoutedNode::killAndLaunch);
     requireWhole();
@@ -141,6 +142,7 @@ final class RoutedCluster implements AutoCloseable {
     router.heal();
     for (RoutedNode node : nodes) {
       node.disk().resume();
+      node.clock().setOffset(Duration.ZERO);
     }
   }
 
@@ -164,7 +166,7 @@ final class RoutedCluster implements AutoCloseable {
 
   /** The idle nodes and the journal must reach one head, and each folder must verify with it. */
   void stopAndVerify(SharedCassandra cassandra, Findings findings) {
-    if (!Waiting.until(this::isLevel, LEVEL_MS_MAX)) {
+    if (!awaitLevel(LEVEL_MS_MAX)) {
       findings.add("the nodes and the journal did not reach one head: " + view());
     }
     NodeView first = node(1).view();
@@ -177,6 +179,11 @@ final class RoutedCluster implements AutoCloseable {
           node.number() == 1 ? "--cassandra=" + cassandra.address() : "--without-cassandra";
       check.verify(launcher(Map.of()), node.data(), List.of(head, journal));
     }
+  }
+
+  /** Waits until all nodes and the journal have the same head. */
+  boolean awaitLevel(long timeoutMs) {
+    return Waiting.until(this::isLevel, timeoutMs, () -> Waiting.pause(SCRAPE_MS));
   }
 
   private boolean isLevel() {

@@ -9,6 +9,8 @@ import io.tallystick.cli.cluster.MemberChanges;
 import io.tallystick.cli.cluster.NodeView;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.load.http.JsonClient;
+import io.tallystick.load.process.Programs;
+import io.tallystick.load.process.Sleep;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -21,7 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
-/** A node with its own network namespace and disk, and with the default timers. */
+/** A node with its own network namespace, disk and clock, and with the default timers. */
 final class RoutedNode implements AutoCloseable {
   private static final int PROBE_MS_MAX = 5_000;
   private static final String RESTARTED = "considered this one lost";
@@ -31,16 +33,18 @@ final class RoutedNode implements AutoCloseable {
   private final Path log;
   private final Path settings;
   private final LoopDisk disk;
+  private final NodeClock clock;
   private final LedgerClient client;
   private volatile NodeProcess process;
 
-  /** Even while the node must serve; odd from a kill until it is back. */
+  /** Even while the node must serve; odd from a kill or a freeze until it is back. */
   private final AtomicInteger phase = new AtomicInteger(1);
 
   /** Starts the node, and does not wait for it. */
   RoutedNode(int number, Launcher launcher, Credentials credentials) throws IOException {
     this.number = number;
-    this.launcher = launcher;
+    this.clock = new NodeClock(launcher.folder(), number);
+    this.launcher = clock.appliedTo(launcher);
     this.log = launcher.folder().resolve("node-" + number + ".log");
     this.settings = launcher.folder().resolve("node-" + number + ".conf");
     Files.writeString(
@@ -70,6 +74,10 @@ final class RoutedNode implements AutoCloseable {
     return disk;
   }
 
+  NodeClock clock() {
+    return clock;
+  }
+
   Path data() {
     return disk.folder().resolve("data");
   }
@@ -83,7 +91,7 @@ final class RoutedNode implements AutoCloseable {
     return client;
   }
 
-  private void launch() {
+  void launch() {
     String peers =
         RoutedCluster.NODES.stream()
             .map(node -> node + "=" + Router.address(node) + ":" + Router.PEER_PORT)
@@ -97,10 +105,23 @@ final class RoutedNode implements AutoCloseable {
     process = NodeProcess.start(launcher, data(), Router.API_PORT, log, arguments);
   }
 
-  void killAndLaunch() {
+  void kill() {
     phase.updateAndGet(current -> current | 1);
     process.kill();
+  }
+
+  void killAndLaunch() {
+    kill();
     launch();
+  }
+
+  /** Returns once the node runs again. */
+  void freezeFor(long ms) throws IOException {
+    phase.updateAndGet(current -> current | 1);
+    Programs.freeze(process.pid());
+    Sleep.forMs(ms);
+    Programs.thaw(process.pid());
+    phase.incrementAndGet();
   }
 
   /** A node is back once its ports are open, whether or not it is ready. */
@@ -131,6 +152,10 @@ final class RoutedNode implements AutoCloseable {
     return before % 2 == 0 && health("/health/live").isEmpty() && phase.get() == before;
   }
 
+  boolean isReady() {
+    return health("/health/ready").isPresent();
+  }
+
   NodeMetrics metrics() {
     return new NodeMetrics(health("/metrics").orElse(""));
   }
@@ -146,7 +171,7 @@ final class RoutedNode implements AutoCloseable {
     if (!process.alive()) {
       return Optional.of("has exited: " + NodeCheck.message(process));
     }
-    if (health("/health/ready").isEmpty()) {
+    if (!isReady()) {
       return Optional.of("is not ready");
     }
     NodeMetrics metrics = metrics();

@@ -33,6 +33,7 @@ final class Traffic implements AutoCloseable {
   private final List<Caller> ordinary = new ArrayList<>();
   private final Map<String, List<Caller>> guarded = new TreeMap<>();
   private final Caller acceptor;
+  private volatile boolean toleratesRejections;
 
   /**
    * @param guardedByHost a guarded account of each node
@@ -51,12 +52,17 @@ final class Traffic implements AutoCloseable {
     for (int node : RoutedCluster.NODES) {
       String name = "the client that began at node " + node;
       LedgerClient client = connect(node);
-      ordinary.add(caller(name, ORDINARY_INTERVAL_MS, () -> book.pay(client, book.anyOrdinary())));
+      ordinary.add(
+          caller(
+              name,
+              ORDINARY_INTERVAL_MS,
+              () -> book.pay(client, book.anyOrdinary(), this::rejected)));
       LedgerClient second = connect(node);
       guardedByHost.forEach(
           (host, account) -> {
             String payer = "%s (%s, hosted by node %d)".formatted(name, account, host);
-            Caller caller = caller(payer, GUARDED_INTERVAL_MS, () -> book.pay(second, account));
+            Caller caller =
+                caller(payer, GUARDED_INTERVAL_MS, () -> book.pay(second, account, this::rejected));
             guarded.computeIfAbsent(account, first -> new ArrayList<>()).add(caller);
           });
     }
@@ -82,6 +88,17 @@ final class Traffic implements AutoCloseable {
     }
   }
 
+  /** Whether a 401 is no finding. In any case, the payment is sent again. */
+  void tolerateRejections(boolean tolerates) {
+    toleratesRejections = tolerates;
+  }
+
+  private void rejected(String code) {
+    if (!toleratesRejections) {
+      findings.accept("a client's request got 401 " + code);
+    }
+  }
+
   /** Returns once every caller has been served a few times. */
   void start() {
     resume();
@@ -89,7 +106,12 @@ final class Traffic implements AutoCloseable {
   }
 
   void resume() {
-    all.forEach(caller -> caller.resume(random));
+    all.forEach(caller -> caller.resume(random, 1));
+  }
+
+  void divideRate(int divisor) {
+    all.forEach(Caller::suspend);
+    all.forEach(caller -> caller.resume(random, divisor));
   }
 
   /** Returns once all open payments have ended. */

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Everything that moves money during the campaign, and the checks of that money. */
 final class Workloads implements AutoCloseable {
@@ -16,6 +17,7 @@ final class Workloads implements AutoCloseable {
   private final RoutedCluster cluster;
   private final Book book;
   private final CardScheme cards;
+  private final LongHistory history;
   private final Optional<BankYear> bank;
 
   /** Opens all accounts. */
@@ -24,6 +26,7 @@ final class Workloads implements AutoCloseable {
     this.book = new Book(seed);
     book.open(cluster.node(1).client());
     this.cards = new CardScheme(cluster);
+    this.history = new LongHistory(seed);
     this.bank = bank;
   }
 
@@ -39,10 +42,17 @@ final class Workloads implements AutoCloseable {
     return bank;
   }
 
+  void addLongHistory(CaseLog log) {
+    cards.stopAcceptor();
+    history.addTo(cluster, log);
+  }
+
   /** A lost or doubled payment changes a balance. Requires that no payment is open. */
   void checkBalances(CaseLog log) {
-    compare(book.balances(), log);
-    compare(cards.balances(), log);
+    Map<String, Balances> expected = new TreeMap<>(book.balances());
+    expected.putAll(cards.balances());
+    expected.putAll(history.balances());
+    compare(expected, log);
   }
 
   void checkAtEnd(CaseLog log) throws IOException {

@@ -1,2 +1,4 @@
-/** Judges a cluster's service during faults of its network: {@code campaign --network}. */
+/**
+ * Judges a cluster's service during faults of its network and machines: {@code campaign --network}.
+ */
 package io.tallystick.campaign.network;
