@@ -27,6 +27,7 @@ import io.tallystick.settlement.BodyKind;
 import io.tallystick.storage.folder.GroupIdentity;
 import io.tallystick.storage.folder.NodeFolder;
 import io.tallystick.storage.folder.ReplicaFile;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,9 +71,9 @@ final class LongHistory {
     cluster.lead(RoutedCluster.NODES.size());
     requireLevel(cluster);
     cluster.nodes().forEach(RoutedNode::kill);
-    try (LogStore one = open(cluster.node(1));
-        LogStore two = open(cluster.node(2));
-        LogStore three = open(cluster.node(3))) {
+    try (LogStore one = open(cluster.node(1).data());
+        LogStore two = open(cluster.node(2).data());
+        LogStore three = open(cluster.node(3).data())) {
       append(List.of(one, two, three));
     }
     added = true;
@@ -96,8 +97,8 @@ final class LongHistory {
         "the nodes and the journal did not reach one head");
   }
 
-  private static LogStore open(RoutedNode node) {
-    NodeFolder folder = new NodeFolder(node.data());
+  private static LogStore open(Path data) {
+    NodeFolder folder = new NodeFolder(data);
     ReplicaId replica = ReplicaFile.read(folder).orElseThrow().replica();
     String group =
         GroupIdentity.read(FileAccess.standard(), folder.identity()).orElseThrow().name();
