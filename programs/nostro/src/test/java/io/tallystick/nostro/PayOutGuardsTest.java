@@ -459,4 +459,14 @@ final class PayOutGuardsTest {
     }
     assertThat(isApproved(table, List.of(row("EUR1", "37040044/123")), "1")).isFalse();
   }
+
+  @Test
+  void anOrderTakesOnlyTheCashThatItsProgramLeavesFree() {
+    program.approve(PAY_OUT);
+    program.reserved = 160_01;
+    assertThat(refusal(() -> program.pay(PAY_OUT))).isEqualTo("nostro_short");
+    program.reserved = 160_00;
+    program.pay(PAY_OUT);
+    assertThat(bank.has("NORTH")).isEqualTo(60_00);
+  }
 }

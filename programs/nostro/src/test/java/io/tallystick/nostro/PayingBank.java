@@ -3,12 +3,12 @@ package io.tallystick.nostro;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.desk.BankDesk;
-import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.desk.Booker;
 import io.tallystick.nostro.desk.MemberPayment;
+import io.tallystick.nostro.desk.PrefundedProgram;
 import io.tallystick.nostro.load.LoadedFile;
 import io.tallystick.nostro.money.BankTables;
-import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.money.PrefundedMoney;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.orderbook.OrderBook;
@@ -37,7 +37,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The program that pays the members of a {@link TestBank}, and its server. */
-final class PayingBank implements BankProgram, BankDesk.Results, PayOutLog {
+final class PayingBank implements PrefundedProgram, BankDesk.Results, PayOutLog {
   private static final Calendars CALENDARS = ShippedCalendars.read();
 
   Calendars calendars = CALENDARS;
@@ -54,6 +54,9 @@ final class PayingBank implements BankProgram, BankDesk.Results, PayOutLog {
 
   /** Runs once, after a pay-out's booking has been looked up. */
   Runnable afterLookup = () -> {};
+
+  /** Minor units of the nostro account that no pay-out may take. */
+  long reserved;
 
   final PayOutRunner runner;
 
@@ -116,7 +119,7 @@ final class PayingBank implements BankProgram, BankDesk.Results, PayOutLog {
   }
 
   @Override
-  public MemberMoney money(Ledger ledger) {
+  public PrefundedMoney money(Ledger ledger) {
     return bank.money;
   }
 
@@ -160,6 +163,10 @@ final class PayingBank implements BankProgram, BankDesk.Results, PayOutLog {
   public MemberPayment payment(Ledger ledger, PayOut payOut, Booker booker, String who) {
     List<Posting> rows = rows(payOut);
     return new MemberPayment() {
+      @Override
+      public long freeCash(long cash) {
+        return cash - reserved;
+      }
 
       @Override
       public void refuseUnfunded() {

@@ -1,9 +1,11 @@
 package io.tallystick.nostro;
 
 import io.tallystick.client.UserData;
+import io.tallystick.nostro.match.Payers;
 import io.tallystick.nostro.money.BankBooks;
-import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.MemberMoney.Typed;
+import io.tallystick.nostro.money.PrefundedMoney;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.AccountDraft;
@@ -18,14 +20,16 @@ import io.tallystick.program.ledger.SharedAccounts;
 import io.tallystick.protocol.Id;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** A program with one account per member, whose manually entered pay-ins have their own code. */
-final class PlainMoney implements MemberMoney {
+final class PlainMoney implements PrefundedMoney {
   static final int PAY_IN = 722;
   private static final int PAY_OUT = 723;
   private static final int TYPED = 1;
 
+  Optional<Payers> ownPayers = Optional.empty();
   private final Ledger ledger;
   private final BankBooks books = new BankBooks();
   private final List<String> members;
@@ -184,5 +188,10 @@ final class PlainMoney implements MemberMoney {
   @Override
   public List<String> accounts(Nostro nostro) {
     return members.stream().map(member -> account(member, nostro.currency())).toList();
+  }
+
+  @Override
+  public Payers payers(Nostro nostro, BankTables tables) {
+    return ownPayers.orElseGet(() -> PrefundedMoney.super.payers(nostro, tables));
   }
 }

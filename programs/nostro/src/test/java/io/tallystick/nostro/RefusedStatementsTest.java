@@ -1,15 +1,14 @@
 package io.tallystick.nostro;
 
-import static io.tallystick.nostro.TestBank.NOSTRO;
 import static io.tallystick.nostro.TestBank.mt940;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.nostro.reconcile.BankLedger;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,12 +47,11 @@ final class RefusedStatementsTest {
   void aPayInThatTheBankHasReportedIsNotTyped() throws IOException {
     TestBank bank = new TestBank(folder);
     bank.load(STATEMENT);
-    BankLedger reported = new BankLedger(bank.money, NOSTRO, bank.tables);
 
-    assertThatThrownBy(() -> reported.announcePayIn("NORTH", 5_00, "in-1"))
+    assertThatThrownBy(() -> bank.announcePayIn("NORTH", 5_00, "in-1"))
         .hasMessageContaining("the bank reported this amount on " + TestBank.DAY);
-    reported.announcePayIn("NORTH", 6_00, "in-1");
-    reported.announcePayIn("SOUTH", 5_00, "in-1");
+    bank.announcePayIn("NORTH", 6_00, "in-1");
+    bank.announcePayIn("SOUTH", 5_00, "in-1");
   }
 
   @Test
@@ -70,5 +68,14 @@ final class RefusedStatementsTest {
     bank.load(mt940("2", "105,", "110,", ":61:DAYC5,NTRFNONREF", ":86:NORTH/2"));
     assertThat(bank.has("NORTH")).isEqualTo(10_00);
     assertThat(bank.reconcile().isEven()).as(bank.reconcile().toString()).isTrue();
+  }
+
+  @Test
+  void theProgramDecidesWhoHasPaid() throws IOException {
+    TestBank bank = new TestBank(folder);
+    bank.money.ownPayers = Optional.of(entry -> Optional.of("SOUTH"));
+    bank.load(STATEMENT);
+    assertThat(bank.has("NORTH")).isZero();
+    assertThat(bank.has("SOUTH")).isEqualTo(5_00);
   }
 }

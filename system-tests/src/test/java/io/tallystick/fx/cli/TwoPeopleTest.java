@@ -11,6 +11,7 @@ import io.tallystick.client.UserData;
 import io.tallystick.fx.history.History;
 import io.tallystick.fx.history.HistorySource;
 import io.tallystick.fx.history.SharedTail;
+import io.tallystick.fx.kind.Desks;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
@@ -68,7 +69,7 @@ class TwoPeopleTest {
   private void aSnapshotSavesReadingTheLedger() {
     try (LedgerClient client = desk.client(desk.anna)) {
       Ledger ledger = new RemoteLedger(client, Code::isOurs);
-      HistorySource snapshot = new HistorySource(folder.resolve("snapshot"), SharedTail.none(), 0);
+      HistorySource snapshot = Desks.source(folder.resolve("snapshot"), SharedTail.none());
 
       History all = new History(ledger, snapshot);
       assertThat(all.taken()).as("the desk's steps and tables").isGreaterThan(5);

@@ -40,8 +40,8 @@ final class DeskProcess {
   public static void main(String[] arguments) {
     try (LedgerClient client = LedgerClient.connect(ClientOptions.of(arguments[0]))) {
       Instant[] now = {Samples.CAPTURE};
-      Desk desk =
-          Desk.open(
+      ClubDesk desk =
+          Clubs.open(
               new RemoteLedger(client, Code::isOurs), rules(), Path.of(arguments[1]), () -> now[0]);
       for (int from = 0; from < TRADES; from += LIST) {
         List<Trade> trades = new ArrayList<>();

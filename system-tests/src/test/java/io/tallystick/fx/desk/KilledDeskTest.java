@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Desk and ledger as separate processes, each killed while trades are captured and while they
+ * ClubDesk and ledger as separate processes, each killed while trades are captured and while they
  * settle.
  */
 @Tag("programs")
@@ -62,8 +62,8 @@ class KilledDeskTest {
     URI url = node.url();
     try (LedgerClient client = LedgerClient.connect(ClientOptions.of(url))) {
       Ledger ledger = new RemoteLedger(client, Code::isOurs);
-      Desk watcher =
-          Desk.open(ledger, DeskProcess.rules(), folder.resolve("watcher"), () -> Samples.CAPTURE);
+      ClubDesk watcher =
+          Clubs.open(ledger, DeskProcess.rules(), folder.resolve("watcher"), () -> Samples.CAPTURE);
       for (String currency : CURRENCIES) {
         for (String bank : List.of("A", "B")) {
           var funds = Samples.payment(bank, currency, DeskProcess.FUNDS, "funds");

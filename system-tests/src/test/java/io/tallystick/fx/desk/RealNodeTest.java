@@ -36,8 +36,8 @@ class RealNodeTest {
   private Instant now = Samples.CAPTURE;
   private RemoteLedger ledger;
 
-  private Desk open(String snapshot) {
-    return Desk.open(ledger, RULES, folder.resolve(snapshot), () -> now);
+  private ClubDesk open(String snapshot) {
+    return Clubs.open(ledger, RULES, folder.resolve(snapshot), () -> now);
   }
 
   @Test
@@ -45,7 +45,7 @@ class RealNodeTest {
     try (TestNode node = TestNode.in(folder.resolve("ledger")).embed();
         LedgerClient client = LedgerClient.connect(ClientOptions.of(node.url()))) {
       ledger = new RemoteLedger(client, Code::isOurs);
-      Desk desk = open("one");
+      ClubDesk desk = open("one");
       assertThatThrownBy(desk::setLimits).hasMessageContaining("--no-approvals");
       ControlPolicy.askNobody(client);
       assertThat(desk.setLimits().changed()).hasSize(4);
@@ -67,7 +67,7 @@ class RealNodeTest {
       }
 
       now = Samples.SETTLE;
-      Desk other = open("two");
+      ClubDesk other = open("two");
       other.cancel(new TradeId("A", "0"));
       desk.openDay(Samples.VALUE_DATE);
       SettlementRun run = other.settle();
@@ -85,7 +85,7 @@ class RealNodeTest {
     }
   }
 
-  private static void utiBelongsToOneTrade(Desk desk, Desk other) {
+  private static void utiBelongsToOneTrade(ClubDesk desk, ClubDesk other) {
     assertThat(captureWithUti(desk, "u1")).isEqualTo("ALLEGED");
     assertThat(captureWithUti(desk, "u1")).isEqualTo("ALLEGED");
     assertThat(captureWithUti(other, "u2")).isEqualTo("uti_used");
@@ -95,7 +95,7 @@ class RealNodeTest {
     desk.cancel(new TradeId("A", "u3"));
   }
 
-  private static String captureWithUti(Desk desk, String id) {
+  private static String captureWithUti(ClubDesk desk, String id) {
     Trade trade =
         Samples.withUti(Samples.trade("A/" + id + " buys EUR 7000 from B for USD 7700"), "U");
     Capture capture = desk.capture(List.of(trade)).get(0);

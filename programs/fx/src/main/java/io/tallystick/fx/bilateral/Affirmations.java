@@ -1,5 +1,6 @@
 package io.tallystick.fx.bilateral;
 
+import io.tallystick.base.TallystickException;
 import io.tallystick.fx.bilateral.rules.Draft;
 import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.bilateral.Amount;
@@ -8,6 +9,7 @@ import io.tallystick.fx.event.trade.TradeMatched;
 import io.tallystick.fx.event.trade.TradeRows;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.ledger.Ids;
+import io.tallystick.fx.trade.Action;
 import io.tallystick.fx.trade.AffirmedSides;
 import io.tallystick.fx.trade.AwaitedConfirmations;
 import io.tallystick.fx.trade.Change;
@@ -16,13 +18,17 @@ import io.tallystick.fx.trade.ChangeState;
 import io.tallystick.fx.trade.NearMiss;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
+import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeVersions;
 import io.tallystick.fx.trade.TradeView;
+import io.tallystick.fx.trade.booking.Capture;
+import io.tallystick.fx.trade.booking.TradeDesk;
 import io.tallystick.program.event.Evidence;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,11 +41,13 @@ import java.util.stream.Stream;
  */
 public final class Affirmations {
   private final BilateralDesk desk;
+  private final TradeDesk trades;
   private final TradeVersions versions;
   private final TradeRows rows = new TradeRows();
 
-  Affirmations(BilateralDesk desk, TradeVersions versions) {
+  Affirmations(BilateralDesk desk, TradeDesk trades, TradeVersions versions) {
     this.desk = desk;
+    this.trades = trades;
     this.versions = versions;
   }
 
@@ -84,7 +92,42 @@ public final class Affirmations {
   }
 
   public AwaitedConfirmations awaited() {
-    return new AwaitedConfirmations(desk.history().book(), desk.timetable().ownBank().member());
+    return new AwaitedConfirmations(desk.book(), desk.timetable().ownBank().member());
+  }
+
+  /** Applies messages in order, and ties counterparties' late ones to their affirmed sides. */
+  List<Capture> apply(List<TradeMessage> messages, Instant moment) {
+    String ownBank = desk.timetable().ownBank().member();
+    if (messages.stream().allMatch(message -> message.bank().equals(ownBank))) {
+      return trades.apply(messages, moment);
+    }
+    // The ledger books an affirmation when it is approved, without this desk.
+    desk.history().catchUp();
+    return trades.apply(messages, moment, awaited()::concerns, this::restate);
+  }
+
+  private TradeMessage restate(TradeMessage message) {
+    AwaitedConfirmations awaited = awaited();
+    if (message.action() == Action.AMEND) {
+      awaited
+          .sideOf(message.trade())
+          .ifPresent(
+              side -> unmatchedAmendedBy(message).ifPresent(old -> trades.drop(old.id(), side)));
+    }
+    return awaited.recognise(message);
+  }
+
+  private Optional<TradeView> unmatchedAmendedBy(TradeMessage amendment) {
+    try {
+      return Optional.of(new ChangeRules(versions).decide(amendment))
+          .filter(change -> change.replacement().isPresent())
+          .map(Change::standing)
+          .filter(standing -> standing.state() == TradeState.ALLEGED);
+    } catch (TallystickException e) {
+      // A refusal is reported when the message is applied.
+      Capture.Refused.reasonOrThrow(e);
+      return Optional.empty();
+    }
   }
 
   /** The version that is in force: not a replacement that waits, nor one that was replaced. */
@@ -110,7 +153,7 @@ public final class Affirmations {
   private Evidence contradictions(Trade ours) {
     TradeDifferences differences = new TradeDifferences(desk);
     Evidence evidence = Evidence.NONE;
-    for (NearMiss miss : desk.history().book().nearMisses(ours.party())) {
+    for (NearMiss miss : desk.book().nearMisses(ours.party())) {
       if (miss.ours().equals(ours.id()) && miss.theirs().bank().equals(ours.counterparty())) {
         evidence = evidence.and("Warning: " + differences.describe(ours, miss) + '.');
       }

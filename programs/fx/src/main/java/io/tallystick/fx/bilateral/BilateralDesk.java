@@ -9,19 +9,21 @@ import io.tallystick.fx.bilateral.rules.ReceiptRules;
 import io.tallystick.fx.bilateral.rules.SettlementRisk;
 import io.tallystick.fx.bilateral.rules.Timetable;
 import io.tallystick.fx.currency.Scales;
+import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.Turn;
 import io.tallystick.fx.event.bilateral.FixingName;
-import io.tallystick.fx.history.History;
-import io.tallystick.fx.history.PastTrades;
+import io.tallystick.fx.history.HistorySource;
 import io.tallystick.fx.history.Steps;
-import io.tallystick.fx.position.Positions;
+import io.tallystick.fx.tables.TablePolicy;
 import io.tallystick.fx.trade.ChangeState;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
+import io.tallystick.fx.trade.booking.Capture;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import java.time.InstantSource;
@@ -37,44 +39,75 @@ import java.util.function.Function;
  * one of the {@link Steps}, so it is decided on all earlier ones and on the tables in force. Not
  * thread-safe.
  */
-public final class BilateralDesk {
-  private final Ledger ledger;
-  private final History history;
+public final class BilateralDesk extends Desk {
+  private final BilateralBook settlements;
   private final Steps steps;
-  private final PastTrades past;
   private final Timetable timetable;
-  private final Scales scales;
-  private final InstantSource clock;
 
   /** Versions that have left the book. They never change, and each costs requests. */
   private final Map<TradeId, TradeView> ended = new HashMap<>();
 
-  public BilateralDesk(
-      Ledger ledger,
-      History history,
-      Steps steps,
-      Timetable timetable,
-      Scales scales,
-      InstantSource clock) {
-    this.ledger = ledger;
-    this.history = history;
-    this.steps = steps;
-    this.past = new PastTrades(ledger, history);
-    this.timetable = timetable;
-    this.scales = scales;
-    this.clock = clock;
+  private BilateralDesk(Ledger ledger, DeskRules rules, HistorySource source, InstantSource clock) {
+    super(
+        ledger,
+        rules,
+        source,
+        clock,
+        new BilateralCapture(rules.tables().ownBank().orElseThrow().member()));
+    this.settlements = history().settlementBook(BilateralBook.class);
+    this.steps = new Steps(history(), rules.versions());
+    this.timetable = new Timetable(rules.tables(), rules.banks(), rules.calendars());
   }
 
-  public Ledger ledger() {
-    return ledger;
+  /** Creates missing accounts and reads the ledger. */
+  public static BilateralDesk open(
+      Ledger ledger, DeskRules rules, HistorySource source, InstantSource clock) {
+    ledger.open(
+        BilateralAccounts.drafts(
+            rules.tables().members().keySet(), rules.tables().instalments().keySet()));
+    // The trades of closed dates take places, so none stays in memory.
+    HistorySource withoutPast =
+        new HistorySource(source.snapshot(), source.tail(), source.books(), 0);
+    BilateralDesk desk = new BilateralDesk(ledger, rules, withoutPast, clock);
+    desk.catchUp();
+    desk.saveForNextCommand();
+    return desk;
   }
 
-  public History history() {
-    return history;
+  @Override
+  public void catchUp() {
+    refresh();
+    history().copyIfDue();
   }
 
-  public BilateralBook book() {
-    return history.bilateral();
+  @Override
+  public List<Capture> apply(List<TradeMessage> messages) {
+    return affirmations().apply(messages, now());
+  }
+
+  /** A confirmed trade stands until the counterparty cancels its side too. */
+  @Override
+  public TradeView cancel(TradeId id) {
+    catchUp();
+    if (book().state(id).isEmpty()) {
+      return trades().cancel(id);
+    }
+    Optional<TradeId> affirmed = affirmations().awaited().sideDifferingFrom(id);
+    if (affirmed.isPresent()) {
+      return trades().drop(id, affirmed.get());
+    }
+    TradeView side = book().get(id);
+    return cancellation(side).map(message -> apply(List.of(message)).get(0).view()).orElse(side);
+  }
+
+  @Override
+  protected TablePolicy tablePolicy() {
+    return new BilateralTables(rules().tables());
+  }
+
+  /** Fixings, advices and receipts. */
+  public BilateralBook settlements() {
+    return settlements;
   }
 
   public Timetable timetable() {
@@ -82,25 +115,21 @@ public final class BilateralDesk {
   }
 
   public Scales scales() {
-    return scales;
-  }
-
-  public InstantSource clock() {
-    return clock;
+    return rules().scales();
   }
 
   /** A trade that the desk has captured, however old. */
   public TradeView trade(TradeId id) {
-    return history.book().state(id).isPresent()
-        ? history.book().get(id)
-        : ended.computeIfAbsent(id, any -> past.find(id).orElseThrow());
+    return book().state(id).isPresent()
+        ? book().get(id)
+        : ended.computeIfAbsent(id, any -> past().find(id).orElseThrow());
   }
 
   /**
    * The message that cancels one side, since a bank cannot end a confirmed trade by itself. Empty
    * if the side has ended, or its cancellation is already requested.
    */
-  public Optional<TradeMessage> cancellation(TradeView side) {
+  private Optional<TradeMessage> cancellation(TradeView side) {
     Trade trade = side.trade();
     if (side.state().isEnd() || side.change().kind() == ChangeState.Kind.CANCEL_REQUESTED) {
       return Optional.empty();
@@ -115,33 +144,32 @@ public final class BilateralDesk {
 
   /** A fixing's trades. */
   public List<Draft.Line> lines(FixingName fixing) {
-    return book().trades().of(fixing).stream()
+    return settlements.trades().of(fixing).stream()
         .map(line -> new Draft.Line(trade(line.trade()).trade(), line.sign()))
         .toList();
   }
 
   public FixingRules fixingRules() {
-    return new FixingRules(history.book(), book(), this::trade, timetable);
+    return new FixingRules(book(), settlements, this::trade, timetable);
   }
 
   public PaymentRules paymentRules() {
-    return new PaymentRules(fixingRules(), clock.instant());
+    return new PaymentRules(fixingRules(), clock().instant());
   }
 
   /** Fails with {@code member_unknown}. */
   public SettlementRisk risk(String counterparty) {
-    if (!timetable.tables().members().containsKey(counterparty)) {
-      throw Positions.unknown(counterparty);
-    }
-    return SettlementRisk.of(book().of(counterparty), Optional.empty(), timetable, clock.instant());
+    rules().tables().requireMember(counterparty);
+    return SettlementRisk.of(
+        settlements.of(counterparty), Optional.empty(), timetable, clock().instant());
   }
 
   /** The receipts that no rule applies, with the reasons. */
   public Map<Receipt, ReceiptRules.Doubt> openItems() {
     Map<Receipt, ReceiptRules.Doubt> items = new LinkedHashMap<>();
-    book()
+    settlements
         .counterparties()
-        .forEach(one -> items.putAll(new ReceiptRules(one, timetable, clock.instant()).doubts()));
+        .forEach(one -> items.putAll(new ReceiptRules(one, timetable, clock().instant()).doubts()));
     return items;
   }
 
@@ -162,7 +190,7 @@ public final class BilateralDesk {
   }
 
   public Affirmations affirmations() {
-    return new Affirmations(this, past.versions());
+    return new Affirmations(this, trades(), past().versions());
   }
 
   /**
@@ -176,7 +204,7 @@ public final class BilateralDesk {
     return steps.take(
         what,
         attempt -> {
-          List<Posting> rows = plan.apply((history.turns().last() + 1) + "/" + attempt);
+          List<Posting> rows = plan.apply((history().turns().last() + 1) + "/" + attempt);
           return rows.isEmpty()
               ? Optional.empty()
               : Optional.of(new Steps.Step(Turn.Kind.BILATERAL, what, rows));

@@ -54,7 +54,7 @@ public final class Decisions {
 
   Decisions(BilateralDesk desk) {
     this.desk = desk;
-    this.book = desk.book();
+    this.book = desk.settlements();
   }
 
   /**

@@ -75,7 +75,7 @@ public final class FixingSteps {
     Set<FixingName> given = new HashSet<>();
     List<FixingName> names = new ArrayList<>();
     for (FixingName name : first) {
-      names.add(unused(name, one -> desk.book().find(one).isPresent() || !given.add(one)));
+      names.add(unused(name, one -> desk.settlements().find(one).isPresent() || !given.add(one)));
     }
     List<Lookup> found = desk.ledger().findAll(names.stream().map(BilateralRows::idOf).toList());
     for (int at = 0; at < names.size(); at++) {
@@ -128,12 +128,12 @@ public final class FixingSteps {
 
   private List<Posting> planReceipts(String key, List<ReceiptEvent.Applied> planned) {
     planned.clear();
-    desk.book().counterparties().stream()
+    desk.settlements().counterparties().stream()
         .flatMap(
             book ->
                 new ReceiptRules(book, desk.timetable(), desk.clock().instant()).applied().stream())
         .limit(RECEIPTS_OF_STEP_MAX)
         .forEach(planned::add);
-    return BilateralRows.applying(planned, desk.book(), key);
+    return BilateralRows.applying(planned, desk.settlements(), key);
   }
 }

@@ -42,7 +42,7 @@ public final class OrderSteps {
 
   /** The open payables, earliest value date first. */
   public List<Payable> open() {
-    return desk.book()
+    return desk.settlements()
         .fixings()
         .sorted(Comparator.comparing(Fixing::valueDate))
         .flatMap(
@@ -58,7 +58,7 @@ public final class OrderSteps {
     return OrderReference.parse(payOut.member(), payOut.reference())
         .flatMap(
             reference ->
-                desk.book()
+                desk.settlements()
                     .find(reference.fixing())
                     .flatMap(
                         fixing ->

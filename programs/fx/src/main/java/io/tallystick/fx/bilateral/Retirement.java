@@ -79,7 +79,7 @@ public final class Retirement {
   private Map<Series, List<Fixing>> finished(Instant horizon) {
     FixingRules rules = desk.fixingRules();
     Map<Series, List<Fixing>> all =
-        desk.book()
+        desk.settlements()
             .fixings()
             .collect(
                 Collectors.groupingBy(
@@ -102,7 +102,7 @@ public final class Retirement {
 
   private List<Posting> endTrades(Instant horizon) {
     Set<Series> finished = finished(horizon).keySet();
-    Map<TradeId, FixedTrades.Position> positions = desk.book().trades().positions();
+    Map<TradeId, FixedTrades.Position> positions = desk.settlements().trades().positions();
     TradeRows rows = new TradeRows();
     return desk.fixingRules()
         .confirmed()
@@ -132,7 +132,7 @@ public final class Retirement {
     StepRows step = new StepRows();
     for (List<Fixing> series : finished(horizon).values()) {
       if (series.stream()
-          .flatMap(one -> desk.book().trades().of(one.name()).stream())
+          .flatMap(one -> desk.settlements().trades().of(one.name()).stream())
           .anyMatch(line -> isFixedIn(line.trade(), series.get(0)))) {
         continue;
       }
@@ -149,7 +149,7 @@ public final class Retirement {
 
   /** Whether a trade has not ended, and counts as fixed only by this fixing's series. */
   private boolean isFixedIn(TradeId trade, Fixing fixing) {
-    FixedTrades.Position position = desk.book().trades().positions().get(trade);
+    FixedTrades.Position position = desk.settlements().trades().positions().get(trade);
     return position != null
         && Series.of(position.fixing()).equals(Series.of(fixing.name()))
         && !desk.trade(trade).state().isEnd();
@@ -159,8 +159,7 @@ public final class Retirement {
    * A close removes the ended trades from the book. At a bank's own desk it has no other effect.
    */
   private SortedSet<LocalDate> endedDates(LocalDate before) {
-    return desk.history()
-        .book()
+    return desk.book()
         .trades()
         .filter(view -> view.state().isEnd())
         .map(view -> view.trade().terms().valueDate())

@@ -1,6 +1,6 @@
 package io.tallystick.fx.cli;
 
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.trade.UnadmittedTrades;
 import io.tallystick.fx.trade.booking.LateTrades;
@@ -35,7 +35,7 @@ final class AdmitCommand extends ClubCommand {
   private record Answer(String outcome, List<String> trades, long remaining, long unmatched) {}
 
   @Override
-  int run(Desk desk, DeskRules rules) {
+  int runAtClub(ClubDesk desk, DeskRules rules) {
     LateTrades.Request request =
         desk.lateTrades()
             .admit(ids.stream().map(id -> find(desk, id).id()).collect(Collectors.toSet()));

@@ -46,9 +46,7 @@ final class AmendCommand extends TradeCommands.Change {
           "%s is a trade with %s: name one that is alleged to %s"
               .formatted(theirs, agreed.trade().counterparty(), wrong.trade().party()));
     }
-    boolean isAffirmed =
-        !rules.tables().isClub()
-            && desk.bilateral().affirmations().awaited().ours().contains(wrong.trade());
+    boolean isAffirmed = kind().isAffirmed(desk, wrong.trade());
     TradeMessage like = wrong.trade().amendmentLike(agreed.trade());
     TradeMessage amendment =
         isAffirmed

@@ -1,6 +1,6 @@
 package io.tallystick.fx.cli;
 
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.position.PositionReader;
 import io.tallystick.fx.position.Positions;
@@ -32,7 +32,7 @@ final class BalancesCommand extends ClubCommand {
   private record Answer(Listing<Row> balances) {}
 
   @Override
-  int run(Desk desk, DeskRules rules) {
+  int runAtClub(ClubDesk desk, DeskRules rules) {
     Positions positions =
         new PositionReader(ledger(), rules.tables(), rules.scales(), context.clock()).posted();
     Collection<String> banks = bank == null ? rules.tables().members().keySet() : List.of(bank);

@@ -20,7 +20,6 @@ import io.tallystick.program.cli.ServerLog;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,12 +42,14 @@ final class BilateralService implements Runnable, BilateralRound.Log {
   private final BilateralDesk desk;
   private final ServerLog log;
   private final DayLog orders;
-  private final List<Attempts> parts = new ArrayList<>();
+  private final RoundParts parts;
+  private final List<Attempts.Work> steps;
   private final Set<String> alarmed = new HashSet<>();
   private Instant nextRound = Instant.MIN;
   private Instant nextWatch = Instant.MIN;
 
-  BilateralService(PayableOrders payables, DeskFolder place, ServerLog log, String who) {
+  BilateralService(
+      PayableOrders payables, DeskFolder place, RoundParts parts, ServerLog log, String who) {
     this.payables = payables;
     this.desk = payables.desk();
     this.log = log;
@@ -56,14 +57,17 @@ final class BilateralService implements Runnable, BilateralRound.Log {
     BilateralRound round =
         new BilateralRound(
             payables, new BilateralRound.Folders(place.bank(), place.messages()), this, who);
-    round.parts().forEach(part -> parts.add(Attempts.part(part, log)));
-    parts.add(Attempts.part(this::watch, log));
+    this.parts = parts;
+    this.steps = round.parts();
   }
 
   @Override
   public void run() {
     if (!desk.clock().instant().isBefore(nextRound)) {
-      parts.forEach(Attempts::run);
+      for (int step = 0; step < steps.size(); step++) {
+        parts.run("step " + step, steps.get(step));
+      }
+      parts.run("watch", this::watch);
       nextRound = desk.clock().instant().plus(BETWEEN_ROUNDS);
     }
   }
@@ -75,8 +79,7 @@ final class BilateralService implements Runnable, BilateralRound.Log {
     }
     nextWatch = now.plus(BETWEEN_WATCHES);
     Map<String, BilateralTask> urgent = new LinkedHashMap<>();
-    for (BilateralTask task :
-        BilateralTasks.of(desk, new PayableWaits(desk, payables.money(desk.ledger())))) {
+    for (BilateralTask task : BilateralTasks.of(desk, new PayableWaits(desk, payables.money()))) {
       if (task.deadline().filter(now.plus(WARNING_TIME)::isAfter).isPresent()) {
         urgent.put(task.code() + ' ' + task.subject(), task);
       }

@@ -41,7 +41,7 @@ final class CaptureCommand extends DeskCommand {
 
   @Override
   int run(Desk desk, DeskRules rules) throws IOException {
-    FileCapture files = new FileCapture(desk, rules);
+    FileCapture files = kind().files(desk);
     Optional<CapturedFile> result =
         new ImportApprovals(ledger())
             .importFile(
@@ -58,10 +58,7 @@ final class CaptureCommand extends DeskCommand {
       } else {
         tell(captured);
       }
-      if (!rules.tables().isClub()) {
-        // Makes a copy of the snapshot that is due, which would otherwise delay the next fixing.
-        desk.catchUp();
-      }
+      kind().afterCapture(desk);
       return captured.counts().refused() == 0 ? DONE : REFUSED;
     }
   }

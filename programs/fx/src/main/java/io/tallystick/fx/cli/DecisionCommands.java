@@ -4,6 +4,7 @@ import io.tallystick.fx.bilateral.Decisions;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.event.bilateral.FixingName;
+import io.tallystick.fx.kind.Desks;
 import io.tallystick.program.cli.ProgramJson;
 import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.PaymentOutcome;
@@ -32,7 +33,7 @@ final class DecisionCommands {
 
     @Override
     final int run(Desk desk, DeskRules rules) {
-      PaymentOutcome outcome = decide(desk, desk.bilateral().decisions());
+      PaymentOutcome outcome = decide(desk, Desks.own(desk).decisions());
       printJson(new Answer(ProgramJson.code(outcome)));
       print(outcome.isWaiting() ? WAITS : done());
       return waiting.exitCode(outcome.isWaiting());
@@ -65,7 +66,7 @@ final class DecisionCommands {
 
     @Override
     PaymentOutcome decide(Desk desk, Decisions decisions) {
-      return desk.bilateral().affirmations().affirm(find(desk, id));
+      return Desks.own(desk).affirmations().affirm(find(desk, id));
     }
 
     @Override

@@ -6,14 +6,13 @@ import io.tallystick.fx.defaults.DefaultStatus.Defaulter;
 import io.tallystick.fx.defaults.Offer;
 import io.tallystick.fx.defaults.Payable;
 import io.tallystick.fx.defaults.Shortfall;
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.event.defaults.Claim;
 import io.tallystick.fx.event.defaults.Quote;
 import io.tallystick.fx.funding.DeskPayments;
 import io.tallystick.fx.funding.MissingCash;
-import io.tallystick.fx.funding.bank.DeskBank;
-import io.tallystick.fx.funding.bank.OpenDesk;
+import io.tallystick.fx.funding.bank.ClubBank;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.report.DefaultsView;
 import io.tallystick.fx.report.NextSteps;
@@ -74,7 +73,7 @@ final class DefaultCommands {
         Map<String, String> missing) {}
 
     @Override
-    int run(Desk desk, DeskRules rules) {
+    int runAtClub(ClubDesk desk, DeskRules rules) {
       DefaultProcedure defaults = desk.defaults();
       List<Defaulter> banks = defaults.status().defaulters();
       Amounts amounts = new Amounts(rules.scales());
@@ -126,11 +125,11 @@ final class DefaultCommands {
     abstract PaymentOutcome request(DefaultProcedure defaults, DeskRules rules);
 
     @Override
-    final int run(Desk desk, DeskRules rules) {
+    final int runAtClub(ClubDesk desk, DeskRules rules) {
       PaymentOutcome outcome = request(desk.defaults(), rules);
       // A dialog for a request states no collection, so a request that waits collects nothing.
       if (!outcome.isWaiting()) {
-        new DeskBank(new OpenDesk(desk, rules)).collectDebts(ledger());
+        new ClubBank(desk).collectDebts(ledger());
       }
       List<Defaulter> state =
           desk.defaults().status().defaulters().stream()

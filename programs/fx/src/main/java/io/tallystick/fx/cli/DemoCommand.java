@@ -16,6 +16,8 @@ import io.tallystick.fx.demo.LivingDay;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.funding.bank.DeskBank;
+import io.tallystick.fx.kind.DeskKind;
+import io.tallystick.fx.kind.Desks;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.load.TableFiles;
@@ -189,7 +191,7 @@ final class DemoCommand extends ServerDemo {
 
   private DemoDesk open(Ledger ledger, DeskRules rules, DeskFolder place) {
     DemoClock clock = new DemoClock(rules.matching().zone(), context.clock().instant());
-    Desk desk = Desk.open(ledger, rules, place.snapshot(), clock);
+    Desk desk = Desks.open(ledger, rules, place.snapshot(), clock);
     return new DemoDesk(ledger, desk, rules, place.bank(), clock);
   }
 
@@ -207,7 +209,9 @@ final class DemoCommand extends ServerDemo {
     FxPages pages =
         new FxPages(ledger, () -> new RemoteLedger(client, QueueCode::isOurs), bank, place, clock);
     ProgramConsole console =
-        pages.console(FxCommandLine.inside(context.with(clock), place), () -> !isBilateral);
+        pages.console(
+            FxCommandLine.inside(context.with(clock), place),
+            () -> isBilateral ? DeskKind.OWN : DeskKind.CLUB);
     return new LivingDemo(console, options, this::tell).every(PAUSE, step).closing(client::close);
   }
 }

@@ -6,7 +6,8 @@ import io.tallystick.fx.currency.Scales;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.error.DeskError;
-import io.tallystick.fx.tables.DeskKind;
+import io.tallystick.fx.kind.DeskKind;
+import io.tallystick.fx.kind.Desks;
 import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.program.cli.Failures;
@@ -22,22 +23,21 @@ abstract class DeskCommand extends LedgerCommand {
   @Mixin final DeskFolder place = new DeskFolder();
 
   private Ledger ledger;
+  private DeskKind kind;
 
   @Override
   protected int run(Ledger connected) throws IOException {
     ledger = connected;
     DeskRules rules = place.rules(ledger, context.err());
-    if (isForClubOnly()) {
-      DeskKind.requireClub(rules.tables());
-    }
-    Desk desk = Desk.open(ledger, rules, place.snapshot(), context.clock());
+    kind = DeskKind.of(rules);
+    Desk desk = Desks.open(ledger, rules, place.snapshot(), context.clock());
     int exitCode = run(desk, rules);
     desk.saveForNextCommand();
     return exitCode;
   }
 
-  boolean isForClubOnly() {
-    return false;
+  final DeskKind kind() {
+    return kind;
   }
 
   /** Runs the command and returns its exit code. */

@@ -3,6 +3,7 @@ package io.tallystick.fx.cli;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.funding.bank.DeskBank;
+import io.tallystick.fx.kind.Desks;
 import io.tallystick.fx.ledger.TableVersions;
 import io.tallystick.fx.tables.SharedTables;
 import io.tallystick.program.ledger.Ledger;
@@ -38,7 +39,7 @@ final class DeskOfFolder implements DeskBank.Opening {
 
   @Override
   public Desk desk(Ledger ledger) throws IOException {
-    return Desk.open(ledger, rules(ledger), place.snapshot(), clock);
+    return Desks.open(ledger, rules(ledger), place.snapshot(), clock);
   }
 
   @Override

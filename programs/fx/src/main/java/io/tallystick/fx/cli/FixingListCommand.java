@@ -2,11 +2,11 @@ package io.tallystick.fx.cli;
 
 import io.tallystick.fx.bilateral.BilateralDesk;
 import io.tallystick.fx.bilateral.book.Fixing;
+import io.tallystick.fx.bilateral.pay.PayableOrders;
 import io.tallystick.fx.bilateral.tasks.PayableWaits;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
-import io.tallystick.fx.funding.bank.DeskBank;
-import io.tallystick.fx.funding.bank.OpenDesk;
+import io.tallystick.fx.kind.Desks;
 import io.tallystick.fx.report.BilateralView;
 import java.util.Comparator;
 import java.util.List;
@@ -26,15 +26,14 @@ final class FixingListCommand extends DeskCommand {
   @Override
   int run(Desk desk, DeskRules rules) {
     filter.check(rules);
-    BilateralDesk own = desk.bilateral();
+    BilateralDesk own = Desks.own(desk);
     List<Fixing> fixings =
-        own.book()
+        own.settlements()
             .fixings()
             .filter(one -> filter.selects(one.name().counterparty(), one.valueDate()))
             .sorted(Comparator.comparing(Fixing::valueDate))
             .toList();
-    PayableWaits waits =
-        new PayableWaits(own, new DeskBank(new OpenDesk(desk, rules)).money(ledger()));
+    PayableWaits waits = new PayableWaits(own, new PayableOrders(own).money());
     print(new BilateralView(own).fixings(fixings, waits), "No fixings.");
     return DONE;
   }

@@ -4,8 +4,7 @@ import io.tallystick.fx.bilateral.pay.PayableOrders;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.event.bilateral.FixingName;
-import io.tallystick.fx.funding.bank.DeskBank;
-import io.tallystick.fx.funding.bank.OpenDesk;
+import io.tallystick.fx.kind.Desks;
 import io.tallystick.nostro.payout.PayOutFolders;
 import io.tallystick.nostro.payout.PayOuts;
 import io.tallystick.program.cli.ProgramJson;
@@ -38,7 +37,7 @@ final class FixingPayCommand extends DeskCommand {
 
   @Override
   int run(Desk desk, DeskRules rules) throws IOException {
-    PayableOrders payables = new DeskBank(new OpenDesk(desk, rules)).payables(desk.bilateral());
+    PayableOrders payables = new PayableOrders(Desks.own(desk));
     PayOuts.Paid paid =
         payables.pay(
             FixingName.parse(fixing),

@@ -10,8 +10,7 @@ import io.tallystick.fx.bilateral.tasks.PayableWaits;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.event.bilateral.BilateralEvent;
-import io.tallystick.fx.funding.bank.DeskBank;
-import io.tallystick.fx.funding.bank.OpenDesk;
+import io.tallystick.fx.kind.Desks;
 import io.tallystick.nostro.booking.ForwardCredits;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PayOut;
@@ -64,8 +63,8 @@ final class FixingRunCommand extends DeskCommand {
 
   @Override
   int run(Desk desk, DeskRules rules) throws IOException {
-    PayableOrders payables = new DeskBank(new OpenDesk(desk, rules)).payables(desk.bilateral());
-    MemberMoney money = payables.money(ledger());
+    PayableOrders payables = new PayableOrders(Desks.own(desk));
+    MemberMoney money = payables.money();
     new ForwardCredits(context.clock()).bookDue(money, rules.banks());
     desk.catchUp();
     BilateralRound round =
@@ -78,7 +77,7 @@ final class FixingRunCommand extends DeskCommand {
       part.run();
     }
     List<BilateralTask> tasks =
-        BilateralTasks.of(desk.bilateral(), new PayableWaits(desk.bilateral(), money));
+        BilateralTasks.of(payables.desk(), new PayableWaits(payables.desk(), money));
     printJson(new Answer(done, files, refused, tasks.stream().map(ShownTask::of).toList()));
     printSome(done, List::of);
     printSome(files, file -> List.of("written: " + file));

@@ -2,19 +2,15 @@ package io.tallystick.fx.cli;
 
 import io.tallystick.base.Lazy;
 import io.tallystick.fx.console.DeskDay;
-import io.tallystick.fx.console.DeskPages;
-import io.tallystick.fx.console.OwnPages;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.event.FxEvents;
-import io.tallystick.fx.event.bilateral.FixingName;
-import io.tallystick.fx.event.bilateral.OrderReference;
 import io.tallystick.fx.funding.bank.DeskBank;
-import io.tallystick.fx.funding.bank.OpenDesk;
+import io.tallystick.fx.kind.DeskKind;
+import io.tallystick.fx.kind.Desks;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.nostro.console.NostroAccounts;
 import io.tallystick.nostro.event.BankEvents;
-import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.payout.PayOutFolders;
 import io.tallystick.program.console.Address;
 import io.tallystick.program.console.ConsolePage;
@@ -32,10 +28,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -50,7 +43,7 @@ final class FxPages {
   private final DeskFolder place;
   private final InstantSource clock;
   private final Lazy<Ledger> queue;
-  private OpenDesk open;
+  private Desk desk;
   private NostroAccounts nostros;
 
   /**
@@ -74,43 +67,36 @@ final class FxPages {
   /**
    * The pages with their actions and downloads.
    *
-   * @param isClub chooses the menu. It must not wait for the ledger, since the menu needs no key
+   * @param kind chooses the menu. It must not wait for the ledger, since the menu needs no key
    */
-  ProgramConsole console(ProgramCommands.Runner commands, BooleanSupplier isClub) {
+  ProgramConsole console(ProgramCommands.Runner commands, Supplier<DeskKind> kind) {
     ProgramCommands inside = new ProgramCommands(Code::isOurs, ledger.snapshotFolder(), commands);
     EventReader events =
         EventReader.anyOf(FxEvents::read, QueueEvents::read, BankEvents::read, ProgramEvents::read);
-    return new ProgramConsole(TITLE, () -> all(isClub.getAsBoolean()), inside, downloads(), events);
+    return new ProgramConsole(TITLE, () -> all(kind.get()), inside, downloads(), events);
   }
 
   private Downloads downloads() {
     return new Downloads(place.folder.resolve("out"));
   }
 
-  /** All pages of a club, the one with open tasks first. */
-  List<ConsolePage> all() {
-    return all(/* isClub= */ true);
-  }
-
   /** The menu of a kind of desk. A page's content follows the kind at the time of its reading. */
-  List<ConsolePage> all(boolean isClub) {
-    return pages(isClub, this::read).stream()
+  List<ConsolePage> all(DeskKind kind) {
+    return pages(kind).stream()
         .map(page -> new ConsolePage(page.name(), page.title(), at -> content(page.name(), at)))
         .toList();
   }
 
-  private List<ConsolePage> pages(boolean isClub, Supplier<DeskDay> day) {
-    if (!isClub) {
-      return OwnPages.all(day);
-    }
-    List<ConsolePage> pages = new ArrayList<>(DeskPages.all(day));
-    pages.add(new ConsolePage("queue", "Queue", address -> queue(day.get().clock())));
-    return pages;
+  private List<ConsolePage> pages(DeskKind kind) {
+    return kind.pages(
+        () -> desk,
+        this::reading,
+        new ConsolePage("queue", "Queue", address -> queue(reading().clock())));
   }
 
   private PageContent content(String name, Address address) {
-    DeskDay day = read();
-    return pages(day.rules().tables().isClub(), () -> day).stream()
+    catchUp();
+    return pages(DeskKind.of(desk.rules())).stream()
         .filter(page -> page.name().equals(name))
         .findFirst()
         .orElseThrow(() -> ConsolePage.notFound("such page at a bank's own desk. Reload the menu"))
@@ -118,44 +104,40 @@ final class FxPages {
         .apply(address);
   }
 
-  private DeskDay read() {
-    if (open != null) {
-      open.desk().catchUp();
+  private void catchUp() {
+    if (desk != null) {
+      desk.catchUp();
     }
-    if (open == null || !open.desk().isUpToDate()) {
+    if (desk == null || !desk.isUpToDate()) {
       DeskRules rules;
       try {
         rules = place.rules(ledger);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
-      open = new OpenDesk(Desk.open(ledger, rules, place.snapshot(), clock), rules);
+      desk = Desks.open(ledger, rules, place.snapshot(), clock);
+      DeskKind kind = DeskKind.of(rules);
       nostros =
           new NostroAccounts(
-              bank.with(open).money(ledger),
+              kind.bank(rules, () -> desk, bank.books()).money(ledger),
               rules.banks().withClock(clock),
               rules.scales()::of,
               PayOutFolders.ofBank(place.bank()),
-              rules.tables().isClub() ? Optional.empty() : Optional.of(this::payingFixing));
+              kind.treasuryTerms(folderOption()));
     }
+  }
 
-    DeskDay.Folder files = new DeskDay.Folder(folderOption(), downloads());
-    return DeskDay.of(ledger, open, nostros, clock.instant(), files);
+  private DeskDay.Reading reading() {
+    return new DeskDay.Reading(
+        nostros,
+        new PageClock(clock.instant(), desk.rules().matching().zone()),
+        new DeskDay.Folder(folderOption(), downloads()));
   }
 
   private List<String> folderOption() {
     return place.folder.equals(Path.of(DeskFolder.USUAL))
         ? List.of()
         : List.of("--folder", place.folder.toAbsolutePath().normalize().toString());
-  }
-
-  private List<String> payingFixing(PayOut payOut) {
-    FixingName fixing =
-        OrderReference.parse(payOut.member(), payOut.reference()).orElseThrow().fixing();
-    List<String> words =
-        new ArrayList<>(List.of("fx", "fixing", "pay", fixing.toString(), payOut.currency()));
-    words.addAll(folderOption());
-    return words;
   }
 
   private PageContent queue(PageClock now) {

@@ -5,8 +5,8 @@ import io.tallystick.fx.calendar.ValueDates;
 import io.tallystick.fx.cli.DeskFolder.Loaded;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
-import io.tallystick.fx.funding.bank.DeskBank;
-import io.tallystick.fx.funding.bank.OpenDesk;
+import io.tallystick.fx.kind.DeskKind;
+import io.tallystick.fx.kind.Desks;
 import io.tallystick.fx.load.BankTableFiles;
 import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.load.FixSessionTable;
@@ -20,6 +20,7 @@ import io.tallystick.fx.tables.LimitResult;
 import io.tallystick.fx.tables.SharedTables;
 import io.tallystick.nostro.desk.NostroChanges;
 import io.tallystick.nostro.money.AccountClaims;
+import io.tallystick.nostro.money.BankBooks;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.options.ReadingOption;
@@ -101,7 +102,7 @@ final class LoadCommand extends LedgerCommand {
     Rates before = loaded.tables().inForce().map(DeskTables::rates).orElse(Rates.NONE);
     new LoadRules(loaded.files(), loaded.names())
         .check(tables, before, ratesChecked, context.clock().instant());
-    Desk desk = Desk.open(ledger, loaded.rules(), place.snapshot(), context.clock());
+    Desk desk = Desks.open(ledger, loaded.rules(), place.snapshot(), context.clock());
     if (loaded.names().contains(TableFiles.NOSTROS)) {
       BankTableFiles.warnings(loaded.files(), loaded.rules().scales())
           .forEach(context.err()::println);
@@ -109,7 +110,8 @@ final class LoadCommand extends LedgerCommand {
     if (loaded.names().contains(TableFiles.FIX_SESSIONS)) {
       FixSessionTable.warnings(loaded.rules().fixSessions()).forEach(context.err()::println);
     }
-    MemberMoney money = new DeskBank(new OpenDesk(desk, loaded.rules())).money(ledger);
+    MemberMoney money =
+        DeskKind.of(loaded.rules()).bank(loaded.rules(), () -> desk, new BankBooks()).money(ledger);
     BankTables former =
         loaded.tables().before().isEmpty()
             ? new BankTables(List.of(), List.of(), List.of())
@@ -171,13 +173,13 @@ final class LoadCommand extends LedgerCommand {
         new Answer(
             loaded.names(), inForce, changed, Limit.of(limits.waiting()), false, moved, false));
     tell(loaded.names(), inForce, limits, loaded.rules());
-    boolean isClub = loaded.rules().tables().isClub();
+    DeskKind kind = DeskKind.of(loaded.rules());
     loaded
         .rules()
         .tables()
         .rates()
         .changes(before)
-        .forEach(change -> print("  " + text(change, isClub)));
+        .forEach(change -> print("  " + text(change, kind)));
     onHolidays.warnings().forEach(this::print);
     if (!loaded.unusedRates().isEmpty()) {
       String unused = String.join(", ", loaded.unusedRates());
@@ -206,7 +208,7 @@ final class LoadCommand extends LedgerCommand {
     }
   }
 
-  private static String text(Rates.Change change, boolean isClub) {
+  private static String text(Rates.Change change, DeskKind kind) {
     Rates.Rate rate = change.rate();
     String percent = BigDecimal.valueOf(rate.haircutPpm(), 4).stripTrailingZeros().toPlainString();
     return "rate of %s from %s: USD %s%s%s"
@@ -214,7 +216,7 @@ final class LoadCommand extends LedgerCommand {
             rate.currency(),
             rate.validFrom(),
             rate.usdRate().toPlainString(),
-            isClub ? ", haircut " + percent + " %" : "",
+            kind.appliesHaircuts() ? ", haircut " + percent + " %" : "",
             change.before().map(old -> ", was " + old.usdRate().toPlainString()).orElse(""));
   }
 
@@ -223,7 +225,7 @@ final class LoadCommand extends LedgerCommand {
     return change.isAggregate()
         ? "%s limit of %s: USD %s, was %s"
             .formatted(
-                rules.tables().isClub() ? "aggregate short" : "exposure",
+                DeskKind.of(rules).aggregateLimit(),
                 change.member(),
                 Amounts.dollars(change.to()),
                 Amounts.dollars(change.from()))

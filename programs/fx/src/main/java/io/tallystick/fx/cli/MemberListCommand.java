@@ -4,7 +4,6 @@ import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.load.Member;
 import io.tallystick.program.cli.Listing;
-import java.util.HashMap;
 import java.util.Map;
 import picocli.CommandLine.Command;
 
@@ -18,18 +17,7 @@ final class MemberListCommand extends DeskCommand {
 
   @Override
   int run(Desk desk, DeskRules rules) {
-    Map<String, String> states = new HashMap<>();
-    if (rules.tables().isClub()) {
-      desk.defaults()
-          .status()
-          .defaulters()
-          .forEach(bank -> states.put(bank.bank(), bank.isSuspended() ? "suspended" : "short"));
-    } else {
-      rules.tables().members().keySet().stream()
-          .filter(bank -> desk.bilateral().risk(bank).isOverdue())
-          .forEach(bank -> states.put(bank, "overdue"));
-      states.put(rules.tables().ownBank().orElseThrow().member(), "own");
-    }
+    Map<String, String> states = kind().memberStates(desk);
     Listing<Member> members =
         Listing.of(rules.tables().members().values())
             .column("member", Member::id)

@@ -3,6 +3,7 @@ package io.tallystick.fx.cli;
 import io.tallystick.fx.bilateral.tasks.NetPosition;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.kind.Desks;
 import io.tallystick.fx.report.BilateralView;
 import io.tallystick.tables.TableWriter;
 import java.io.IOException;
@@ -28,9 +29,9 @@ final class NetCommand extends DeskCommand {
   int run(Desk desk, DeskRules rules) throws IOException {
     require(!isCsv || !isJson(), "choose --csv or --json");
     filter.check(rules);
-    BilateralView view = new BilateralView(desk.bilateral());
+    BilateralView view = new BilateralView(Desks.own(desk));
     List<NetPosition> nets =
-        NetPosition.all(desk.bilateral()).stream()
+        NetPosition.all(Desks.own(desk)).stream()
             .filter(net -> filter.selects(net.counterparty(), net.valueDate()))
             .toList();
     if (isCsv) {

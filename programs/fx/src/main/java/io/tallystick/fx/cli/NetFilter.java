@@ -1,7 +1,7 @@
 package io.tallystick.fx.cli;
 
 import io.tallystick.fx.desk.DeskRules;
-import io.tallystick.fx.position.Positions;
+import io.tallystick.fx.load.DeskTables;
 import java.time.LocalDate;
 import picocli.CommandLine.Option;
 
@@ -22,7 +22,7 @@ final class NetFilter {
   /** Fails with {@code member_unknown}, since a misspelt name would look like no business. */
   void check(DeskRules rules) {
     if (counterparty != null && !rules.tables().members().containsKey(counterparty)) {
-      throw Positions.unknown(counterparty);
+      throw DeskTables.unknownMember(counterparty);
     }
   }
 

@@ -2,15 +2,14 @@ package io.tallystick.fx.cli;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.funding.DeskPayments;
 import io.tallystick.fx.funding.Payment;
 import io.tallystick.fx.funding.PaymentResult;
-import io.tallystick.fx.funding.bank.DeskBank;
-import io.tallystick.fx.funding.bank.OpenDesk;
+import io.tallystick.fx.funding.bank.ClubBank;
+import io.tallystick.fx.kind.Desks;
 import io.tallystick.fx.report.Amounts;
-import io.tallystick.fx.tables.DeskKind;
 import io.tallystick.nostro.booking.ForwardCredits;
 import io.tallystick.nostro.desk.Booker;
 import io.tallystick.nostro.payout.PayOutFolders;
@@ -41,7 +40,7 @@ final class PaymentCommands {
     @Mixin final DeskFolder place = new DeskFolder();
     @Mixin final RequestOptions waiting = new RequestOptions();
 
-    abstract PaymentReport move(Ledger ledger, OpenDesk open, Payment payment) throws IOException;
+    abstract PaymentReport move(Ledger ledger, ClubDesk desk, Payment payment) throws IOException;
 
     @Override
     protected final String fileLabel() {
@@ -51,12 +50,11 @@ final class PaymentCommands {
     @Override
     protected final int run(Ledger ledger) throws IOException {
       DeskRules rules = place.rules(ledger, context.err());
-      DeskKind.requireClub(rules.tables());
-      Desk desk = Desk.open(ledger, rules, place.snapshot(), context.clock());
+      ClubDesk desk = Desks.club(Desks.open(ledger, rules, place.snapshot(), context.clock()));
       String code = currency.toUpperCase(Locale.ROOT);
       long minor = amount(amount, code, rules.scales().of(code));
       Payment payment = new Payment(bank, code, minor, reference, /* byHand= */ true, who());
-      PaymentReport report = move(ledger, new OpenDesk(desk, rules), payment);
+      PaymentReport report = move(ledger, desk, payment);
       print(report, new Amounts(rules.scales()).named(minor, code));
       return waiting.exitCode(report.outcome().isWaiting());
     }
@@ -85,15 +83,15 @@ final class PaymentCommands {
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} B SGD 100000.00 --reference in-1"})
   static final class PayIn extends Move {
     @Override
-    PaymentReport move(Ledger ledger, OpenDesk open, Payment payment) {
-      DeskBank program = new DeskBank(open);
+    PaymentReport move(Ledger ledger, ClubDesk desk, Payment payment) {
+      ClubBank program = new ClubBank(desk);
       List<Posting> linked =
           new ArrayList<>(
               program.announcePayIn(
                   ledger, bank, payment.currency(), payment.amount(), reference, nostro -> true));
       linked.addAll(program.repayment(ledger, payment));
-      PaymentResult result = open.desk().payIn(payment, linked);
-      open.desk().defaults().advance();
+      PaymentResult result = desk.payIn(payment, linked);
+      desk.defaults().advance();
       return withTransfer(PaymentReport.of(result.outcome()), ledger, result);
     }
   }
@@ -106,26 +104,26 @@ final class PaymentCommands {
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} A SGD 100000.00 --reference out-1"})
   static final class PayOut extends Move {
     @Override
-    PaymentReport move(Ledger ledger, OpenDesk open, Payment payment) throws IOException {
+    PaymentReport move(Ledger ledger, ClubDesk desk, Payment payment) throws IOException {
       int most = CreditTransfer.REFERENCE_MAX;
       require(
           reference.length() <= most,
           "references in payment orders have up to " + most + " characters");
       DeskPayments.check(payment);
-      DeskBank program = new DeskBank(open);
-      new ForwardCredits(context.clock()).bookDue(program.money(ledger), open.rules().banks());
-      open.desk().catchUp();
+      ClubBank program = new ClubBank(desk);
+      new ForwardCredits(context.clock()).bookDue(program.money(ledger), desk.rules().banks());
+      desk.catchUp();
       PayOutFolders folders = PayOutFolders.ofBank(place.bank());
       PaymentReport report =
-          new PayOuts(ledger, program, open.rules().banks(), folders, Booker.OPERATOR)
+          new PayOuts(ledger, program, desk.rules().banks(), folders, Booker.OPERATOR)
               .pay(payment.asPayOut(), payment.who())
               .report();
       // It waits for approval, or the bank paid it before a recovery.
-      if (!open.desk().isPaidOut(payment)) {
+      if (!desk.isPaidOut(payment)) {
         return report;
       }
       // This only finds the transfer.
-      return withTransfer(report, ledger, open.desk().payOut(payment));
+      return withTransfer(report, ledger, desk.payOut(payment));
     }
   }
 }

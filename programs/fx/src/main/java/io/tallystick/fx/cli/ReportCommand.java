@@ -1,7 +1,7 @@
 package io.tallystick.fx.cli;
 
 import io.tallystick.fx.day.scheduled.CloseRecords;
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.event.day.LongBalance;
 import io.tallystick.fx.net.Saving;
@@ -38,7 +38,7 @@ final class ReportCommand extends ClubCommand {
   LocalDate date;
 
   @Override
-  int run(Desk desk, DeskRules rules) throws IOException {
+  int runAtClub(ClubDesk desk, DeskRules rules) throws IOException {
     PositionReader balances =
         new PositionReader(ledger(), rules.tables(), rules.scales(), context.clock());
     LocalDate valueDate = date == null ? desk.currentDay() : date;

@@ -1,7 +1,9 @@
 package io.tallystick.fx.cli;
 
+import io.tallystick.fx.bilateral.BilateralDesk;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.kind.Desks;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.fx.report.BilateralView;
 import io.tallystick.fx.report.RiskView;
@@ -26,13 +28,13 @@ final class RiskCommand extends DeskCommand {
 
   @Override
   int run(Desk desk, DeskRules rules) {
-    if (!rules.tables().isClub()) {
-      Listing<?> risk = BilateralView.risks(List.of(desk.bilateral().risk(bank)));
+    if (desk instanceof BilateralDesk own) {
+      Listing<?> risk = BilateralView.risks(List.of(own.risk(bank)));
       printJson(risk.single());
       print(risk.table());
       return DONE;
     }
-    RiskReport report = desk.risk(bank);
+    RiskReport report = Desks.club(desk).risk(bank);
     Listing<?> tests = new RiskView(new Amounts(rules.scales())).tests(report);
     printJson(new Answer(bank, report.failure().isEmpty(), tests));
     print(tests.table());

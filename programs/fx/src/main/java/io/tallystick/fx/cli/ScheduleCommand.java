@@ -1,12 +1,12 @@
 package io.tallystick.fx.cli;
 
 import io.tallystick.fx.bilateral.BilateralDesk;
+import io.tallystick.fx.bilateral.pay.PayableOrders;
 import io.tallystick.fx.bilateral.tasks.CashNeed;
 import io.tallystick.fx.bilateral.tasks.PayableWaits;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
-import io.tallystick.fx.funding.bank.DeskBank;
-import io.tallystick.fx.funding.bank.OpenDesk;
+import io.tallystick.fx.kind.Desks;
 import io.tallystick.fx.net.Schedule;
 import io.tallystick.fx.net.ScheduleJson;
 import io.tallystick.fx.report.Amounts;
@@ -26,11 +26,10 @@ import picocli.CommandLine.Command;
 final class ScheduleCommand extends DeskCommand {
   @Override
   int run(Desk desk, DeskRules rules) {
-    if (!rules.tables().isClub()) {
-      return showPayments(
-          desk.bilateral(), new DeskBank(new OpenDesk(desk, rules)).money(ledger()));
+    if (desk instanceof BilateralDesk own) {
+      return showPayments(own, new PayableOrders(own).money());
     }
-    Schedule schedule = desk.schedule();
+    Schedule schedule = Desks.club(desk).schedule();
     printJson(ScheduleJson.write(schedule.dues()));
     ScheduleView view = new ScheduleView(new Amounts(rules.scales()));
     print(view.dues(schedule.dues(), schedule));

@@ -1,24 +1,25 @@
 package io.tallystick.fx.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tallystick.fx.bilateral.BilateralDesk;
+import io.tallystick.fx.bilateral.pay.PayableOrders;
 import io.tallystick.fx.day.scheduled.DayContext;
 import io.tallystick.fx.day.scheduled.ScheduledDay;
+import io.tallystick.fx.desk.ClubDesk;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.file.BankFolders;
 import io.tallystick.fx.file.BankFolders.Taken;
-import io.tallystick.fx.file.BankReports;
 import io.tallystick.fx.file.CapturedFile.Counts;
 import io.tallystick.fx.fix.FixGateway;
 import io.tallystick.fx.fix.FixSettings;
 import io.tallystick.fx.fix.FixWarmUp;
+import io.tallystick.fx.funding.bank.ClubBank;
 import io.tallystick.fx.funding.bank.DeskBank;
-import io.tallystick.fx.funding.bank.OpenDesk;
-import io.tallystick.fx.history.HistorySource;
 import io.tallystick.fx.history.SharedTail;
+import io.tallystick.fx.kind.DeskKind;
+import io.tallystick.fx.kind.Desks;
 import io.tallystick.fx.report.Amounts;
-import io.tallystick.fx.report.WaitingView;
-import io.tallystick.fx.settle.SettlementRun;
 import io.tallystick.nostro.cli.BankLog;
 import io.tallystick.nostro.desk.BankDesk;
 import io.tallystick.nostro.desk.OverdueAlarms;
@@ -41,7 +42,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
@@ -91,18 +91,11 @@ final class ServeCommand extends LedgerCommand {
   private ServerLog log;
   private ProgramHealth health;
   private ServerRole role;
-  private String lastLogged = "";
-  private Instant nextPayOuts = Instant.MIN;
+  private SettlementLog runs;
+  private RoundParts parts;
 
   /** A desk with its banks' folders, for one version of the tables. */
-  private record Service(
-      Desk desk,
-      DeskRules rules,
-      BankFolders folders,
-      BankReports reports,
-      WaitingView waiting,
-      ScheduledDay day,
-      Optional<Runnable> bilateral) {}
+  private record Service(Desk desk, DeskRules rules, BankFolders folders, Runnable settlement) {}
 
   private Service open(Ledger ledger) throws IOException {
     DeskRules rules = place.rules(ledger, context.err());
@@ -111,38 +104,44 @@ final class ServeCommand extends LedgerCommand {
   }
 
   private Service service(Ledger ledger, Desk desk, DeskRules rules) throws IOException {
-    Amounts amounts = new Amounts(rules.scales());
-    OpenDesk open = new OpenDesk(desk, rules);
-    DayContext day =
-        new DayContext(
-            ledger,
-            open,
-            bank.with(open),
-            context.clock(),
-            new DayContext.Folders(place.bank(), place.reports()),
-            who(),
-            new DayLog(log, amounts));
     return new Service(
         desk,
         rules,
-        new BankFolders(place.folder, desk, rules, context.clock()),
-        new BankReports(place.folder, desk, rules, context.clock()),
-        new WaitingView(amounts),
+        new BankFolders(place.folder, DeskKind.of(rules).files(desk), context.clock()),
+        desk instanceof BilateralDesk own
+            ? new BilateralService(new PayableOrders(own, bank.books()), place, parts, log, who())
+            : clubService(ledger, Desks.club(desk)));
+  }
+
+  private ClubService clubService(Ledger ledger, ClubDesk desk) {
+    DayContext day =
+        new DayContext(
+            ledger,
+            desk,
+            new ClubBank(desk.rules(), () -> desk, bank.books()),
+            context.clock(),
+            new DayContext.Folders(place.bank(), place.reports()),
+            who(),
+            new DayLog(log, new Amounts(desk.rules().scales())));
+    return new ClubService(
+        desk,
         new ScheduledDay(day, this::serveBanks),
-        rules
-            .tables()
-            .ownBank()
-            .map(any -> new BilateralService(bank.payables(desk.bilateral()), place, log, who())));
+        () -> tradeFilesRead,
+        place.folder,
+        runs,
+        parts);
   }
 
   private Desk desk(Ledger ledger, DeskRules rules) {
-    return Desk.open(ledger, rules, new HistorySource(place.snapshot(), tail), context.clock());
+    return Desks.open(ledger, rules, Desks.source(place.snapshot(), tail), context.clock());
   }
 
   @Override
   protected int run(Ledger connected) throws IOException, InterruptedException {
     Optional<FixSettings> fixSettings = fix.settings(place);
     log = new ServerLog(context, "fx", isJson());
+    runs = new SettlementLog(log);
+    parts = new RoundParts(log);
     health = new ProgramHealth("fx", log.counts(), context.clock());
     role =
         new ServerRole(
@@ -166,14 +165,15 @@ final class ServeCommand extends LedgerCommand {
     Supplier<Ledger> queue = () -> connection.ledger(1, QueueCode::isOurs);
     ProgramConsole pages =
         new FxPages(ledger, queue, bank, place, context.clock())
-            .console(FxCommandLine.inside(context, place), () -> service.bilateral.isEmpty());
+            .console(FxCommandLine.inside(context, place), () -> DeskKind.of(service.rules));
     try (Closeable probes = healthOption.open(health, ledger, log);
         Closeable browsers = console.start(pages, connection, log);
         FixGateway sessions = gateway.orElse(null);
         Scheduler tasks = context.schedulers().create(TASKS, log::failure)) {
       reportCertificates(fixSettings);
       if (fixSettings.isPresent()) {
-        try (FixWarmUp copy = new FixWarmUp(fixSettings.get(), ledger, context.clock())) {
+        try (FixWarmUp copy =
+            new FixWarmUp(fixSettings.get(), ledger, Desks::open, context.clock())) {
           WarmUp.run(context, log, copy::round);
         }
       }
@@ -232,31 +232,15 @@ final class ServeCommand extends LedgerCommand {
 
   /** A failing part does not stop the rest. */
   private Attempts.Work round(Ledger ledger) {
-    Attempts payOuts = Attempts.part(() -> service.day.finishPayOuts(), log);
-    Attempts files = Attempts.part(this::takeFiles, log);
-    List<Runnable> ofClub =
-        List.of(
-            Attempts.part(this::settle, log),
-            () -> finishPayOuts(payOuts),
-            Attempts.part(() -> service.day.run(tradeFilesRead), log),
-            Attempts.part(() -> service.reports.writeIfChanged(), log));
+
     return () -> {
       do {
         service.desk.catchUp();
         followTables(ledger);
-        files.run();
-        service.bilateral.map(List::of).orElse(ofClub).forEach(Runnable::run);
+        parts.run("files", this::takeFiles);
+        service.settlement.run();
       } while (service.folders.hasMore() && role.isActive());
     };
-  }
-
-  /** Not in every round, since the checks of a waiting order read the whole book. */
-  private void finishPayOuts(Attempts payOuts) {
-    Instant now = context.clock().instant();
-    if (!now.isBefore(nextPayOuts)) {
-      nextPayOuts = now.plus(BETWEEN_BANK_FILES);
-      payOuts.run();
-    }
   }
 
   private FixGateway gateway(FixSettings settings, Ledger ledger) {
@@ -294,20 +278,6 @@ final class ServeCommand extends LedgerCommand {
     if (!service.folders.hasMore()) {
       tradeFilesRead = began;
     }
-  }
-
-  private void settle() {
-    SettlementRun run = service.desk.settle();
-    String text = service.waiting.text(run);
-    if (!run.settled().isEmpty() || !text.equals(lastLogged)) {
-      ObjectNode event =
-          log.event("settlement")
-              .put("settled", run.settled().size())
-              .put("waiting", run.waiting().size());
-      WaitingView.byBank(run.waiting()).forEach(event.putObject("waiting_for")::put);
-      log.log(text, event);
-    }
-    lastLogged = text;
   }
 
   private void log(Taken taken) {

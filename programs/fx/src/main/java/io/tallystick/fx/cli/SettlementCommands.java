@@ -7,10 +7,9 @@ import io.tallystick.fx.day.DayClose.ShortBank;
 import io.tallystick.fx.day.scheduled.CloseRecords;
 import io.tallystick.fx.defaults.DefaultProcedure.Ended;
 import io.tallystick.fx.defaults.Payable;
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
 import io.tallystick.fx.desk.DeskRules;
-import io.tallystick.fx.funding.bank.DeskBank;
-import io.tallystick.fx.funding.bank.OpenDesk;
+import io.tallystick.fx.funding.bank.ClubBank;
 import io.tallystick.fx.net.Due;
 import io.tallystick.fx.net.ScheduleJson;
 import io.tallystick.fx.report.Amounts;
@@ -61,8 +60,8 @@ final class SettlementCommands {
     }
 
     @Override
-    int run(Desk desk, DeskRules rules) {
-      DeskBank bank = new DeskBank(new OpenDesk(desk, rules));
+    int runAtClub(ClubDesk desk, DeskRules rules) {
+      ClubBank bank = new ClubBank(desk);
       new ForwardCredits(context.clock()).bookDue(bank.money(ledger()), bank.tables(ledger()));
       desk.catchUp();
       List<Ended> orders = desk.defaults().advance();
@@ -92,7 +91,7 @@ final class SettlementCommands {
       return run.waiting().isEmpty() ? DONE : REFUSED;
     }
 
-    private static List<Due> openDues(Desk desk) {
+    private static List<Due> openDues(ClubDesk desk) {
       return desk.schedule().dues().stream()
           .filter(due -> desk.openDays().contains(due.position().valueDate()))
           .toList();
@@ -107,7 +106,7 @@ final class SettlementCommands {
     LocalDate date;
 
     @Override
-    int run(Desk desk, DeskRules rules) {
+    int runAtClub(ClubDesk desk, DeskRules rules) {
       desk.openDay(date);
       printJson(Map.of("open", desk.openDays()));
       print("value date " + date + " is open");
@@ -127,12 +126,12 @@ final class SettlementCommands {
     LocalDate date;
 
     @Override
-    int run(Desk desk, DeskRules rules) {
+    int runAtClub(ClubDesk desk, DeskRules rules) {
       ForeignView.warnings(ledger(), Program.FX).forEach(this::warn);
-      DeskBank bank = new DeskBank(new OpenDesk(desk, rules));
+      ClubBank bank = new ClubBank(desk);
       new ForwardCredits(context.clock()).bookDue(bank.money(ledger()), bank.tables(ledger()));
       CloseRecords records = new CloseRecords(ledger());
-      DayClose close = records.close(new OpenDesk(desk, rules), date);
+      DayClose close = records.close(desk, date);
       bank.collectDebts(ledger());
       List<Payable> keptBack =
           desk.defaults().payOuts().payable().stream().filter(one -> one.keptBack() > 0).toList();

@@ -160,7 +160,7 @@ final class TradeCommands {
       }
       TradeView view = desk.cancel(trade);
       show(view, rules);
-      boolean isRequested = !rules.tables().isClub() && view.change().isRequested();
+      boolean isRequested = kind().awaitsConsent(view);
       if (isRequested) {
         print(
             "the trade stands until "

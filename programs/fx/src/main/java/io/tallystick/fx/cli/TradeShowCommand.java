@@ -1,6 +1,5 @@
 package io.tallystick.fx.cli;
 
-import io.tallystick.fx.bilateral.book.FixedTrades;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.report.TradeList;
@@ -28,10 +27,7 @@ final class TradeShowCommand extends DeskCommand {
     print(list.table(List.of(view)));
     print("");
     TextTable terms = terms(view.trade());
-    if (!rules.tables().isClub()) {
-      FixedTrades.Position fixed = desk.bilateral().book().trades().positions().get(view.id());
-      terms.fact("fixing", fixed == null ? "" : fixed.fixing().toString());
-    }
+    kind().addSettlement(desk, view.id(), terms);
     print(terms);
     return DONE;
   }

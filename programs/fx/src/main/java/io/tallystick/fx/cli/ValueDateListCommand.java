@@ -1,6 +1,6 @@
 package io.tallystick.fx.cli;
 
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.trade.MatchedTrade;
 import io.tallystick.fx.trade.TradeState;
@@ -23,7 +23,7 @@ final class ValueDateListCommand extends ClubCommand {
   private record Answer(Listing<LocalDate> valueDates) {}
 
   @Override
-  int run(Desk desk, DeskRules rules) {
+  int runAtClub(ClubDesk desk, DeskRules rules) {
     Map<LocalDate, Long> unmatched =
         count(desk.book().trades(TradeState.ALLEGED).map(trade -> trade.terms().valueDate()));
     Map<LocalDate, Long> matched = count(desk.book().matched().map(MatchedTrade::valueDate));
@@ -46,7 +46,7 @@ final class ValueDateListCommand extends ClubCommand {
     return dates.collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
   }
 
-  private static String state(Desk desk, LocalDate date) {
+  private static String state(ClubDesk desk, LocalDate date) {
     if (desk.isClosed(date)) {
       return "closed";
     }

@@ -31,9 +31,9 @@ import java.util.stream.Collectors;
 final class BankPages implements ConsolePages.Section {
   private static final int ROWS = 10;
 
-  private final DeskDay day;
+  private final ClubDay day;
 
-  BankPages(DeskDay day) {
+  BankPages(ClubDay day) {
     this.day = day;
   }
 
@@ -104,7 +104,7 @@ final class BankPages implements ConsolePages.Section {
     }
     TradeTables trades = new TradeTables(day);
     List<TradeView> own =
-        TradeTables.newestFirst(day.desk().book()).stream()
+        TradeViews.newestFirst(day.desk().book()).stream()
             .filter(view -> view.trade().party().equals(id))
             .toList();
     String note =
@@ -121,7 +121,7 @@ final class BankPages implements ConsolePages.Section {
         .row(tests(id, exposure))
         .rowIfAny(trades.waiting(day.waitingFor(id)).rowsPerPage(ROWS))
         .rowIfAny(trades.unmatched(isParty).rowsPerPage(ROWS))
-        .row(trades.trades("Its trades", own).note(note).rowsPerPage(ROWS))
+        .row(new TradeViews(day).trades("Its trades", own).note(note).rowsPerPage(ROWS))
         .row(day.folder().downloads().table(id, day.clock()));
   }
 

@@ -56,7 +56,7 @@ final class CounterpartyPages implements ConsolePages.Section {
 
   @Override
   public PageContent one(String id) {
-    Member bank = own.day().rules().tables().members().get(id);
+    Member bank = own.rules().tables().members().get(id);
     if (bank == null) {
       throw ConsolePage.notFound("bank " + id);
     }
@@ -73,6 +73,6 @@ final class CounterpartyPages implements ConsolePages.Section {
           .row(tables.nets())
           .row(OwnTables.exposure(risk), tables.overdue(tables.overdueReceipts()));
     }
-    return page.row(own.day().folder().downloads().table(id, own.clock()));
+    return page.row(own.folder().downloads().table(id, own.clock()));
   }
 }

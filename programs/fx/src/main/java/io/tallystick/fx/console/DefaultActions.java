@@ -33,11 +33,11 @@ import java.util.SortedMap;
 
 /** The buttons of the next steps after a bank's default. */
 final class DefaultActions {
-  private final DeskDay day;
-  private final DeskActions actions;
+  private final ClubDay day;
+  private final ClubActions actions;
   private final Defaulter defaulter;
 
-  DefaultActions(DeskDay day, DeskActions actions, Defaulter defaulter) {
+  DefaultActions(ClubDay day, ClubActions actions, Defaulter defaulter) {
     this.day = day;
     this.actions = actions;
     this.defaulter = defaulter;

@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 
 /** Banks in default with the next step for each, loss shares, and what the others can be paid. */
 final class DefaultsPage {
-  private final DeskDay day;
+  private final ClubDay day;
 
-  DefaultsPage(DeskDay day) {
+  DefaultsPage(ClubDay day) {
     this.day = day;
   }
 
@@ -41,8 +41,8 @@ final class DefaultsPage {
     return Cell.badge(bank.isSuspended() ? "suspended" : "short", Tone.BAD);
   }
 
-  Task task(Defaulter bank, DeskActions actions) {
-    NextSteps next = new NextSteps(new Amounts(day.rules().scales()), DeskActions::fx);
+  Task task(Defaulter bank, ClubActions actions) {
+    NextSteps next = new NextSteps(new Amounts(day.rules().scales()), ClubActions::fx);
     Task task =
         new Task(
                 bank.waiting().isEmpty() ? Tone.BAD : Tone.INFO,
@@ -80,7 +80,7 @@ final class DefaultsPage {
                 "Value date " + held + " can be closed",
                 "Each bank that was short has paid or is suspended.")
             .see("Defaults", Links.DEFAULTS)
-            .step("Close it with", new DeskActions(day).close(held)));
+            .step("Close it with", new ClubActions(day).close(held)));
   }
 
   private Table<Defaulter> banks() {

@@ -43,16 +43,16 @@ final class DeskTasks {
   /** Named in the title of a task. */
   private static final int AMOUNTS_MAX = 2;
 
-  private final DeskDay day;
-  private final DeskActions actions;
+  private final ClubDay day;
+  private final ClubActions actions;
 
-  DeskTasks(DeskDay day, DeskActions actions) {
+  DeskTasks(ClubDay day, ClubActions actions) {
     this.day = day;
     this.actions = actions;
   }
 
-  DeskTasks(DeskDay day) {
-    this(day, new DeskActions(day));
+  DeskTasks(ClubDay day) {
+    this(day, new ClubActions(day));
   }
 
   List<Task> all() {

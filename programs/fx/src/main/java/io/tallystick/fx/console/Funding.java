@@ -1,6 +1,6 @@
 package io.tallystick.fx.console;
 
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
 import io.tallystick.fx.net.Due;
 import io.tallystick.fx.net.Net;
 import io.tallystick.fx.net.Nets;
@@ -75,7 +75,7 @@ record Funding(
   /** The unpaid minor units of an instalment. */
   record Part(Instant at, long amount) {}
 
-  static Funding of(Desk desk, Ledger ledger) {
+  static Funding of(ClubDesk desk, Ledger ledger) {
     Schedule schedule = desk.schedule();
     Map<Net.Position, Due> dues = new HashMap<>();
     Set<LocalDate> dates = new HashSet<>(desk.openDays());

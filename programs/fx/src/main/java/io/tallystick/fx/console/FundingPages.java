@@ -17,9 +17,9 @@ import java.util.List;
 final class FundingPages {
   private record Netted(LocalDate date, Saving saving) {}
 
-  private final DeskDay day;
+  private final ClubDay day;
 
-  FundingPages(DeskDay day) {
+  FundingPages(ClubDay day) {
     this.day = day;
   }
 

@@ -29,10 +29,10 @@ final class ManualDay {
   /** Further pay-outs are offered as these are made. */
   private static final int PAY_OUTS_MAX = 8;
 
-  private final DeskDay day;
-  private final DeskActions actions;
+  private final ClubDay day;
+  private final ClubActions actions;
 
-  ManualDay(DeskDay day, DeskActions actions) {
+  ManualDay(ClubDay day, ClubActions actions) {
     this.day = day;
     this.actions = actions;
   }

@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 
 /** An order in a default is approved as a note. This states the money behind it, in sentences. */
 final class OrderEffects {
-  private final DeskDay day;
+  private final ClubDay day;
 
-  OrderEffects(DeskDay day) {
+  OrderEffects(ClubDay day) {
     this.day = day;
   }
 

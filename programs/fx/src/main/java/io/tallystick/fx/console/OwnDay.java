@@ -8,33 +8,29 @@ import io.tallystick.fx.bilateral.tasks.PayableWaits;
 import io.tallystick.fx.event.bilateral.Amount;
 import io.tallystick.fx.load.Member;
 import io.tallystick.program.console.Cell;
-import io.tallystick.program.console.PageClock;
 import java.util.List;
 
 /** A bank's own desk at one reading of a page. The costly figures are computed on first use. */
-final class OwnDay {
-  private final DeskDay day;
+public final class OwnDay extends DeskDay {
   private final BilateralDesk desk;
   private final Lazy<PayableWaits> waits;
   private final Lazy<List<BilateralTask>> tasks;
 
-  OwnDay(DeskDay day) {
-    this.day = day;
-    this.desk = day.desk().bilateral();
-    this.waits = new Lazy<>(() -> new PayableWaits(desk, day.nostros().memberMoney()));
+  public OwnDay(BilateralDesk desk, Reading reading) {
+    super(reading);
+    this.desk = desk;
+    this.waits = new Lazy<>(() -> new PayableWaits(desk, nostros().memberMoney()));
     this.tasks = new Lazy<>(() -> BilateralTasks.of(desk, waits()));
   }
 
-  DeskDay day() {
-    return day;
+  @Override
+  protected String matchedWord() {
+    return "confirmed";
   }
 
-  BilateralDesk desk() {
+  @Override
+  public BilateralDesk desk() {
     return desk;
-  }
-
-  PageClock clock() {
-    return day.clock();
   }
 
   PayableWaits waits() {
@@ -47,11 +43,11 @@ final class OwnDay {
   }
 
   Member bank() {
-    return day.rules().tables().members().get(desk.timetable().ownBank().member());
+    return rules().tables().members().get(desk.timetable().ownBank().member());
   }
 
   List<Member> counterparties() {
-    return day.banks().stream().filter(one -> !one.id().equals(bank().id())).toList();
+    return banks().stream().filter(one -> !one.id().equals(bank().id())).toList();
   }
 
   /** Without the sign. */

@@ -26,29 +26,27 @@ public final class OwnPages {
    *
    * @param read catches up with the ledger
    */
-  public static List<ConsolePage> all(Supplier<DeskDay> read) {
-    ConsolePages<OwnDay> pages =
-        new ConsolePages<>(content -> content.apply(new OwnDay(read.get())));
+  public static List<ConsolePage> all(Supplier<OwnDay> read) {
+    ConsolePages<OwnDay> pages = new ConsolePages<>(content -> content.apply(read.get()));
     return List.of(
         pages.list("now", "Now", OwnPages::now),
         pages.of(Links.TRADES, "Trades", OwnPages::trades),
         pages.both(Links.BANKS, "Counterparties", CounterpartyPages::new),
-        pages.both(TreasuryPages.NAME, "Treasury", own -> DeskPages.treasury(own.day())),
+        pages.both(TreasuryPages.NAME, "Treasury", DeskPages::treasury),
         pages.list(RequestRemark.PAGE, "", OwnPages::requests),
         pages.of(
             "search",
             "",
             (own, at) ->
-                DeskPages.search(own.day(), at.parameter("q"), new CounterpartyPages(own)::table)));
+                DeskPages.search(own, at.parameter("q"), new CounterpartyPages(own)::table)));
   }
 
   private static PageContent now(OwnDay own) {
-    DeskDay day = own.day();
     OwnTables tables = new OwnTables(own, any -> true);
-    return new PageContent("Now", day.clock())
+    return new PageContent("Now", own.clock())
         .subtitle("The day of " + own.bank().id() + " with its counterparties.")
-        .tasks(ImportTasks.ofFx(day.ledger(), day.clock().now()))
-        .allTasks(new OwnTasks(own).all(), day.ledger().approvalPolicy())
+        .tasks(ImportTasks.ofFx(own.ledger(), own.clock().now()))
+        .allTasks(new OwnTasks(own).all(), own.ledger().approvalPolicy())
         .row(tables.unconfirmed())
         .row(tables.nets())
         .row(tables.cash(tables.cashNeeds()))
@@ -56,30 +54,28 @@ public final class OwnPages {
   }
 
   private static PageContent requests(OwnDay own) {
-    DeskDay day = own.day();
     return PageContent.ofRequests(
-        "fx", day.clock(), day.nostros().withdrawnOrders(day.ledger().awaitingApproval()));
+        "fx", own.clock(), own.nostros().withdrawnOrders(own.ledger().awaitingApproval()));
   }
 
   private static PageContent trades(OwnDay own, Address address) {
     return address.id().isEmpty()
-        ? new TradeTables(own.day()).listPage(address.parameter("date"))
+        ? new TradeViews(own).listPage(address.parameter("date"))
         : trade(own, address.id());
   }
 
   private static PageContent trade(OwnDay own, String label) {
-    DeskDay day = own.day();
-    TradeView view = day.find(label).orElseThrow(() -> ConsolePage.notFound("trade " + label));
+    TradeView view = own.find(label).orElseThrow(() -> ConsolePage.notFound("trade " + label));
     Trade trade = view.trade();
     boolean isOurs = own.desk().timetable().isOurs(trade);
-    Cell paid = day.money(trade.paidAmount(), trade.paidCurrency());
-    Cell received = day.money(trade.receivedAmount(), trade.receivedCurrency());
+    Cell paid = own.money(trade.paidAmount(), trade.paidCurrency());
+    Cell received = own.money(trade.receivedAmount(), trade.receivedCurrency());
     Optional<FixingName> fixing =
         (isOurs ? Optional.of(view.id()) : view.match())
-            .map(own.desk().book().trades().positions()::get)
+            .map(own.desk().settlements().trades().positions()::get)
             .map(FixedTrades.Position::fixing);
-    return new PageContent(trade.label(), day.clock())
-        .state(new TradeTables(day).badge(view.state()))
+    return new PageContent(trade.label(), own.clock())
+        .state(new TradeViews(own).badge(view.state()))
         .subtitle(
             (isOurs ? "Our trade with " + trade.counterparty() : trade.party() + "'s confirmation")
                 + '.')
@@ -89,6 +85,6 @@ public final class OwnPages {
                 .add("We pay", isOurs ? paid : received)
                 .add("We receive", isOurs ? received : paid)
                 .add("Fixing", Cell.text(fixing.map(FixingName::toString).orElse("None open"))))
-        .row(TradePage.terms(trade), new TradePage(day).history(view));
+        .row(TradeViews.terms(trade), new TradeViews(own).history(view));
   }
 }

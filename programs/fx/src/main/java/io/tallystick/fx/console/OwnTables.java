@@ -73,10 +73,10 @@ final class OwnTables {
   }
 
   private Cell ourAmount(BilateralTask task, boolean isPaid) {
-    Trade side = own.day().find(task.subject()).orElseThrow().trade();
+    Trade side = own.find(task.subject()).orElseThrow().trade();
     return isPaid == own.desk().timetable().isOurs(side)
-        ? own.day().money(side.paidAmount(), side.paidCurrency())
-        : own.day().money(side.receivedAmount(), side.receivedCurrency());
+        ? own.money(side.paidAmount(), side.paidCurrency())
+        : own.money(side.receivedAmount(), side.receivedCurrency());
   }
 
   Table<?> nets() {
@@ -154,7 +154,7 @@ final class OwnTables {
                 Cell.text(one.nostro().name())
                     .to(Address.of(TreasuryPages.NAME, one.nostro().name())))
         .text("Date", one -> Cell.text(one.date()))
-        .number("Cash now", one -> own.day().money(one.cash().minor(), one.cash().currency()))
+        .number("Cash now", one -> own.money(one.cash().minor(), one.cash().currency()))
         .number("Credit line", one -> OwnDay.unlessZero(one.cash().with(one.nostro().creditLine())))
         .number("To pay", one -> OwnDay.unlessZero(one.toPay()))
         .number("To receive", one -> OwnDay.unlessZero(one.toReceive()))
@@ -215,7 +215,7 @@ final class OwnTables {
   List<Overdue> overdueReceipts() {
     Timetable timetable = own.desk().timetable();
     return own.desk()
-        .book()
+        .settlements()
         .fixings()
         .filter(fixing -> isWanted.test(fixing.name().counterparty()))
         .flatMap(fixing -> fixing.legs().stream().map(leg -> new Overdue(fixing, leg)))

@@ -35,13 +35,12 @@ final class OwnTasks {
   }
 
   OwnTasks(OwnDay own) {
-    this(own, new DeskActions(own.day()));
+    this(own, new DeskActions(own));
   }
 
   List<Task> all() {
-    DeskDay day = own.day();
     List<Task> tasks = new ArrayList<>();
-    if (day.ledger().holdsPayOuts()) {
+    if (own.ledger().holdsPayOuts()) {
       tasks.add(
           new Task(
               Tone.WARN,
@@ -49,9 +48,9 @@ final class OwnTasks {
               "Import the trades, confirmations, advices and statements since the recovered time. Then run pay-out resume."));
     }
     tasks.addAll(first(own.tasks(), ON_FIRST_PAGE_MAX, "Each counterparty's page has more."));
-    tasks.addAll(RefusedReportTasks.of(day.desk(), actions::atDesk, actions::cancel));
+    tasks.addAll(RefusedReportTasks.of(own.desk(), actions::atDesk, actions::cancel));
     // Counterparties have no debts that a pay-in would end.
-    tasks.addAll(new BankTasks(day.nostros()).all(Links.BANKS, (task, debt) -> {}));
+    tasks.addAll(new BankTasks(own.nostros()).all(Links.BANKS, (task, debt) -> {}));
     return tasks;
   }
 

@@ -8,7 +8,7 @@ import io.tallystick.program.console.Tone;
 final class RecoveryTask {
   private RecoveryTask() {}
 
-  static Task of(DeskDay day, DeskActions actions) {
+  static Task of(ClubDay day, ClubActions actions) {
     int late = day.desk().book().unadmitted().matched().size();
     Task task =
         new Task(

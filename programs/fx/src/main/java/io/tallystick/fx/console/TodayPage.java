@@ -14,9 +14,9 @@ import java.util.EnumSet;
 final class TodayPage {
   private static final int ROWS = 8;
 
-  private final DeskDay day;
+  private final ClubDay day;
 
-  TodayPage(DeskDay day) {
+  TodayPage(ClubDay day) {
     this.day = day;
   }
 

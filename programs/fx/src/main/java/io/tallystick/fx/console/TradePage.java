@@ -1,11 +1,8 @@
 package io.tallystick.fx.console;
 
-import io.tallystick.fx.event.trade.TradeEnded;
 import io.tallystick.fx.ledger.Ids;
-import io.tallystick.fx.report.ChangeText;
 import io.tallystick.fx.settle.Waiting;
 import io.tallystick.fx.trade.NearMiss;
-import io.tallystick.fx.trade.Terms;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeBook;
 import io.tallystick.fx.trade.TradeId;
@@ -14,7 +11,6 @@ import io.tallystick.fx.trade.TradeView;
 import io.tallystick.program.console.Address;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.ConsolePage;
-import io.tallystick.program.console.Facts;
 import io.tallystick.program.console.PageContent;
 import io.tallystick.program.console.Table;
 import io.tallystick.program.console.Task;
@@ -29,9 +25,9 @@ import java.util.Optional;
 final class TradePage {
   private record Leg(String payer, String payee, Cell amount, Optional<Settled> transfer) {}
 
-  private final DeskDay day;
+  private final ClubDay day;
 
-  TradePage(DeskDay day) {
+  TradePage(ClubDay day) {
     this.day = day;
   }
 
@@ -49,7 +45,7 @@ final class TradePage {
             .state(
                 waiting.isPresent()
                     ? Cell.badge("waiting", Tone.WARN)
-                    : new TradeTables(day).badge(view.state()))
+                    : new TradeViews(day).badge(view.state()))
             .subtitle(waiting.isPresent() ? "" : sentence(view))
             .tasks(
                 waiting.map(one -> new DeskTasks(day).addCancellation(held(one), view)).stream()
@@ -57,7 +53,7 @@ final class TradePage {
     if (view.state() == TradeState.ALLEGED) {
       addUnmatched(page, view);
     }
-    return page.row(legs(view)).row(terms(trade), history(view));
+    return page.row(legs(view)).row(TradeViews.terms(trade), new TradeViews(day).history(view));
   }
 
   private String sentence(TradeView view) {
@@ -146,37 +142,5 @@ final class TradePage {
   private Optional<Settled> leg(TradeId payer, String currency) {
     Ids ids = new Ids();
     return new Treasury(day.ledger()).find(attempt -> ids.leg(payer, currency, attempt));
-  }
-
-  static Facts terms(Trade trade) {
-    Terms terms = trade.terms();
-    return Facts.list("Terms")
-        .add("Bank", Links.bank(trade.party()))
-        .add("Counterparty", Links.bank(trade.counterparty()))
-        .add("Side", Cell.text(Cell.words(trade.side().name()) + ' ' + terms.pair()))
-        .add("Rate", Cell.text(terms.rate().toPlainString()))
-        .add("Trade date", Cell.text(terms.tradeDate()))
-        .add("Value date", Links.valueDate(terms.valueDate()))
-        .add("UTI", Cell.text(trade.references().uti()))
-        .add("Broker's reference", Cell.text(trade.references().brokerReference()));
-  }
-
-  Facts history(TradeView view) {
-    Ids ids = new Ids();
-    return Facts.list("History")
-        .add("Captured", event(day.ledger().find(ids.trade(view.id()))))
-        .add("Match", view.match().map(Links::trade).orElse(Cell.EMPTY))
-        .add("Replaces", view.trade().replaces().map(Links::trade).orElse(Cell.EMPTY))
-        .add("Change", Cell.text(ChangeText.of(view)))
-        .add("Replacement", view.change().replacement().map(Links::trade).orElse(Cell.EMPTY))
-        .add(
-            Cell.words(view.state().name()),
-            view.state().isEnd() ? event(day.ledger().find(TradeEnded.id(view.id()))) : Cell.EMPTY);
-  }
-
-  private Cell event(Optional<Settled> transfer) {
-    return transfer
-        .map(one -> day.clock().at(one.time()).to(Address.of(one.id())))
-        .orElse(Cell.EMPTY);
   }
 }

@@ -13,14 +13,10 @@ import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
 import io.tallystick.program.console.Address;
 import io.tallystick.program.console.Cell;
-import io.tallystick.program.console.ConsolePage;
 import io.tallystick.program.console.PageContent;
 import io.tallystick.program.console.Table;
 import io.tallystick.program.console.Tone;
-import java.time.DateTimeException;
-import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -30,76 +26,15 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Lists of trades: all, those that wait, and the unmatched beside their likely counterparts. */
+/** Lists of trades: those that wait, and the unmatched beside their likely counterparts. */
 final class TradeTables {
   /** Trades that one test of one bank holds. */
   private record Cause(String bank, String test, String currency) {}
 
-  private final DeskDay day;
+  private final ClubDay day;
 
-  TradeTables(DeskDay day) {
+  TradeTables(ClubDay day) {
     this.day = day;
-  }
-
-  static List<TradeView> newestFirst(TradeBook book) {
-    List<TradeView> all = new ArrayList<>(book.trades().toList());
-    Collections.reverse(all);
-    return all;
-  }
-
-  /**
-   * The trades in memory, or those of one value date.
-   *
-   * @param date empty for all
-   */
-  PageContent listPage(String date) {
-    if (!date.isEmpty()) {
-      LocalDate valueDate = parse(date);
-      List<TradeView> trades = newestFirst(day.desk().bookOf(valueDate));
-      trades.removeIf(view -> !view.trade().terms().valueDate().equals(valueDate));
-      return new PageContent("Trades of " + valueDate, day.clock())
-          .row(trades("Each side of a trade", trades));
-    }
-    List<TradeView> trades = newestFirst(day.desk().book());
-    long older = day.desk().captured() - trades.size();
-    String note = "Without " + Cell.counted(older, "trade") + " of the earlier value dates below.";
-    List<LocalDate> past =
-        day.desk().pastDays().stream().sorted(Comparator.reverseOrder()).toList();
-    return new PageContent("Trades", day.clock())
-        .row(trades("Each side of a trade", trades).note(older == 0 ? "" : note))
-        .rowIfAny(
-            new Table<>("dates", "Earlier value dates", past).text("Value date", Links::valueDate));
-  }
-
-  private static LocalDate parse(String date) {
-    try {
-      return LocalDate.parse(date);
-    } catch (DateTimeException e) {
-      throw ConsolePage.notFound("value date " + date);
-    }
-  }
-
-  Table<TradeView> trades(String title, List<TradeView> trades) {
-    return new Table<>("trades", title, trades)
-        .text("Trade", view -> Links.trade(view.trade()))
-        .text("With", view -> Links.bank(view.trade().counterparty()))
-        .text("Pair", view -> Cell.text(view.trade().terms().pair()))
-        .text("Value date", view -> Links.valueDate(view.trade().terms().valueDate()))
-        .number("Receives", view -> day.money(view.receives(), view.trade().receivedCurrency()))
-        .number("Pays", view -> day.money(view.trade().paidAmount(), view.trade().paidCurrency()))
-        .state("State", view -> badge(view.state()))
-        .orElse("No trade was captured.");
-  }
-
-  Cell badge(TradeState state) {
-    boolean isClub = day.rules().tables().isClub();
-    return switch (state) {
-      case ALLEGED -> Cell.badge(isClub ? "unmatched" : "unconfirmed", Tone.WARN);
-      case MATCHED -> Cell.badge(isClub ? state.name() : "confirmed", Tone.INFO);
-      case SETTLED -> Cell.badge(state.name(), Tone.GOOD);
-      case FAILED -> Cell.badge(state.name(), Tone.BAD);
-      case CANCELLED, EXPIRED -> Cell.badge(state.name(), Tone.PLAIN);
-    };
   }
 
   PageContent waitingPage() {

@@ -16,9 +16,9 @@ import java.util.Set;
 
 /** The tasks of long balances whose pay-out has neither been made nor has a request. */
 final class UnmadePayOuts {
-  private final DeskDay day;
+  private final ClubDay day;
 
-  UnmadePayOuts(DeskDay day) {
+  UnmadePayOuts(ClubDay day) {
     this.day = day;
   }
 

@@ -19,8 +19,10 @@ import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -89,7 +91,7 @@ public record DefaultContext(
   }
 
   DefaultBook book() {
-    return history.turns().defaults();
+    return DefaultHistory.bookOf(history);
   }
 
   SortedSet<String> members() {
@@ -161,5 +163,13 @@ public record DefaultContext(
 
   static TallystickException refused(String code, String message) {
     return TallystickException.of(ErrorKind.UNPROCESSABLE, code, message);
+  }
+
+  /** The latest value date whose close has run, even if a short bank keeps it open. */
+  Optional<LocalDate> lastEnded() {
+    return Stream.of(history.turns().closed(), book().held())
+        .filter(days -> !days.isEmpty())
+        .map(NavigableSet::last)
+        .max(Comparator.naturalOrder());
   }
 }

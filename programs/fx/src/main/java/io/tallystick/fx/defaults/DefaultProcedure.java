@@ -91,7 +91,7 @@ public final class DefaultProcedure {
 
   /** The latest value date whose close has run, even if a short bank keeps it open. */
   public Optional<LocalDate> lastEnded() {
-    return desk.history().turns().lastEnded();
+    return desk.lastEnded();
   }
 
   public PayOutRules payOuts() {
@@ -195,7 +195,7 @@ public final class DefaultProcedure {
   }
 
   private List<Ended> begin(String bank) {
-    desk.balances().requireMember(bank);
+    desk.balances().tables().requireMember(bank);
     desk.history().catchUp();
     return advance();
   }

@@ -313,7 +313,7 @@ public final class PayOutRules {
    */
   private LocalDate through(String currency) {
     LocalDate latest = desk.latestDay();
-    LocalDate ended = desk.history().turns().lastEnded().orElse(latest);
+    LocalDate ended = desk.lastEnded().orElse(latest);
     LocalDate from = Collections.max(List.of(ended, desk.today().get()));
     return Collections.max(List.of(desk.nextSettlementDay(currency, from), latest));
   }

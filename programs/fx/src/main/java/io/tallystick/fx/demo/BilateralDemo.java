@@ -63,13 +63,12 @@ public final class BilateralDemo {
    */
   public BilateralDemo(DemoDesk opened, Path inbox, Path messages, Screen screen) {
     this.opened = opened;
-    this.desk = opened.desk().bilateral();
+    this.desk = opened.own();
     this.screen = screen;
     this.messages = messages;
     Instant now = opened.clock().instant();
     LocalDate unused =
-        desk.history()
-            .book()
+        desk.book()
             .trades()
             .map(view -> view.trade().terms().valueDate().plusDays(1))
             .max(Comparator.naturalOrder())
@@ -93,7 +92,7 @@ public final class BilateralDemo {
     screen.show(BilateralView.risks(COUNTERPARTIES.stream().map(desk::risk).toList()).table());
     at(17, 0, "an operator applies the short credit, and " + SHORT + " pays the rest");
     FixingName net =
-        desk.book().of(SHORT).fixings().stream()
+        desk.settlements().of(SHORT).fixings().stream()
             .filter(Fixing::isOpen)
             .findFirst()
             .orElseThrow()

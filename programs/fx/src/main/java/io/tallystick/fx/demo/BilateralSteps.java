@@ -10,8 +10,7 @@ import io.tallystick.fx.bilateral.tasks.CashNeed;
 import io.tallystick.fx.bilateral.tasks.PayableWaits;
 import io.tallystick.fx.event.bilateral.BilateralEvent;
 import io.tallystick.fx.file.CapturedFile;
-import io.tallystick.fx.file.FileCapture;
-import io.tallystick.fx.funding.bank.DeskBank;
+import io.tallystick.fx.kind.DeskKind;
 import io.tallystick.fx.report.TradeCells;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.nostro.order.PayOut;
@@ -43,7 +42,7 @@ final class BilateralSteps implements BilateralRound.Log {
     this.opened = opened;
     this.banks = opened.banks(day);
     this.inbox = inbox;
-    this.payables = new DeskBank(opened).payables(opened.desk().bilateral());
+    this.payables = new PayableOrders(opened.own());
     this.round =
         new BilateralRound(
             payables, new BilateralRound.Folders(opened.bankFiles(), messages), this, "demo");
@@ -66,8 +65,7 @@ final class BilateralSteps implements BilateralRound.Log {
 
   private void take(Path file, String bank) throws IOException {
     try (CapturedFile taken =
-        new FileCapture(opened.desk(), opened.rules())
-            .capture(file, Optional.of(bank), ReadOptions.AUTOMATIC)) {
+        DeskKind.OWN.files(opened.desk()).capture(file, Optional.of(bank), ReadOptions.AUTOMATIC)) {
       taken
           .firstRefused()
           .forEach(
@@ -91,7 +89,7 @@ final class BilateralSteps implements BilateralRound.Log {
 
   private PayableWaits waits() {
     opened.desk().catchUp();
-    return new PayableWaits(payables.desk(), payables.money(opened.ledger()));
+    return new PayableWaits(payables.desk(), payables.money());
   }
 
   List<BilateralTask> tasks() {

@@ -4,7 +4,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.fx.calendar.TradeDates;
 import io.tallystick.fx.calendar.ValueDates;
 import io.tallystick.fx.currency.CurrencyPair;
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.error.TradeError;
 import java.time.Instant;
@@ -25,7 +25,7 @@ record DemoDay(LocalDate tradeDate, LocalDate valueDate) {
     ValueDates dates = new ValueDates(opened.rules().calendars());
     DemoDay spot = spot(opened.rules(), now);
     LocalDate valueDate = spot.valueDate();
-    while (!isGood(dates, valueDate) || !opens(opened.desk(), opened.clock(), valueDate)) {
+    while (!isGood(dates, valueDate) || !opens(opened.club(), opened.clock(), valueDate)) {
       valueDate = valueDate.plusDays(1);
     }
     return new DemoDay(spot.tradeDate(), valueDate);
@@ -61,7 +61,7 @@ record DemoDay(LocalDate tradeDate, LocalDate valueDate) {
     return PAIRS.stream().allMatch(pair -> dates.isGood(pair, day));
   }
 
-  private static boolean opens(Desk desk, DemoClock clock, LocalDate day) {
+  private static boolean opens(ClubDesk desk, DemoClock clock, LocalDate day) {
     clock.set(day, LocalTime.of(6, 0));
     try {
       desk.openDay(day);

@@ -6,7 +6,7 @@ import io.tallystick.fx.day.DayClose.ShortBank;
 import io.tallystick.fx.defaults.DefaultProcedure;
 import io.tallystick.fx.defaults.Offer;
 import io.tallystick.fx.defaults.Payable;
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
 import io.tallystick.fx.event.defaults.Quote;
 import io.tallystick.fx.funding.bank.DeskBank;
 import io.tallystick.fx.report.Amounts;
@@ -58,7 +58,7 @@ public final class DemoDefault {
           new Deal("DELTA", "CEDAR", 5 * MILLION_IN_CENTS));
 
   private final DemoDesk opened;
-  private final Desk desk;
+  private final ClubDesk desk;
   private final DefaultProcedure defaults;
   private final DemoClock clock;
   private final Screen screen;
@@ -69,7 +69,7 @@ public final class DemoDefault {
 
   public DemoDefault(DemoDesk opened, Screen screen) {
     this.opened = opened;
-    this.desk = opened.desk();
+    this.desk = opened.club();
     this.defaults = desk.defaults();
     this.clock = opened.clock();
     this.screen = screen;

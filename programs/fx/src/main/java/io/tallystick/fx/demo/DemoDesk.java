@@ -1,8 +1,11 @@
 package io.tallystick.fx.demo;
 
+import io.tallystick.fx.bilateral.BilateralDesk;
+import io.tallystick.fx.desk.ClubDesk;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.funding.bank.DeskBank;
+import io.tallystick.fx.kind.Desks;
 import io.tallystick.fx.position.PositionReader;
 import io.tallystick.nostro.simulator.BankDay;
 import io.tallystick.program.ledger.Ledger;
@@ -34,5 +37,13 @@ public record DemoDesk(Ledger ledger, Desk desk, DeskRules rules, Path bankFiles
 
   PositionReader balances() {
     return new PositionReader(ledger, rules.tables(), rules.scales(), clock);
+  }
+
+  ClubDesk club() {
+    return Desks.club(desk);
+  }
+
+  BilateralDesk own() {
+    return Desks.own(desk);
   }
 }

@@ -1,6 +1,6 @@
 package io.tallystick.fx.demo;
 
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.file.CapturedFile;
 import io.tallystick.fx.file.FileCapture;
@@ -52,7 +52,7 @@ public final class DemoRun {
 
   private static final String WHO = "demo";
 
-  private final Desk desk;
+  private final ClubDesk desk;
   private final DeskRules rules;
   private final BankDay banks;
   private final PositionReader balances;
@@ -74,7 +74,7 @@ public final class DemoRun {
    * @param real measures the duration of steps
    */
   public DemoRun(DemoDesk opened, InstantSource real, Screen screen) {
-    this.desk = opened.desk();
+    this.desk = opened.club();
     this.rules = opened.rules();
     this.clock = opened.clock();
     this.real = real;
@@ -91,7 +91,7 @@ public final class DemoRun {
     clock.set(day.tradeDate(), CAPTURE);
     List<Trade> made = new DemoTrades(random, day.tradeDate(), day.valueDate(), run).make(trades);
     DemoFiles files = new DemoFiles(folder, new TradeCells(rules.scales()));
-    FileCapture capture = new FileCapture(desk, rules);
+    FileCapture capture = new FileCapture(desk);
     long beganMs = real.millis();
     long taken = 0;
     for (String bank : DemoMarket.BANKS) {

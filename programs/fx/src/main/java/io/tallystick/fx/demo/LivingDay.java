@@ -1,6 +1,6 @@
 package io.tallystick.fx.demo;
 
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
 import io.tallystick.nostro.simulator.BankDay;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -26,7 +26,7 @@ public final class LivingDay {
   private static final long CHARGE = 3_500;
 
   private final DemoDesk opened;
-  private final Desk desk;
+  private final ClubDesk desk;
   private final DemoClock clock;
   private final RandomGenerator random;
   private final String run;
@@ -34,7 +34,7 @@ public final class LivingDay {
 
   public LivingDay(DemoDesk opened, RandomGenerator random) {
     this.opened = opened;
-    this.desk = opened.desk();
+    this.desk = opened.club();
     this.clock = opened.clock();
     this.random = random;
     this.run = Long.toString(desk.captured());

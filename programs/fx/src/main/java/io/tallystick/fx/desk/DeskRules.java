@@ -2,10 +2,12 @@ package io.tallystick.fx.desk;
 
 import io.tallystick.fx.calendar.CutOff;
 import io.tallystick.fx.calendar.DayHours;
+import io.tallystick.fx.calendar.ValueDates;
 import io.tallystick.fx.currency.Scales;
 import io.tallystick.fx.ledger.TableVersions;
 import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.load.FixSession;
+import io.tallystick.fx.trade.CaptureChecks;
 import io.tallystick.fx.trade.CutOffs;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.program.calendar.Calendars;
@@ -38,7 +40,11 @@ public record DeskRules(
         tables, calendars, scales, matching, otherVersions, banks, hours, fixSessions);
   }
 
-  CutOffs cutOffs() {
+  public CaptureChecks checks() {
+    return new CaptureChecks(scales, new ValueDates(calendars), cutOffs());
+  }
+
+  public CutOffs cutOffs() {
     return new CutOffs(tables.cutOffs(), matching);
   }
 }

@@ -1,5 +1,6 @@
 package io.tallystick.fx.desk;
 
+import io.tallystick.fx.defaults.DefaultHistory;
 import io.tallystick.fx.defaults.book.DefaultBook;
 import io.tallystick.fx.event.defaults.Claim;
 import io.tallystick.fx.history.History;
@@ -98,7 +99,7 @@ final class Scheduling {
   /** A shared loss has a total under the date of its default, even if nothing is due then. */
   private SortedMap<Position, Long> totals(
       List<Due> dues, Positions positions, Function<String, LocalDate> shortSince) {
-    DefaultBook book = history.turns().defaults();
+    DefaultBook book = DefaultHistory.bookOf(history);
     SortedMap<Position, Due> all = new TreeMap<>();
     for (Claim claim : book.claims()) {
       if (claim.outstanding() > 0

@@ -1,7 +1,5 @@
 package io.tallystick.fx.file;
 
-import io.tallystick.fx.desk.Desk;
-import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.file.CapturedFile.Counts;
 import io.tallystick.program.inbox.MemberFolders;
 import java.io.Closeable;
@@ -31,14 +29,13 @@ public final class BankFolders implements Closeable {
    * @param folder holds {@code in}, {@code out} and {@code done}
    * @param clock determines the age of files and the end of turns
    */
-  public BankFolders(Path folder, Desk desk, DeskRules rules, InstantSource clock)
-      throws IOException {
+  public BankFolders(Path folder, FileCapture capture, InstantSource clock) throws IOException {
     Path in = folder.resolve("in");
-    FileCapture capture = new FileCapture(desk, rules);
+
     folders =
         new MemberFolders<>(
             in, clock, bank -> new BankInbox(folder, bank, capture, clock, taken::add));
-    MemberFolders.create(in, rules.tables().members().keySet());
+    MemberFolders.create(in, capture.banks());
   }
 
   /**

@@ -1,7 +1,7 @@
 package io.tallystick.fx.file;
 
 import io.tallystick.fx.defaults.book.DefaultBook;
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.net.Due;
 import io.tallystick.fx.net.Net.Position;
@@ -55,7 +55,7 @@ public final class BankReports {
   private static final Duration LONG_PAUSE_MAX = Duration.ofSeconds(10);
 
   private final Path out;
-  private final Desk desk;
+  private final ClubDesk desk;
   private final DeskRules rules;
   private final InstantSource clock;
   private Instant pauseUntil = Instant.MIN;
@@ -75,7 +75,7 @@ public final class BankReports {
    *
    * @param clock measures how long they take
    */
-  public BankReports(Path folder, Desk desk, DeskRules rules, InstantSource clock) {
+  public BankReports(Path folder, ClubDesk desk, DeskRules rules, InstantSource clock) {
     this.out = folder.resolve("out");
     this.desk = desk;
     this.rules = rules;

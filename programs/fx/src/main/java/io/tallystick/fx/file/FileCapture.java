@@ -6,14 +6,13 @@ import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.load.MessageFile;
 import io.tallystick.fx.load.TradeFile;
 import io.tallystick.fx.swift.Mt300File;
-import io.tallystick.fx.swift.Mt370File;
 import io.tallystick.fx.trade.TradeRow;
 import io.tallystick.program.approval.ShownRows;
 import io.tallystick.tables.ReadOptions;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Captures files of trades. A repeated file returns the same result. */
 public final class FileCapture {
@@ -21,10 +20,25 @@ public final class FileCapture {
   private final Desk desk;
   private final DeskRules rules;
   private final TradeRow tradeRow;
+  private final Mt300File.Settlement settlement;
+  private final Optional<AdviceReceiver> receiver;
 
-  public FileCapture(Desk desk, DeskRules rules) {
+  /** For a club, which reads no MT370. */
+  public FileCapture(Desk desk) {
+    this(desk, Mt300File.Settlement.CLUB, Optional.empty());
+  }
+
+  /** For a bank's own desk. */
+  public FileCapture(Desk desk, AdviceReceiver receiver) {
+    this(desk, Mt300File.Settlement.BILATERAL, Optional.of(receiver));
+  }
+
+  private FileCapture(
+      Desk desk, Mt300File.Settlement settlement, Optional<AdviceReceiver> receiver) {
     this.desk = desk;
-    this.rules = rules;
+    this.rules = desk.rules();
+    this.settlement = settlement;
+    this.receiver = receiver;
     this.tradeRow = desk.tradeRow();
   }
 
@@ -50,24 +64,19 @@ public final class FileCapture {
   public ShownRows show(Path file, ReadOptions options) throws IOException {
     try (MessageFile trades = open(file, options)) {
       ShownRows rows = new ShownTrades(rules).of(trades);
-      advices(file).show(rows);
+      new AdviceRows(receiver, file).show(rows);
       return rows;
     }
   }
 
-  private AdviceRows advices(Path file) throws IOException {
-    return new AdviceRows(
-        desk, !rules.tables().isClub() && Mt300File.isMt(file) ? Mt370File.read(file) : List.of());
-  }
-
   private MessageFile open(Path file, ReadOptions options) throws IOException {
     return Mt300File.isMt(file)
-        ? new Mt300File(
-            file,
-            tradeRow,
-            rules.tables().bics(),
-            rules.tables().isClub() ? Mt300File.Settlement.CLUB : Mt300File.Settlement.BILATERAL)
+        ? new Mt300File(file, tradeRow, rules.tables().bics(), settlement)
         : TradeFile.open(file, rules.scales(), tradeRow, options);
+  }
+
+  Set<String> banks() {
+    return rules.tables().members().keySet();
   }
 
   WaitingChanges waitingChanges() {
@@ -82,7 +91,7 @@ public final class FileCapture {
   RunningCapture begin(
       Path file, Optional<String> bank, ReadOptions options, WaitingChanges waiting)
       throws IOException {
-    AdviceRows advices = advices(file);
+    AdviceRows advices = new AdviceRows(receiver, file);
     MessageFile trades = open(file, options);
     try {
       return new RunningCapture(desk, trades, advices, bank, waiting);

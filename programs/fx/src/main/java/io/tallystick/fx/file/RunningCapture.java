@@ -5,7 +5,6 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.error.TradeError;
-import io.tallystick.fx.event.bilateral.AdviceEvent;
 import io.tallystick.fx.file.CapturedFile.Row;
 import io.tallystick.fx.file.WaitingChanges.Submitted;
 import io.tallystick.fx.load.MessageFile;
@@ -119,10 +118,10 @@ final class RunningCapture implements Closeable {
   private void recordAdvices(long lastLine, List<Row> outcomes) {
     for (Mt370File.Read advice : advices.upTo(lastLine)) {
       try {
-        AdviceEvent event = advices.event(advice);
-        requireParty(event.counterparty());
-        known += advices.record(event) ? 1 : 0;
-        outcomes.add(advices.row(advice.line(), event));
+        AdviceReceiver.Accepted accepted = advices.accept(advice);
+        requireParty(accepted.sender());
+        known += accepted.record() ? 1 : 0;
+        outcomes.add(accepted.row(advice.line()));
       } catch (TallystickException refusal) {
         if (refusal.kind() != ErrorKind.INVALID && refusal.kind() != ErrorKind.UNPROCESSABLE) {
           throw refusal;

@@ -6,6 +6,7 @@ import io.tallystick.client.RowResult;
 import io.tallystick.fx.calendar.CutOff;
 import io.tallystick.fx.currency.Scales;
 import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.DeskOpener;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.ledger.TableVersions;
 import io.tallystick.fx.load.DeskTables;
@@ -79,6 +80,7 @@ public final class FixWarmUp implements Closeable, FixEvents {
 
   private final FixSettings own;
   private final Ledger ledger;
+  private final DeskOpener desks;
   private final InstantSource clock;
 
   /** Newest first. */
@@ -90,10 +92,11 @@ public final class FixWarmUp implements Closeable, FixEvents {
   private int deals;
 
   /** Opens nothing before its first round. */
-  public FixWarmUp(FixSettings real, Ledger ledger, InstantSource clock) {
+  public FixWarmUp(FixSettings real, Ledger ledger, DeskOpener desks, InstantSource clock) {
     String loopback = InetAddress.getLoopbackAddress().getHostAddress();
     this.own = new FixSettings(COMP_ID, loopback, real.keys(), real.folder());
     this.ledger = ledger;
+    this.desks = desks;
     this.clock = clock;
   }
 
@@ -104,7 +107,7 @@ public final class FixWarmUp implements Closeable, FixEvents {
         connect();
       }
       desk =
-          Desk.open(
+          desks.open(
               new Unwritten(ledger), queue.rules(), own.folder().resolve(COMP_ID), () -> TRADED);
       for (int turn = 0; turn < TURNS_OF_ROUND; turn++) {
         turn();

@@ -1,49 +1,41 @@
 package io.tallystick.fx.funding;
 
+import io.tallystick.fx.bank.FxMoney;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.ledger.Ids;
 import io.tallystick.fx.load.DeskTables;
 import io.tallystick.nostro.money.BankBooks;
-import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.money.MemberMoney.Typed;
-import io.tallystick.nostro.order.PayOut;
+import io.tallystick.nostro.money.PrefundedMoney;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.event.PayInEntered;
 import io.tallystick.program.event.PayInReported;
 import io.tallystick.program.event.PayInTakenBack;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
-import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Feed;
 import io.tallystick.program.projection.KeptTransfers;
 import io.tallystick.protocol.Id;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Transfers of members' balances for settlement banks, and of the desk's nostro positions. */
-public final class DeskMoney implements MemberMoney {
+public final class DeskMoney extends FxMoney implements PrefundedMoney {
 
-  private final Ledger ledger;
-  private final BankBooks books;
   private final KeptTransfers typedPayIns;
-  private final DeskTables tables;
   private final RecordedFunds funds;
   private final Ids ids = new Ids();
   private final PaymentRows rows = new PaymentRows();
 
   public DeskMoney(Ledger ledger, BankBooks books, DeskTables tables) {
+    super(ledger, books, tables);
     this.funds = new RecordedFunds(ledger);
-    this.tables = tables;
-    this.ledger = ledger;
-    this.books = books;
     this.typedPayIns =
         books.kept(
             ledger,
@@ -52,35 +44,8 @@ public final class DeskMoney implements MemberMoney {
   }
 
   @Override
-  public BankBooks books() {
-    return books;
-  }
-
-  @Override
-  public Ledger ledger() {
-    return ledger;
-  }
-
-  @Override
-  public String program() {
-    return "fx";
-  }
-
-  @Override
-  public Collection<String> currencies(String member) {
-    return tables.members().containsKey(member)
-        ? new TreeSet<>(tables.instalments().keySet())
-        : List.of();
-  }
-
-  @Override
   public String account(String member, String currency) {
     return Accounts.balance(member, currency);
-  }
-
-  @Override
-  public Nostro.Use use(PayOut payOut) {
-    return Nostro.Use.FX;
   }
 
   @Override
@@ -137,12 +102,7 @@ public final class DeskMoney implements MemberMoney {
   /** A short limit is credited to the member's balance, but is not the member's money. */
   @Override
   public long creditLine(String member, String currency) {
-    return -ledger.balance(Accounts.line(member, currency)).net();
-  }
-
-  @Override
-  public Movement approval() {
-    return Ops.approval(Accounts.TURNED);
+    return -ledger().balance(Accounts.line(member, currency)).net();
   }
 
   @Override
@@ -158,7 +118,9 @@ public final class DeskMoney implements MemberMoney {
     Movement movement = payIn.movement();
     Predicate<String> isItsOwn =
         reference ->
-            ledger.find(rows.inId(member, movement.ledger(), reference)).equals(Optional.of(payIn));
+            ledger()
+                .find(rows.inId(member, movement.ledger(), reference))
+                .equals(Optional.of(payIn));
     return new Typed(
         Typed.PAY_IN,
         payIn.id(),
@@ -172,7 +134,7 @@ public final class DeskMoney implements MemberMoney {
   @Override
   public List<String> accounts(Nostro nostro) {
     String currency = nostro.currency();
-    return tables.members().keySet().stream()
+    return tables().members().keySet().stream()
         .flatMap(
             member ->
                 Stream.of(

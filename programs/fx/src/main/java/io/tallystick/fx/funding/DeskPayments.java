@@ -145,7 +145,7 @@ public final class DeskPayments {
 
   private void requireKnown(Payment payment) {
     Admission.checkCurrency(balances.tables(), payment.currency());
-    balances.requireMember(payment.bank());
+    balances.tables().requireMember(payment.bank());
   }
 
   /** Refuses a pay-out to a bank in default, one that breaks a risk test, or one without funds. */

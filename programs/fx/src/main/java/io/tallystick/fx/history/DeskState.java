@@ -1,11 +1,8 @@
 package io.tallystick.fx.history;
 
 import io.tallystick.base.Checks;
-import io.tallystick.fx.bilateral.book.BilateralBook;
 import io.tallystick.fx.event.TablesChanged;
 import io.tallystick.fx.event.Turn;
-import io.tallystick.fx.event.bilateral.BilateralEvents;
-import io.tallystick.fx.event.defaults.DefaultEvents;
 import io.tallystick.fx.event.trade.ChangeRequested;
 import io.tallystick.fx.event.trade.ReferenceAdded;
 import io.tallystick.fx.event.trade.ReportRefusal;
@@ -14,7 +11,6 @@ import io.tallystick.fx.event.trade.TradeEnded;
 import io.tallystick.fx.event.trade.TradeMatched;
 import io.tallystick.fx.event.trade.TradesAdmitted;
 import io.tallystick.fx.ledger.Code;
-import io.tallystick.fx.ledger.TableVersions;
 import io.tallystick.fx.trade.RefusedReport;
 import io.tallystick.fx.trade.SharedValues;
 import io.tallystick.fx.trade.Trade;
@@ -37,7 +33,7 @@ final class DeskState implements Projection.State {
 
   final TradeBook book;
   final Turns turns = new Turns();
-  final BilateralBook bilateral = new BilateralBook();
+  final List<SettlementBook> books;
   final PastDays past;
   final SharedValues values = new SharedValues();
 
@@ -62,6 +58,7 @@ final class DeskState implements Projection.State {
 
   DeskState(TradeBook book, HistorySource source) {
     this.book = book;
+    this.books = source.books().get();
     this.past = new PastDays(source.pastTradesMax());
     this.tail = source.tail();
   }
@@ -78,15 +75,15 @@ final class DeskState implements Projection.State {
       case Code.MATCH -> takeMatch(TradeMatched.of(settled));
       case Code.END -> takeEnd(TradeEnded.of(settled));
       case Code.TABLES -> turns.take(TablesChanged.of(settled).versions());
-      case Code.DEFAULT_ORDER, Code.DEFAULT_RECORD ->
-          turns.defaults().take(DefaultEvents.ofBook(settled));
+
       case Code.LATE_TRADE -> book.unadmitted().add(TradeArrivedLate.of(settled).trade());
       case Code.ADMISSION -> takeAdmission(TradesAdmitted.signedIn(settled));
-      case Code.BILATERAL ->
-          BilateralEvents.read(settled)
-              .ifPresent(event -> bilateral.apply(event, settled.timestampNs()));
+
       case Code.TURN -> takeTurn(settled);
-      default -> Checks.that(Code.isOurs(settled), "the ledger gives the desk's transfers");
+      default -> {
+        Checks.that(Code.isOurs(settled), "the ledger gives the desk's transfers");
+        books.forEach(one -> one.apply(settled));
+      }
     }
     lastNs = settled.timestampNs();
     transfersSinceCopy++;
@@ -104,23 +101,26 @@ final class DeskState implements Projection.State {
   private void takeTrade(Trade trade, long timestampNs) {
     book.add(trade);
     past.captured(trade.terms().valueDate(), timestampNs);
-    expectConfirmation(trade.party(), timestampNs);
+    captured(trade.party(), timestampNs);
   }
 
   private void takeReference(TradeReference reference, long timestampNs) {
     book.amendments().add(reference);
-    expectConfirmation(reference.id().bank(), timestampNs);
+    captured(reference.id().bank(), timestampNs);
   }
 
-  private void expectConfirmation(String bank, long timestampNs) {
-    if (turns.tables().byTable().containsKey(TableVersions.OWN_BANK)) {
-      bilateral.messages().add(bank, timestampNs);
+  private void captured(String bank, long timestampNs) {
+    for (SettlementBook one : books) {
+      one.captured(bank, timestampNs, turns.tables());
     }
   }
 
   private void takeTurn(Settled turn) {
     int closed = turns.closed().size();
-    turns.take(turn.data().data64(), Turn.of(turn));
+    Turn step = Turn.of(turn);
+    if (turns.take(turn.data().data64(), step) && step.kind() == Turn.Kind.CLOSE) {
+      books.forEach(one -> one.closed(step.valueDate()));
+    }
     if (turns.closed().size() > closed) {
       past.forget(book, turns.closed(), turn.timestampNs());
     }
@@ -156,5 +156,9 @@ final class DeskState implements Projection.State {
   public boolean isSnapshotDue(long unsaved) {
     return (isAheadOfFile || unsaved >= Math.max(UNSAVED_MIN, book.size() / UNSAVED_FRACTION))
         && book.unrecorded().isEmpty();
+  }
+
+  Optional<SettlementBook> bookOf(String word) {
+    return books.stream().filter(one -> one.word().equals(word)).findFirst();
   }
 }

@@ -2,7 +2,6 @@ package io.tallystick.fx.history;
 
 import io.tallystick.base.Checks;
 import io.tallystick.client.RowResult;
-import io.tallystick.fx.bilateral.book.BilateralBook;
 import io.tallystick.fx.event.Turn;
 import io.tallystick.fx.history.SnapshotCopies.Copy;
 import io.tallystick.fx.ledger.Code;
@@ -162,8 +161,18 @@ public final class History {
     return Collections.unmodifiableMap(state.refusedReports);
   }
 
-  public BilateralBook bilateral() {
-    return state.bilateral;
+  public List<SettlementBook> settlementBooks() {
+    return state.books;
+  }
+
+  /** One of the {@link HistorySource#books}. */
+  public <B extends SettlementBook> B settlementBook(Class<B> type) {
+    for (SettlementBook book : state.books) {
+      if (type.isInstance(book)) {
+        return type.cast(book);
+      }
+    }
+    throw new IllegalArgumentException("the history has no " + type.getSimpleName());
   }
 
   /** Value dates whose trades are no longer in the book. */

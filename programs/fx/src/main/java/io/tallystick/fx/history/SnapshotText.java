@@ -3,7 +3,6 @@ package io.tallystick.fx.history;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tallystick.base.Checks;
-import io.tallystick.fx.event.defaults.DefaultEvents;
 import io.tallystick.fx.event.trade.ReferenceAdded;
 import io.tallystick.fx.event.trade.ReportRefusal;
 import io.tallystick.fx.event.trade.TradeCaptured;
@@ -15,7 +14,6 @@ import io.tallystick.fx.trade.TradeId;
 import io.tallystick.fx.trade.TradeReference;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeView;
-import io.tallystick.program.event.Event;
 import io.tallystick.program.ledger.PublicId;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
@@ -31,6 +29,7 @@ import java.time.LocalDate;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -113,9 +112,7 @@ final class SnapshotText {
     for (LocalDate day : turns.closed()) {
       out.write("day " + day + " closed\n");
     }
-    for (Event event : turns.defaults().events()) {
-      out.write(DEFAULT + ' ' + event.note() + '\n');
-    }
+    writeBook(state, DEFAULT, out);
     for (Map.Entry<LocalDate, Long> day : state.past.firstNs().entrySet()) {
       out.write("first " + day.getKey() + ' ' + day.getValue() + '\n');
     }
@@ -152,10 +149,16 @@ final class SnapshotText {
     for (TradeId side : state.book.unadmitted().sides()) {
       out.write("late " + side + '\n');
     }
-    for (String line : (Iterable<String>) state.bilateral.lines()::iterator) {
-      out.write(BILATERAL + ' ' + line + '\n');
-    }
+    writeBook(state, BILATERAL, out);
     out.write(LAST + '\n');
+  }
+
+  private static void writeBook(DeskState state, String word, Writer out) throws IOException {
+    Iterator<String> lines =
+        state.bookOf(word).map(SettlementBook::lines).orElseGet(Stream::empty).iterator();
+    while (lines.hasNext()) {
+      out.write(word + ' ' + lines.next() + '\n');
+    }
   }
 
   /** Fills an empty state, and leaves the stream open. */
@@ -188,8 +191,8 @@ final class SnapshotText {
         case "turn" -> turns.restore(Long.parseLong(words[1]), Long.parseLong(words[2]));
         case TABLES -> turns.take(TableVersions.parse(line.substring(TABLES.length() + 1)));
         case "day" -> turns.restoreDay(LocalDate.parse(words[1]), words[2].equals(OPEN));
-        case DEFAULT ->
-            turns.defaults().take(DefaultEvents.parse(line.substring(DEFAULT.length() + 1)));
+        case DEFAULT, BILATERAL ->
+            state.bookOf(words[0]).orElseThrow().restore(line.substring(words[0].length() + 1));
         case "first" -> state.past.captured(LocalDate.parse(words[1]), Long.parseLong(words[2]));
         case "past" -> state.past.restore(LocalDate.parse(words[1]), stretch(words[2], words[3]));
         case "change" ->
@@ -212,7 +215,7 @@ final class SnapshotText {
                 .book
                 .amendments()
                 .restore(ReferenceAdded.parse(line.substring(REFERENCE.length() + 1)).reference());
-        case BILATERAL -> state.bilateral.restore(line.substring(BILATERAL.length() + 1));
+
         case "late" -> state.book.unadmitted().add(TradeId.parse(words[1]));
         default -> Checks.that(false, "lines of a snapshot have a known kind");
       }

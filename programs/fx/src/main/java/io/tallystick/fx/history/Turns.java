@@ -1,29 +1,25 @@
 package io.tallystick.fx.history;
 
-import io.tallystick.fx.defaults.book.DefaultBook;
 import io.tallystick.fx.event.Turn;
 import io.tallystick.fx.ledger.TableVersions;
 import java.time.LocalDate;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.NavigableSet;
-import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** The desk's steps so far, and the value dates opened and closed by them. */
 public final class Turns {
   private final NavigableSet<LocalDate> open = new TreeSet<>();
   private final NavigableSet<LocalDate> closed = new TreeSet<>();
-  private final DefaultBook defaults = new DefaultBook();
+
   private TableVersions tables = TableVersions.NONE;
   private long last;
   private long lastOfLimits;
 
-  /** Applies a step; applying it twice has no effect. */
-  public void take(long number, Turn step) {
+  /** Applies a step. Returns false if it was applied before. */
+  boolean take(long number, Turn step) {
     if (number <= last) {
-      return;
+      return false;
     }
     last = number;
     switch (step.kind()) {
@@ -31,13 +27,13 @@ public final class Turns {
       case CLOSE -> {
         open.remove(step.valueDate());
         closed.add(step.valueDate());
-        defaults.closed(step.valueDate());
       }
       case LIMITS, TABLES -> lastOfLimits = number;
       case SETTLE, PAY_OUT, DEFAULT, BILATERAL -> {
         // Their other rows have the effects.
       }
     }
+    return true;
   }
 
   /** Applies a change of the tables in force. */
@@ -68,18 +64,6 @@ public final class Turns {
   /** Closed value dates. */
   public NavigableSet<LocalDate> closed() {
     return Collections.unmodifiableNavigableSet(closed);
-  }
-
-  /** The latest value date whose close has run, even if a short bank keeps it open. */
-  public Optional<LocalDate> lastEnded() {
-    return Stream.of(closed, defaults.held())
-        .filter(days -> !days.isEmpty())
-        .map(NavigableSet::last)
-        .max(Comparator.naturalOrder());
-  }
-
-  public DefaultBook defaults() {
-    return defaults;
   }
 
   /** Restores the counters of a snapshot. */

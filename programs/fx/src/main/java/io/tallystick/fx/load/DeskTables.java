@@ -1,6 +1,7 @@
 package io.tallystick.fx.load;
 
 import io.tallystick.base.ErrorKind;
+import io.tallystick.base.TallystickException;
 import io.tallystick.fx.calendar.CutOff;
 import io.tallystick.fx.currency.Scales;
 import io.tallystick.fx.error.DeskError;
@@ -316,5 +317,22 @@ public record DeskTables(
       throw Lines.repeated(column, key);
     }
     return key;
+  }
+
+  /** The refusal of a bank that {@code members.csv} does not list. */
+  public static TallystickException unknownMember(String member) {
+    return ProgramError.MEMBER_UNKNOWN
+        .as(ErrorKind.UNPROCESSABLE)
+        .field(
+            "member",
+            member,
+            "members.csv does not list this bank: add it and load the tables again");
+  }
+
+  /** Fails with {@code member_unknown} unless the tables list the bank. */
+  public void requireMember(String bank) {
+    if (!members.containsKey(bank)) {
+      throw unknownMember(bank);
+    }
   }
 }

@@ -1,7 +1,6 @@
 package io.tallystick.fx.load;
 
 import io.tallystick.fx.risk.Rates;
-import io.tallystick.fx.risk.RiskReport;
 import io.tallystick.fx.trade.TradeId;
 import java.io.IOException;
 import java.time.Instant;
@@ -47,7 +46,7 @@ public final class LoadRules {
     for (String currency : now.instalments().keySet()) {
       if (before.find(currency, moment).isPresent()
           && now.rates().find(currency, moment).isEmpty()) {
-        throw RiskReport.rateMissing(
+        throw Rates.rateMissing(
             currency,
             "no rate in " + files.fileName("rates") + " is valid now: keep the previous rows");
       }

@@ -6,7 +6,6 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.risk.CustomaryRates;
 import io.tallystick.fx.risk.Rates;
-import io.tallystick.fx.risk.RiskReport;
 import io.tallystick.program.error.ProgramError;
 import java.io.IOException;
 import java.time.Instant;
@@ -72,13 +71,13 @@ final class RateRules {
     for (Line line : lines) {
       String stated = line.rate.currency();
       if (!currencies.contains(stated)) {
-        throw RiskReport.rateMissing(
+        throw Rates.rateMissing(
             stated,
             "%s: line %d, currency \"%s\": %s does not list this currency, and %s has no rate"
                 .formatted(file, line.number, stated, currenciesFile, currency));
       }
     }
-    throw RiskReport.rateMissing(currency, file + " needs a rate for every currency");
+    throw Rates.rateMissing(currency, file + " needs a rate for every currency");
   }
 
   /** Refuses rates far from the previous one or from the customary range. */

@@ -56,13 +56,6 @@ public final class PositionReader {
     return Positions.read(ledger, tables, tables.rates().at(moment, scales::of), atNs, amount);
   }
 
-  /** Fails with {@code member_unknown} unless the tables list the bank. */
-  public void requireMember(String bank) {
-    if (!tables.members().containsKey(bank)) {
-      throw Positions.unknown(bank);
-    }
-  }
-
   /** The present time. */
   public Instant now() {
     return clock.instant();

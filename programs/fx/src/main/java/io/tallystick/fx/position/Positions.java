@@ -1,7 +1,5 @@
 package io.tallystick.fx.position;
 
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.load.DeskTables;
@@ -11,7 +9,6 @@ import io.tallystick.fx.risk.Limits;
 import io.tallystick.fx.risk.Valuation;
 import io.tallystick.fx.trade.MatchedTrade;
 import io.tallystick.fx.trade.Trade;
-import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ledger;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -157,16 +154,6 @@ public final class Positions {
 
   /** A member's balances; fails with {@code member_unknown} if the tables do not list it. */
   public Exposure of(String member) {
-    return find(member).orElseThrow(() -> unknown(member));
-  }
-
-  /** The refusal of a bank that {@code members.csv} does not list. */
-  public static TallystickException unknown(String member) {
-    return ProgramError.MEMBER_UNKNOWN
-        .as(ErrorKind.UNPROCESSABLE)
-        .field(
-            "member",
-            member,
-            "members.csv does not list this bank: add it and load the tables again");
+    return find(member).orElseThrow(() -> DeskTables.unknownMember(member));
   }
 }

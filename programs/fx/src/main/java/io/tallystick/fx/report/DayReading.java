@@ -1,6 +1,6 @@
 package io.tallystick.fx.report;
 
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.trade.TradeEnded;
@@ -41,7 +41,7 @@ public final class DayReading {
       EnumSet.of(TradeState.MATCHED, TradeState.SETTLED, TradeState.FAILED);
 
   private final Ledger ledger;
-  private final Desk desk;
+  private final ClubDesk desk;
   private final DeskRules rules;
   private final PositionReader balances;
   private final LocalDate valueDate;
@@ -62,7 +62,7 @@ public final class DayReading {
   private long decidingPayInNs;
 
   public DayReading(
-      Ledger ledger, Desk desk, DeskRules rules, PositionReader balances, LocalDate valueDate) {
+      Ledger ledger, ClubDesk desk, DeskRules rules, PositionReader balances, LocalDate valueDate) {
     this.ledger = ledger;
     this.desk = desk;
     this.rules = rules;

@@ -1,5 +1,7 @@
 package io.tallystick.fx.risk;
 
+import io.tallystick.base.TallystickException;
+import io.tallystick.fx.error.DeskError;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -95,5 +97,9 @@ public final class Rates {
           .ifPresent(valuation -> valuations.put(currency, valuation));
     }
     return valuations;
+  }
+
+  public static TallystickException rateMissing(String currency, String remedy) {
+    return DeskError.RATE_MISSING.field("currency", currency, remedy);
   }
 }

@@ -1,7 +1,5 @@
 package io.tallystick.fx.risk;
 
-import io.tallystick.base.TallystickException;
-import io.tallystick.fx.error.DeskError;
 import io.tallystick.program.currency.MinorUnits;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,12 +59,8 @@ public record RiskReport(List<Room> rooms) {
   static Valuation valuation(Map<String, Valuation> valuations, String currency) {
     Valuation valuation = valuations.get(currency);
     if (valuation == null) {
-      throw rateMissing(currency, "it has no rate: load one with rates.csv");
+      throw Rates.rateMissing(currency, "it has no rate: load one with rates.csv");
     }
     return valuation;
-  }
-
-  public static TallystickException rateMissing(String currency, String remedy) {
-    return DeskError.RATE_MISSING.field("currency", currency, remedy);
   }
 }

@@ -2,9 +2,7 @@ package io.tallystick.fx.tables;
 
 import io.tallystick.fx.currency.Scales;
 import io.tallystick.fx.event.LimitsRequested;
-import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.load.Member;
-import io.tallystick.fx.position.Positions;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,24 +21,9 @@ public record LimitChange(String member, String currency, long from, long to) {
 
   private static final int CENTS_PLACES = 2;
 
-  /** Short limits that differ, by member and currency. */
-  static List<LimitChange> between(Positions positions, DeskTables tables) {
-    List<LimitChange> changes = new ArrayList<>();
-    for (Member member : tables.members().values()) {
-      var lines = positions.of(member.id()).limits().shortByCurrency();
-      for (String currency : tables.instalments().keySet().stream().sorted().toList()) {
-        long from = lines.getOrDefault(currency, 0L);
-        long to = member.limits().shortByCurrency().getOrDefault(currency, 0L);
-        if (from != to) {
-          changes.add(new LimitChange(member.id(), currency, from, to));
-        }
-      }
-    }
-    return changes;
-  }
-
   /** Aggregate limits that differ. A new member starts from 0. */
-  static List<LimitChange> ofAggregates(Map<String, Member> before, Map<String, Member> now) {
+  public static List<LimitChange> ofAggregates(
+      Map<String, Member> before, Map<String, Member> now) {
     List<LimitChange> changes = new ArrayList<>();
     for (Member member : now.values()) {
       Member old = before.get(member.id());
@@ -58,11 +41,11 @@ public record LimitChange(String member, String currency, long from, long to) {
     return currency.equals(AGGREGATE);
   }
 
-  LimitsRequested.Limit requested(Scales scales, boolean isClub) {
+  LimitsRequested.Limit requested(Scales scales, String aggregateName) {
     int scale = isAggregate() ? CENTS_PLACES : scales.of(currency);
     return new LimitsRequested.Limit(
         member,
-        isAggregate() && !isClub ? LimitsRequested.EXPOSURE : currency,
+        isAggregate() ? aggregateName : currency,
         BigDecimal.valueOf(from, scale),
         BigDecimal.valueOf(to, scale));
   }

@@ -1,10 +1,7 @@
 package io.tallystick.fx.tables;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.fx.bilateral.book.CounterpartyBook;
-import io.tallystick.fx.bilateral.book.Receipt;
 import io.tallystick.fx.error.DeskError;
-import io.tallystick.fx.event.defaults.Claim;
 import io.tallystick.fx.history.History;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.load.DeskTables;
@@ -13,17 +10,17 @@ import io.tallystick.fx.trade.TradeView;
 import io.tallystick.program.ledger.Ledger;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Prevents the removal of members and currencies that have balances, debts, limits or open trades.
  */
-final class RowsInUse {
+public final class RowsInUse {
 
   private RowsInUse() {}
 
   /** Fails with {@code row_needed} if the new tables omit one that is in use. */
-  static void check(DeskTables before, DeskTables now, Ledger ledger, History history) {
+  static void check(
+      DeskTables before, DeskTables now, Ledger ledger, History history, TablePolicy policy) {
     List<String> lost = new ArrayList<>();
     for (String member : before.members().keySet()) {
       for (String currency : before.instalments().keySet()) {
@@ -43,47 +40,23 @@ final class RowsInUse {
                 throw needed(account, "it has a balance or a limit");
               }
             });
-    for (Claim claim : history.turns().defaults().claims()) {
-      if (claim.outstanding() > 0
-          && has(now, claim.defaulter(), claim.currency())
-          && !has(now, claim.member(), claim.currency())) {
-        throw needed(
-            claim.member(), "it may recover its share of the loss from " + claim.defaulter());
-      }
-    }
     for (Trade trade :
-        history
-            .book()
-            .trades()
-            // A bank's own desk may still fix or confirm the end of a trade.
-            .filter(view -> !view.state().isEnd() || !now.isClub())
-            .map(TradeView::trade)
-            .toList()) {
+        history.book().trades().filter(policy::needsRows).map(TradeView::trade).toList()) {
       if (!has(now, trade.party(), trade.paidCurrency())
           || !has(now, trade.counterparty(), trade.receivedCurrency())) {
         throw needed(trade.id().toString(), "the trade is still open");
       }
     }
-    for (CounterpartyBook book : history.bilateral().counterparties()) {
-      Stream.concat(
-              book.fixings().stream().flatMap(one -> one.terms().amounts().stream()),
-              book.receipts().stream().filter(Receipt::isOpen).map(Receipt::amount))
-          .filter(amount -> !has(now, book.counterparty(), amount.currency()))
-          .findFirst()
-          .ifPresent(
-              amount -> {
-                throw needed(
-                    book.counterparty() + ' ' + amount.currency(),
-                    "it has a recent fixing or an open item");
-              });
-    }
+    history
+        .settlementBooks()
+        .forEach(book -> book.requireRows((member, currency) -> has(now, member, currency)));
   }
 
   private static boolean has(DeskTables tables, String member, String currency) {
     return tables.members().containsKey(member) && tables.instalments().containsKey(currency);
   }
 
-  private static TallystickException needed(String what, String rule) {
+  public static TallystickException needed(String what, String rule) {
     return DeskError.ROW_NEEDED.field(
         "table", what, rule + ": keep its member and currency in the tables");
   }

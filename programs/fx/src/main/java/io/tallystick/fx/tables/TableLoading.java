@@ -2,6 +2,7 @@ package io.tallystick.fx.tables;
 
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
+import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.LimitsRequested;
 import io.tallystick.fx.event.TablesChanged;
@@ -10,19 +11,16 @@ import io.tallystick.fx.history.History;
 import io.tallystick.fx.history.Retries;
 import io.tallystick.fx.history.StepResult;
 import io.tallystick.fx.history.Steps;
-import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Refusals;
 import io.tallystick.fx.ledger.TableVersions;
 import io.tallystick.fx.load.DeskTables;
-import io.tallystick.fx.position.PositionReader;
-import io.tallystick.fx.position.Positions;
 import io.tallystick.program.approval.ImportApprovals;
 import io.tallystick.program.approval.TableWait;
 import io.tallystick.program.event.ImportRequested.Subject;
+import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -35,36 +33,36 @@ public final class TableLoading {
 
   private final History history;
   private final Steps steps;
-  private final PositionReader balances;
+  private final Ledger ledger;
+  private final DeskRules rules;
+  private final TablePolicy policy;
   private final SharedTables shared;
 
-  public TableLoading(History history, Steps steps, PositionReader balances, SharedTables shared) {
+  public TableLoading(Ledger ledger, History history, DeskRules rules, TablePolicy policy) {
     this.history = history;
-    this.steps = steps;
-    this.balances = balances;
-    this.shared = shared;
+    this.steps = new Steps(history, rules.versions());
+    this.ledger = ledger;
+    this.rules = rules;
+    this.policy = policy;
+    this.shared = new SharedTables(ledger);
   }
 
   /**
    * Applies the differences. Members and currencies with balances or open trades cannot be removed.
    * Changes approved earlier take effect.
-   *
-   * @param versions of the tables
-   * @param fresh the new tables
    */
-  public LimitResult load(TableVersions versions, NewTables fresh) {
-    DeskTables tables = balances.tables();
-    fresh
-        .inForce()
-        .ifPresent(before -> RowsInUse.check(before, tables, balances.ledger(), history));
+  public LimitResult load(NewTables fresh) {
+    TableVersions versions = rules.versions();
+    DeskTables tables = rules.tables();
+    fresh.inForce().ifPresent(before -> RowsInUse.check(before, tables, ledger, history, policy));
     List<LimitChange> changed = new ArrayList<>();
     Retries retries = new Retries(WHAT);
     while (true) {
       boolean isNew = isNew(versions, fresh);
       if (isNew) {
-        DeskKind.requireKept(fresh.inForce(), tables, history, balances.ledger());
+        KindChange.requireKept(fresh.inForce(), tables, history, ledger);
       }
-      List<LimitChange> next = next(tables, isNew ? fresh : NewTables.NONE);
+      List<LimitChange> next = next(isNew ? fresh : NewTables.NONE);
       if (next.isEmpty() && !isNew) {
         return new LimitResult(changed, List.of(), Optional.empty(), TableWait.NONE);
       }
@@ -100,18 +98,9 @@ public final class TableLoading {
   }
 
   /** The limits that change with the next step, aggregate limits first. */
-  private List<LimitChange> next(DeskTables tables, NewTables fresh) {
-    Positions positions = balances.available();
-    List<LimitChange> lines = LimitChange.between(positions, tables);
-    lines.forEach(change -> checkUse(change, positions));
-    List<LimitChange> all = new ArrayList<>();
-    Optional<DeskTables> before = fresh.inForce().filter(one -> one.isClub() == tables.isClub());
-    if (before.isPresent()) {
-      all.addAll(LimitChange.ofAggregates(before.get().members(), tables.members()));
-    } else if (!tables.isClub() && !fresh.texts().isEmpty()) {
-      // A club's first aggregate limits allow nothing without short limits, but these do.
-      all.addAll(LimitChange.ofAggregates(Map.of(), tables.members()));
-    }
+  private List<LimitChange> next(NewTables fresh) {
+    List<LimitChange> lines = policy.shortLimits();
+    List<LimitChange> all = new ArrayList<>(policy.aggregateLimits(fresh));
     if (all.size() > LimitRows.CHANGES_MAX) {
       throw DeskError.LIMITS_TOO_MANY.error(
           all.size()
@@ -129,7 +118,7 @@ public final class TableLoading {
    */
   private Optional<LimitResult> requestTables(
       NewTables fresh, int number, List<LimitChange> limits, long after) {
-    ImportApprovals approvals = new ImportApprovals(balances.ledger());
+    ImportApprovals approvals = new ImportApprovals(ledger);
     if (approvals.isRequired()) {
       List<String> effects = new ArrayList<>(fresh.banks().effects());
       requested(limits).forEach(limit -> effects.add(limit.text()));
@@ -165,21 +154,7 @@ public final class TableLoading {
 
   private List<LimitsRequested.Limit> requested(List<LimitChange> changes) {
     return changes.stream()
-        .map(change -> change.requested(balances.scales(), balances.tables().isClub()))
+        .map(change -> change.requested(rules.scales(), policy.aggregateName()))
         .toList();
-  }
-
-  private void checkUse(LimitChange change, Positions positions) {
-    long balance = positions.of(change.member()).balance(change.currency());
-    // A debt is part of the short position, but uses no limit.
-    String debt = Accounts.debt(change.member(), change.currency());
-    if (balance + change.to() < 0
-        && balance + change.to() < balances.ledger().balance(debt).net()) {
-      throw DeskError.LIMIT_IN_USE.field(
-          "short_limit",
-          change.member() + " " + change.currency(),
-          "the bank is short by %s and has to pay in first, or be suspended"
-              .formatted(balances.text(change.currency(), -balance)));
-    }
   }
 }

@@ -3,6 +3,7 @@ package io.tallystick.fx.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.fx.funding.bank.DeskBank;
+import io.tallystick.fx.kind.DeskKind;
 import io.tallystick.program.console.ShownPage;
 import java.io.IOException;
 import java.time.Duration;
@@ -33,6 +34,7 @@ class AdmitCommandTest extends BankedDesk {
 
   private String tasks() {
     DeskBank bank = new DeskBank(new DeskOfFolder(place(), this::now));
-    return ShownPage.text(new FxPages(ledger, () -> ledger, bank, place(), this::now).all(), "now");
+    return ShownPage.text(
+        new FxPages(ledger, () -> ledger, bank, place(), this::now).all(DeskKind.CLUB), "now");
   }
 }

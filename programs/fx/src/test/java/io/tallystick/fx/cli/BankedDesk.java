@@ -2,7 +2,8 @@ package io.tallystick.fx.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
+import io.tallystick.fx.kind.Desks;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.memory.InMemoryLedger;
@@ -98,8 +99,8 @@ abstract class BankedDesk {
     return new DeskFolder(folder.resolve("fx"));
   }
 
-  Desk desk() throws IOException {
-    return new DeskOfFolder(place(), this::now).desk(ledger);
+  ClubDesk desk() throws IOException {
+    return Desks.club(new DeskOfFolder(place(), this::now).desk(ledger));
   }
 
   /** Runs a command of {@code fx}, and returns its exit code. */

@@ -9,6 +9,7 @@ import io.tallystick.fx.demo.DemoClock;
 import io.tallystick.fx.demo.DemoDesk;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
+import io.tallystick.fx.kind.Desks;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.load.TableFiles;
 import io.tallystick.program.memory.InMemoryLedger;
@@ -39,13 +40,13 @@ class BilateralDemoTest {
     BilateralMarket.writeTables(folder.resolve("tables"));
     DeskFolder.Loaded loaded = place.read(ledger, folder.resolve("tables"), TableFiles.PLAIN);
     for (int request = 0; request < 3; request++) {
-      Desk.open(ledger, loaded.rules(), place.snapshot(), this::now).load(loaded.tables());
+      Desks.open(ledger, loaded.rules(), place.snapshot(), this::now).load(loaded.tables());
       ledger.approveAll();
     }
     ledger.setPolicy(Policy.OPEN);
     DeskRules rules = place.rules(ledger);
     DemoClock clock = new DemoClock(rules.matching().zone(), now());
-    Desk desk = Desk.open(ledger, rules, place.snapshot(), clock);
+    Desk desk = Desks.open(ledger, rules, place.snapshot(), clock);
     return new BilateralDemo(
         new DemoDesk(ledger, desk, rules, place.bank(), clock),
         folder.resolve("in"),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.fx.event.FxEvents;
 import io.tallystick.fx.funding.bank.DeskBank;
+import io.tallystick.fx.kind.DeskKind;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.console.ConsolePage;
 import io.tallystick.program.console.PressedButton;
@@ -23,7 +24,7 @@ class BilateralPagesTest extends OwnDesk {
   }
 
   private List<ConsolePage> pages() {
-    return all().all(/* isClub= */ false);
+    return all().all(DeskKind.OWN);
   }
 
   private String page(String link) {
@@ -76,8 +77,8 @@ class BilateralPagesTest extends OwnDesk {
 
   @Test
   void aMenuFromBeforeTheChangeOfKindShowsNoPageOfAClub() {
-    assertThat(ShownPage.text(all().all(), "now")).contains("Nets and gross payments");
-    assertThatThrownBy(() -> ShownPage.text(all().all(), "defaults"))
+    assertThat(ShownPage.text(all().all(DeskKind.CLUB), "now")).contains("Nets and gross payments");
+    assertThatThrownBy(() -> ShownPage.text(all().all(DeskKind.CLUB), "defaults"))
         .hasMessageContaining("own desk");
   }
 

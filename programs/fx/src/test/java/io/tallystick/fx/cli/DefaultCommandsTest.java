@@ -3,11 +3,14 @@ package io.tallystick.fx.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tallystick.fx.desk.ClubDesk;
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.event.FxEvents;
+import io.tallystick.fx.funding.bank.ClubBank;
 import io.tallystick.fx.funding.bank.DeskBank;
-import io.tallystick.fx.funding.bank.OpenDesk;
+import io.tallystick.fx.kind.DeskKind;
+import io.tallystick.fx.kind.Desks;
 import io.tallystick.fx.ledger.Accounts;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.report.Amounts;
@@ -88,7 +91,7 @@ class DefaultCommandsTest {
             new DeskBank(new DeskOfFolder(place, () -> now)),
             place,
             () -> now)
-        .all();
+        .all(DeskKind.CLUB);
   }
 
   private String page(String name) {
@@ -201,7 +204,7 @@ class DefaultCommandsTest {
     Files.delete(place.payments());
 
     DeskRules rules = place.rules(ledger);
-    OpenDesk open = new OpenDesk(Desk.open(ledger, rules, place.snapshot(), () -> now), rules);
+    ClubDesk open = Desks.club(Desks.open(ledger, rules, place.snapshot(), () -> now));
     PrintWriter out = new PrintWriter(new StringWriter());
     InstantSource later = () -> Instant.ofEpochSecond(61, ledger.newestNs());
     ServerLog log =
@@ -210,7 +213,7 @@ class DefaultCommandsTest {
     PayOutRunner server =
         new PayOutRunner(
             ledger,
-            new DeskBank(open),
+            new ClubBank(open),
             place.bank(),
             later,
             new DayLog(log, new Amounts(rules.scales())),
@@ -394,7 +397,7 @@ class DefaultCommandsTest {
         "9,A,B,buy,EUR,USD,5000,5500,1.1");
     press(button("Cancel A/9"));
     Desk desk =
-        Desk.open(
+        Desks.open(
             ledger,
             new DeskFolder(folder.resolve("fx")).rules(ledger, new PrintWriter(new StringWriter())),
             folder.resolve("snapshot"),

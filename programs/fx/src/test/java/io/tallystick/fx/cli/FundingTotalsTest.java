@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.fx.file.BankReports;
 import io.tallystick.fx.funding.bank.DeskBank;
+import io.tallystick.fx.kind.DeskKind;
 import io.tallystick.program.console.ConsolePage;
 import io.tallystick.program.console.ShownPage;
 import io.tallystick.program.memory.InMemoryLedger;
@@ -139,6 +140,6 @@ class FundingTotalsTest extends BankedDesk {
             new DeskBank(new DeskOfFolder(place(), this::now)),
             place(),
             this::now)
-        .all();
+        .all(DeskKind.CLUB);
   }
 }

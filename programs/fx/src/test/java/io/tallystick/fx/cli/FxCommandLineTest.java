@@ -3,6 +3,7 @@ package io.tallystick.fx.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.fx.funding.bank.DeskBank;
+import io.tallystick.fx.kind.DeskKind;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.nostro.desk.ForgottenFiles;
 import io.tallystick.nostro.money.BankTables;
@@ -374,7 +375,7 @@ class FxCommandLineTest {
                 new DeskBank(new DeskOfFolder(place, () -> now)),
                 place,
                 () -> now)
-            .all(),
+            .all(DeskKind.CLUB),
         name);
   }
 

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tallystick.fx.bilateral.BilateralAccounts;
+import io.tallystick.fx.bilateral.BilateralDesk;
 import io.tallystick.fx.bilateral.book.BilateralBook;
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.bilateral.pay.PayableOrders;
 import io.tallystick.fx.desk.DeskRules;
-import io.tallystick.fx.funding.bank.DeskBank;
-import io.tallystick.fx.funding.bank.OpenDesk;
+import io.tallystick.fx.kind.Desks;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.swift.Mt370Writer;
 import io.tallystick.fx.swift.NetAdvice;
@@ -113,11 +113,11 @@ abstract class OwnDesk {
    */
   @AfterEach
   void theAccountsAgreeWithTheBook() throws IOException {
-    Desk desk = desk();
+    BilateralDesk desk = desk();
     if (place().rules(ledger).tables().isClub()) {
       return;
     }
-    BilateralBook book = desk.bilateral().book();
+    BilateralBook book = desk.settlements();
     for (String counterparty : List.of("B", "C")) {
       for (String currency : ACCOUNTS.keySet()) {
         assertThat(ledger.balance(BilateralAccounts.of(counterparty, currency)).net())
@@ -125,7 +125,7 @@ abstract class OwnDesk {
       }
     }
     assertThat(desk.save()).isTrue();
-    BilateralBook restored = desk().bilateral().book();
+    BilateralBook restored = desk().settlements();
     assertThat(restored.fixings()).containsExactlyElementsOf(book.fixings().toList());
     assertThat(restored.of("B").receipts()).containsExactlyElementsOf(book.of("B").receipts());
     assertThat(restored.of("B").advices()).containsExactlyElementsOf(book.of("B").advices());
@@ -148,8 +148,8 @@ abstract class OwnDesk {
     return new DeskFolder(folder.resolve("fx"));
   }
 
-  Desk desk() throws IOException {
-    return new DeskOfFolder(place(), this::now).desk(ledger);
+  BilateralDesk desk() throws IOException {
+    return Desks.own(new DeskOfFolder(place(), this::now).desk(ledger));
   }
 
   int run(String line) {
@@ -229,7 +229,7 @@ abstract class OwnDesk {
 
   List<OrderBook.Placed> orders() throws IOException {
     DeskRules rules = place().rules(ledger);
-    OrderBook book = OrderBook.whole(new DeskBank(new OpenDesk(desk(), rules)).money(ledger));
+    OrderBook book = OrderBook.whole(new PayableOrders(desk()).money());
     return rules.banks().nostros().stream()
         .flatMap(nostro -> book.placed(nostro, 0, Long.MAX_VALUE).stream())
         .toList();

@@ -2,8 +2,8 @@ package io.tallystick.fx.cli;
 
 import io.tallystick.fx.day.scheduled.DayContext;
 import io.tallystick.fx.day.scheduled.ScheduledDay;
-import io.tallystick.fx.funding.bank.DeskBank;
-import io.tallystick.fx.funding.bank.OpenDesk;
+import io.tallystick.fx.desk.ClubDesk;
+import io.tallystick.fx.funding.bank.ClubBank;
 import io.tallystick.fx.report.Amounts;
 import io.tallystick.nostro.cli.BankLog;
 import io.tallystick.nostro.desk.BankDesk;
@@ -34,12 +34,12 @@ abstract class ServedDesk extends BankedDesk {
   }
 
   List<String> served(Runnable approver) throws IOException {
-    OpenDesk open = new OpenDesk(desk(), place().rules(ledger));
+    ClubDesk open = desk();
     PrintWriter out = new PrintWriter(new StringWriter());
     ProgramContext context = new ProgramContext(out, out, options -> ledger, this::now, Map.of());
     ServerLog log = new ServerLog(context, "fx", false);
     Ledger server = new RequestingLedger(ledger, RequestingLedger.Requester.SERVER);
-    DeskBank bank = new DeskBank(open);
+    ClubBank bank = new ClubBank(open);
     ScheduledDay day =
         new ScheduledDay(
             new DayContext(
@@ -54,7 +54,7 @@ abstract class ServedDesk extends BankedDesk {
     BankDesk banks = new BankDesk(server, bank, place().bank(), this::now, new BankLog(log));
     for (int round = 0; round < 2; round++) {
       ledger.pass(Duration.ofSeconds(6));
-      open.desk().settle();
+      open.settle();
       day.run(now());
       approver.run();
       banks.run();

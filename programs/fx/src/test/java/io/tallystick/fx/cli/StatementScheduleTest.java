@@ -3,6 +3,7 @@ package io.tallystick.fx.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.fx.funding.bank.DeskBank;
+import io.tallystick.fx.kind.DeskKind;
 import io.tallystick.nostro.desk.OverdueAlarms;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.ServerLog;
@@ -84,7 +85,7 @@ final class StatementScheduleTest extends OwnDesk {
     ok("bank reconcile USD 2027-01-13");
     assertThat(logOfTwoRounds()).containsOnlyOnce("statement_overdue");
     FxPages pages = new FxPages(ledger, () -> ledger, bank(), place(), this::now);
-    assertThat(ShownPage.text(pages.all(/* isClub= */ false), "now"))
+    assertThat(ShownPage.text(pages.all(DeskKind.OWN), "now"))
         .contains("A statement of USD-1 is overdue");
 
     if (remedy.equals("statement")) {

@@ -36,8 +36,8 @@ final class AmendmentRace {
   private final DeskRules rules = Samples.rules("A: all 0", "B: all 0");
   private final PlainAmendments model = new PlainAmendments();
   private final List<TradeMessage> sent = new ArrayList<>();
-  private final Desk rival;
-  private Desk desk;
+  private final ClubDesk rival;
+  private ClubDesk desk;
 
   /** Runs just before the desk's next request. */
   private Runnable overtaking;
@@ -45,7 +45,7 @@ final class AmendmentRace {
   AmendmentRace(long seed, Path folder) {
     this.random = new Random(seed);
     this.folder = folder;
-    rival = Desk.open(ledger, rules, folder.resolve("rival"), () -> EARLY);
+    rival = Clubs.open(ledger, rules, folder.resolve("rival"), () -> EARLY);
     rival.payIn(Samples.payment("A", "USD", FUNDS, "funds"));
     rival.payIn(Samples.payment("B", "EUR", FUNDS, "funds"));
     rival.openDay(Samples.VALUE_DATE);
@@ -54,7 +54,7 @@ final class AmendmentRace {
 
   private void open() {
     desk =
-        Desk.open(
+        Clubs.open(
             new AuditedLedger(ledger, rules, () -> EARLY, this::overtake),
             rules,
             folder.resolve("desk"),
@@ -115,14 +115,14 @@ final class AmendmentRace {
     }
   }
 
-  private void settle(Desk one) {
+  private void settle(ClubDesk one) {
     // A run leaves trades that are matched meanwhile to the next one.
     one.settle();
     one.settle();
     model.settle();
   }
 
-  private void send(Desk one, TradeMessage message) {
+  private void send(ClubDesk one, TradeMessage message) {
     Capture capture = one.apply(List.of(message)).get(0);
     assertThat(capture.isTaken() ? "" : capture.refusal().orElseThrow().code())
         .as(Samples.text(message))

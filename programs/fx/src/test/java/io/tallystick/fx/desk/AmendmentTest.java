@@ -121,7 +121,7 @@ class AmendmentTest extends DeskCase {
 
     List<TradeView> before = desk.book().trades().toList();
     assertThat(
-            Desk.open(ledger, Samples.rules(LIMITS), folder.resolve("none"), () -> now)
+            Clubs.open(ledger, Samples.rules(LIMITS), folder.resolve("none"), () -> now)
                 .book()
                 .trades())
         .as("replayed")
@@ -168,10 +168,10 @@ class AmendmentTest extends DeskCase {
   @Test
   void aReferenceOutlivesTheMemoryOfItsValueDate() {
     desk =
-        Desk.open(
+        Clubs.open(
             ledger,
             Samples.rules(LIMITS),
-            new HistorySource(folder.resolve("desk"), SharedTail.none(), 0),
+            new HistorySource(folder.resolve("desk"), SharedTail.none(), Clubs::books, 0),
             () -> now);
     send("A new 1 1000 U; A amend 2 1 1000");
     Trade stated = Samples.message("A amend 3 2 1000").trade();
@@ -206,7 +206,7 @@ class AmendmentTest extends DeskCase {
 
   @Test
   void aStaleDeskSeesThatAReplacementKeepsTheUti() {
-    Desk stale = Desk.open(ledger, Samples.rules(LIMITS), folder.resolve("none"), () -> now);
+    ClubDesk stale = Clubs.open(ledger, Samples.rules(LIMITS), folder.resolve("none"), () -> now);
     send("A new 1 1000 U; A amend 2 1 2000");
     assertThat(outcome(stale.apply(List.of(Samples.message("A new 3 3000 U"))).get(0)))
         .isEqualTo("uti_used");
@@ -216,8 +216,7 @@ class AmendmentTest extends DeskCase {
     Path file = Files.writeString(folder.resolve("trades.csv"), text);
     List<String> rows = new ArrayList<>();
     try (CapturedFile result =
-        new FileCapture(desk, Samples.rules(LIMITS))
-            .capture(file, Optional.of(bank), ReadOptions.AUTOMATIC)) {
+        new FileCapture(desk).capture(file, Optional.of(bank), ReadOptions.AUTOMATIC)) {
       result.forEach(row -> rows.add(row.state().map(Enum::name).orElse(row.code())));
     }
     return rows;

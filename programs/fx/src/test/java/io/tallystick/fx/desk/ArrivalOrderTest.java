@@ -41,7 +41,7 @@ class ArrivalOrderTest extends DeskCase {
   @BeforeEach
   void openFolders() throws IOException {
     open(LIMITS);
-    folders = new BankFolders(folder, desk, Samples.rules(LIMITS), () -> now);
+    folders = new BankFolders(folder, new FileCapture(desk), () -> now);
   }
 
   @AfterEach
@@ -51,8 +51,8 @@ class ArrivalOrderTest extends DeskCase {
 
   private void restart() throws IOException {
     folders.close();
-    desk = Desk.open(ledger, Samples.rules(LIMITS), folder.resolve("desk"), () -> now);
-    folders = new BankFolders(folder, desk, Samples.rules(LIMITS), () -> now);
+    desk = Clubs.open(ledger, Samples.rules(LIMITS), folder.resolve("desk"), () -> now);
+    folders = new BankFolders(folder, new FileCapture(desk), () -> now);
   }
 
   private static String row(String text) {
@@ -138,8 +138,8 @@ class ArrivalOrderTest extends DeskCase {
   void aCancFindsItsTradeBehindTwoAmendments(String files, String expected) throws IOException {
     folders.close();
     DeskRules rules = Samples.withBics(List.of());
-    desk = Desk.open(ledger, rules, folder.resolve("desk"), () -> now);
-    folders = new BankFolders(folder, desk, rules, () -> now);
+    desk = Clubs.open(ledger, rules, folder.resolve("desk"), () -> now);
+    folders = new BankFolders(folder, new FileCapture(desk), () -> now);
     for (String text : files.split(" / ", -1)) {
       String[] words = text.split(" ", -1);
       String message =
@@ -259,8 +259,7 @@ class ArrivalOrderTest extends DeskCase {
   void theCommandWaitsUntilTheEndOfItsFile() throws IOException {
     Path file = drop(".day.csv", "c>t d>missing t=10");
     try (CapturedFile captured =
-        new FileCapture(desk, Samples.rules(LIMITS))
-            .capture(file, Optional.empty(), ReadOptions.AUTOMATIC)) {
+        new FileCapture(desk).capture(file, Optional.empty(), ReadOptions.AUTOMATIC)) {
       assertThat(captured.counts()).isEqualTo(new Counts(2, 0, 1, 0));
       assertThat(captured.firstRefused().get(0).trade()).isEqualTo("A/d");
     }

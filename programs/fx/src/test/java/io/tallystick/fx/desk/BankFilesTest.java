@@ -7,6 +7,7 @@ import io.tallystick.fx.file.BankFolders;
 import io.tallystick.fx.file.BankFolders.Taken;
 import io.tallystick.fx.file.BankReports;
 import io.tallystick.fx.file.CapturedFile.Counts;
+import io.tallystick.fx.file.FileCapture;
 import io.tallystick.fx.history.HistorySource;
 import io.tallystick.fx.history.SharedTail;
 import java.io.IOException;
@@ -35,7 +36,7 @@ class BankFilesTest extends DeskCase {
   @BeforeEach
   void openFolders() throws IOException {
     open(LIMITS);
-    folders = new BankFolders(folder, desk, Samples.rules(LIMITS), () -> now);
+    folders = new BankFolders(folder, new FileCapture(desk), () -> now);
   }
 
   private Path handIn(String bank, String name, Instant changed) throws IOException {
@@ -104,7 +105,7 @@ class BankFilesTest extends DeskCase {
   /** Each call of the clock ends a turn, so the bank can act in the middle of a capture. */
   @Test
   void aFileThatIsRewrittenDuringItsCaptureIsCapturedInBothVersions() throws IOException {
-    folders = new BankFolders(folder, desk, Samples.rules(LIMITS), () -> now = now.plusSeconds(1));
+    folders = new BankFolders(folder, new FileCapture(desk), () -> now = now.plusSeconds(1));
     Path file = handIn("A", "day.csv", now.minusSeconds(60));
     String trade = Files.readString(file);
     String first = trade + "x\n".repeat(9_000);
@@ -172,7 +173,7 @@ class BankFilesTest extends DeskCase {
   void banksTakeTurns() throws IOException {
     folders =
         new BankFolders(
-            folder, desk, Samples.rules(LIMITS), () -> now = now.plus(Duration.ofMillis(400)));
+            folder, new FileCapture(desk), () -> now = now.plus(Duration.ofMillis(400)));
     for (int file = 1; file <= 5; file++) {
       handIn("A", file + ".csv", now.minusSeconds(60));
     }
@@ -211,9 +212,9 @@ class BankFilesTest extends DeskCase {
   @Test
   void aRepeatedFileOfAnOldValueDateSaysSo() throws IOException {
     HistorySource withoutPastTrades =
-        new HistorySource(folder.resolve("desk"), SharedTail.none(), 0);
-    desk = Desk.open(ledger, Samples.rules(LIMITS), withoutPastTrades, () -> now);
-    folders = new BankFolders(folder, desk, Samples.rules(LIMITS), () -> now);
+        new HistorySource(folder.resolve("desk"), SharedTail.none(), Clubs::books, 0);
+    desk = Clubs.open(ledger, Samples.rules(LIMITS), withoutPastTrades, () -> now);
+    folders = new BankFolders(folder, new FileCapture(desk), () -> now);
     handIn("A", "day.csv", now.minusSeconds(60));
     assertThat(folders.take().get(0).counts()).contains(new Counts(1, 0, 0, 0));
     desk.cancel(id("A/1"));

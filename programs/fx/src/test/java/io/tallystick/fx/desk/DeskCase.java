@@ -23,10 +23,10 @@ abstract class DeskCase {
   @TempDir Path folder;
   final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
   Instant now = Samples.CAPTURE;
-  Desk desk;
+  ClubDesk desk;
 
   void open(String... limits) {
-    desk = Desk.open(ledger, Samples.rules(limits), folder.resolve("desk"), () -> now);
+    desk = Clubs.open(ledger, Samples.rules(limits), folder.resolve("desk"), () -> now);
     desk.setLimits();
     ledger.approveAll();
     assertThat(desk.setLimits().waiting()).isEmpty();

@@ -50,7 +50,7 @@ class DeskModelTest {
     final Path snapshot;
     final boolean isKilled;
     Instant now = Samples.CAPTURE;
-    Desk desk;
+    ClubDesk desk;
 
     Day(long seed, boolean isKilled) throws IOException {
       random = new Random(seed);
@@ -64,7 +64,7 @@ class DeskModelTest {
 
     void open() {
       desk =
-          Desk.open(
+          Clubs.open(
               new AuditedLedger(ledger, rules, () -> now, () -> {}), rules, snapshot, () -> now);
     }
 
@@ -222,7 +222,7 @@ class DeskModelTest {
     }
   }
 
-  private static Map<String, String> states(Desk desk) {
+  private static Map<String, String> states(ClubDesk desk) {
     Map<String, String> states = new TreeMap<>();
     desk.book()
         .trades()

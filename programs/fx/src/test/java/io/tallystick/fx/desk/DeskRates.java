@@ -81,7 +81,7 @@ final class DeskRates {
 
   private void live(RemoteLedger ledger, int count) throws Exception {
     Path snapshot = Files.createTempDirectory("desk").resolve("snapshot");
-    Desk desk = Desk.open(ledger, rules, snapshot, () -> now);
+    ClubDesk desk = Clubs.open(ledger, rules, snapshot, () -> now);
     for (int member = 0; member < FUNDED; member++) {
       for (String currency : CURRENCIES) {
         desk.payIn(Samples.payment("M" + member, currency, FUNDS, "funds"));
@@ -107,11 +107,11 @@ final class DeskRates {
     tell("settle", count, started);
     desk.save();
     started = System.nanoTime();
-    Desk.open(ledger, rules, snapshot, () -> now);
+    Clubs.open(ledger, rules, snapshot, () -> now);
     tell("open again with a snapshot", count, started);
     Files.delete(snapshot);
     started = System.nanoTime();
-    Desk.open(ledger, rules, snapshot, () -> now);
+    Clubs.open(ledger, rules, snapshot, () -> now);
     tell("open again without one", count, started);
   }
 

@@ -44,14 +44,14 @@ class DeskRestartTest extends DeskCase {
   private static final String[] RICH = {"A: all 0", "B: all 0"};
 
   private void reopen() {
-    desk = Desk.open(ledger, Samples.rules(RICH), folder.resolve("desk"), () -> now);
+    desk = Clubs.open(ledger, Samples.rules(RICH), folder.resolve("desk"), () -> now);
   }
 
   /**
    * Each body takes effect without a response, and the next desk continues. Returns the number of
    * desks.
    */
-  private int untilDone(Consumer<Desk> step) {
+  private int untilDone(Consumer<ClubDesk> step) {
     int killed = 0;
     while (true) {
       try {
@@ -85,7 +85,7 @@ class DeskRestartTest extends DeskCase {
     assertThat(untilDone(desk -> desk.capture(trades))).as("bodies of captures").isGreaterThan(1);
     now = Samples.SETTLE;
     desk.openDay(Samples.VALUE_DATE);
-    assertThat(untilDone(Desk::settle)).as("bodies that settle").isEqualTo(3);
+    assertThat(untilDone(ClubDesk::settle)).as("bodies that settle").isEqualTo(3);
     assertThat(desk.book().trades(TradeState.SETTLED)).hasSize(2 * TRADES);
     long bought =
         trades.stream()
@@ -155,7 +155,7 @@ class DeskRestartTest extends DeskCase {
       trades.add(Samples.mirrored(trade));
     }
     Path elsewhere = folder.resolve("elsewhere");
-    Desk other = Desk.open(ledger, Samples.rules(RICH), elsewhere, () -> now);
+    ClubDesk other = Clubs.open(ledger, Samples.rules(RICH), elsewhere, () -> now);
     assertThat(other.capture(trades)).allMatch(Capture::isTaken);
     other.catchUp();
     List<TradeView> captured = other.book().trades().toList();
@@ -193,7 +193,7 @@ class DeskRestartTest extends DeskCase {
     if (file.startsWith("old")) {
       Files.copy(folder.resolve("desk"), own);
     }
-    desk = Desk.open(counting, Samples.rules(RICH), own, () -> now);
+    desk = Clubs.open(counting, Samples.rules(RICH), own, () -> now);
     return read.get();
   }
 
@@ -219,8 +219,8 @@ class DeskRestartTest extends DeskCase {
       case "edited" -> edit(file, /* keepsHead= */ true);
       case "of an earlier release" -> edit(file, /* keepsHead= */ false);
       case "of another ledger" -> {
-        Desk other =
-            Desk.open(
+        ClubDesk other =
+            Clubs.open(
                 InMemoryLedger.unsigned(Code::isOurs),
                 Samples.rules("A: all 0", "B: all 0"),
                 file,
@@ -260,7 +260,7 @@ class DeskRestartTest extends DeskCase {
   @Test
   void aSnapshotThatCannotBeWrittenStopsNothing() throws IOException {
     Path file = Files.createFile(folder.resolve("file"));
-    desk = Desk.open(ledger, Samples.rules(RICH), file.resolve("snapshot"), () -> now);
+    desk = Clubs.open(ledger, Samples.rules(RICH), file.resolve("snapshot"), () -> now);
     assertThat(desk.save()).isFalse();
     payIn("A", "EUR", 1_000);
   }

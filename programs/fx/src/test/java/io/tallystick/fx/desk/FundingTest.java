@@ -109,7 +109,7 @@ class FundingTest extends DeskCase {
           }
         };
     desk =
-        Desk.open(
+        Clubs.open(
             new AuditedLedger(ledger, rules, () -> now, others),
             rules,
             folder.resolve("desk"),
@@ -282,7 +282,7 @@ class FundingTest extends DeskCase {
 
   private void reopen(DeskRules rules) {
     desk =
-        Desk.open(
+        Clubs.open(
             new AuditedLedger(ledger, rules, () -> now, () -> {}),
             rules,
             folder.resolve("desk"),

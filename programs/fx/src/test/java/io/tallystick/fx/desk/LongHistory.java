@@ -43,14 +43,14 @@ final class LongHistory {
   private final Ledger ledger;
   private final Ids ids = new Ids();
   private final TradeRows rows = new TradeRows();
-  private final Desk desk;
+  private final ClubDesk desk;
   private final Deque<CompletableFuture<List<RowResult>>> inFlight = new ArrayDeque<>();
   private long turn;
 
   private LongHistory(Ledger ledger, Path folder) {
     this.ledger = ledger;
     this.desk =
-        Desk.open(
+        Clubs.open(
             ledger,
             Samples.rules("ALPHA: all 0", "BRAVO: all 0"),
             folder.resolve("desk.snapshot"),

@@ -36,7 +36,7 @@ class MatchesWithReportsTest extends DeskCase {
   private int requests;
   private boolean isSentTwice;
 
-  private Desk open(Ledger on) {
+  private ClubDesk open(Ledger on) {
     Ledger counted =
         new ForwardingLedger(on) {
           @Override
@@ -48,7 +48,7 @@ class MatchesWithReportsTest extends DeskCase {
             return super.submit(rows);
           }
         };
-    return Desk.open(counted, RULES, folder.resolve("none"), () -> now);
+    return Clubs.open(counted, RULES, folder.resolve("none"), () -> now);
   }
 
   private static List<TradeMessage> rows(String text) {
@@ -67,7 +67,7 @@ class MatchesWithReportsTest extends DeskCase {
         .collect(Collectors.joining(" "));
   }
 
-  private static String pairs(Desk desk) {
+  private static String pairs(ClubDesk desk) {
     return desk.book()
         .matched()
         .map(pair -> pair.first().id() + "=" + pair.second().id())
@@ -117,7 +117,7 @@ class MatchesWithReportsTest extends DeskCase {
       """)
   void whatAnotherDeskBookedFirstStands(
       String known, String unseen, String turn, String results, String matches) {
-    Desk other = open(ledger);
+    ClubDesk other = open(ledger);
     other.apply(reports(known));
     desk = open(ledger);
     assertThat(other.apply(reports(unseen))).allMatch(Capture::isTaken);
@@ -150,8 +150,8 @@ class MatchesWithReportsTest extends DeskCase {
   @Test
   void reportsMatchAsTheRowsOfAFileDo() {
     Random random = new Random(1);
-    Desk ofReports = open(ledger);
-    Desk ofRows = open(InMemoryLedger.unsigned(Code::isOurs));
+    ClubDesk ofReports = open(ledger);
+    ClubDesk ofRows = open(InMemoryLedger.unsigned(Code::isOurs));
     for (int turn = 0; turn < 200; turn++) {
       List<String> texts = new ArrayList<>();
       for (int left = random.nextInt(5); left >= 0; left--) {

@@ -18,7 +18,7 @@ class OneHeightTest extends DeskCase {
   private static final String[] LIMITS = {"A: USD 200000000, all 900000000", "B: all 0"};
   private static final DeskRules RULES = Samples.rules(LIMITS);
 
-  private Desk behind;
+  private ClubDesk behind;
 
   /** A owes USD 3.3 million and has paid 1.5. Its short limit lets the trade settle. */
   @BeforeEach
@@ -26,7 +26,7 @@ class OneHeightTest extends DeskCase {
     open(LIMITS);
     capture("A/1 buys EUR 300000000 from B for USD 330000000");
     settleDay();
-    behind = Desk.open(ledger, RULES, folder.resolve("other"), () -> now);
+    behind = Clubs.open(ledger, RULES, folder.resolve("other"), () -> now);
     payIn("A", "USD", 150_000_000);
     payIn("B", "EUR", 300_000_000);
     assertThat(desk.settle().settled()).hasSize(1);

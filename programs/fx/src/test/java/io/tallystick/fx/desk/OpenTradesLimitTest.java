@@ -2,13 +2,11 @@ package io.tallystick.fx.desk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.fx.calendar.ValueDates;
 import io.tallystick.fx.history.History;
 import io.tallystick.fx.history.HistorySource;
 import io.tallystick.fx.history.PastTrades;
 import io.tallystick.fx.history.SharedTail;
 import io.tallystick.fx.ledger.Code;
-import io.tallystick.fx.trade.CaptureChecks;
 import io.tallystick.fx.trade.Delivery;
 import io.tallystick.fx.trade.Trade;
 import io.tallystick.fx.trade.TradeMessage;
@@ -36,11 +34,10 @@ class OpenTradesLimitTest extends DeskCase {
 
   /** Also opens {@link #desk}, which has the usual limit. */
   private TradeDesk limited(Ledger on) {
-    desk = Desk.open(on, RULES, folder.resolve("desk"), () -> now);
-    History history = new History(on, new HistorySource(folder.resolve("none"), SharedTail.none()));
-    CaptureChecks checks =
-        new CaptureChecks(RULES.scales(), new ValueDates(RULES.calendars()), RULES.cutOffs());
-    Admission admission = new Admission(RULES.tables(), RULES.scales(), checks, history, 8);
+    desk = Clubs.open(on, RULES, folder.resolve("desk"), () -> now);
+    History history =
+        new History(on, new HistorySource(folder.resolve("none"), SharedTail.none(), Clubs::books));
+    Admission admission = new Admission(RULES, new ClubCapture(RULES.checks()), history, 8);
     return new TradeDesk(on, history, new PastTrades(on, history), admission);
   }
 
@@ -124,8 +121,9 @@ class OpenTradesLimitTest extends DeskCase {
 
   @Test
   void referencesPushAClosedValueDateOutOfMemory() {
-    HistorySource source = new HistorySource(folder.resolve("desk"), SharedTail.none(), 2);
-    desk = Desk.open(ledger, RULES, source, () -> now);
+    HistorySource source =
+        new HistorySource(folder.resolve("desk"), SharedTail.none(), Clubs::books, 2);
+    desk = Clubs.open(ledger, RULES, source, () -> now);
     desk.apply(messages("A new 1 10; A amend x 1 10; A cancel c 1"));
     settleDay();
     desk.closeDay(Samples.VALUE_DATE);
@@ -141,13 +139,19 @@ class OpenTradesLimitTest extends DeskCase {
 
     TradeDesk reopened = limited(ledger);
     List<Trade> later = List.of(Samples.later(Samples.message("A new 6 60").trade(), 1));
-    assertThat(reopened.capture(later, now).get(0).refusal().orElseThrow())
+    assertThat(
+            reopened
+                .apply(later.stream().map(TradeMessage::of).toList(), now)
+                .get(0)
+                .refusal()
+                .orElseThrow())
         .hasMessageContaining(
             "A has used its share of the desk's limit of 8 places for open trades");
     now = Samples.CAPTURE.plus(Duration.ofDays(2));
     desk.openDay(Samples.VALUE_DATE);
     desk.closeDay(Samples.VALUE_DATE);
-    assertThat(results(reopened.capture(later, now))).isEqualTo("ok");
+    assertThat(results(reopened.apply(later.stream().map(TradeMessage::of).toList(), now)))
+        .isEqualTo("ok");
   }
 
   @ParameterizedTest

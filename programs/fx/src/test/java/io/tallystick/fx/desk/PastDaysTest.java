@@ -56,8 +56,8 @@ class PastDaysTest extends DeskCase {
 
   private void open() {
     HistorySource snapshot =
-        new HistorySource(folder.resolve("desk"), SharedTail.none(), 2 * SETTLED);
-    desk = Desk.open(ledger, Samples.rules(BANKS), snapshot, () -> now);
+        new HistorySource(folder.resolve("desk"), SharedTail.none(), Clubs::books, 2 * SETTLED);
+    desk = Clubs.open(ledger, Samples.rules(BANKS), snapshot, () -> now);
   }
 
   private void hasForgottenAndFinds(List<Trade> trades) {

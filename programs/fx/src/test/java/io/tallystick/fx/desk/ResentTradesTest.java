@@ -126,7 +126,7 @@ class ResentTradesTest extends DeskCase {
 
   private void restart(Requester requester) {
     desk =
-        Desk.open(
+        Clubs.open(
             new RequestingLedger(ledger, requester), RULES, folder.resolve("desk"), () -> now);
   }
 

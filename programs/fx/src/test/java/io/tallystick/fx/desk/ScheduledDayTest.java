@@ -12,8 +12,7 @@ import io.tallystick.fx.day.scheduled.DayContext;
 import io.tallystick.fx.day.scheduled.DayEvents;
 import io.tallystick.fx.day.scheduled.ScheduledDay;
 import io.tallystick.fx.defaults.Payable;
-import io.tallystick.fx.funding.bank.DeskBank;
-import io.tallystick.fx.funding.bank.OpenDesk;
+import io.tallystick.fx.funding.bank.ClubBank;
 import io.tallystick.fx.ledger.Ids;
 import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.net.Instalments;
@@ -71,7 +70,7 @@ class ScheduledDayTest extends DeskCase implements DayEvents {
   private Attempts.Work bankFiles = () -> {};
   private DeskRules rules;
   private ScheduledDay day;
-  private OpenDesk opened;
+  private ClubDesk opened;
 
   @BeforeEach
   void start() {
@@ -100,14 +99,14 @@ class ScheduledDayTest extends DeskCase implements DayEvents {
             banks,
             Optional.of(new DayHours(LocalTime.of(5, 0), LocalTime.of(17, 0), ZoneOffset.UTC)),
             List.of());
-    desk = Desk.open(ledger, rules, folder.resolve("desk"), () -> now);
-    opened = new OpenDesk(desk, rules);
+    desk = Clubs.open(ledger, rules, folder.resolve("desk"), () -> now);
+    opened = desk;
     day =
         new ScheduledDay(
             new DayContext(
                 ledger,
-                new OpenDesk(desk, rules),
-                new DeskBank(new OpenDesk(desk, rules)),
+                desk,
+                new ClubBank(desk),
                 () -> now,
                 new DayContext.Folders(folder.resolve("bank"), folder.resolve("reports")),
                 "test",
@@ -131,7 +130,7 @@ class ScheduledDayTest extends DeskCase implements DayEvents {
 
   private void payManually(PayOut payOut) throws IOException {
     PayOutFolders folders = PayOutFolders.ofBank(folder.resolve("bank"));
-    new PayOuts(ledger, new DeskBank(opened), banks, folders, Booker.OPERATOR).pay(payOut, "anna");
+    new PayOuts(ledger, new ClubBank(opened), banks, folders, Booker.OPERATOR).pay(payOut, "anna");
   }
 
   private void fund() {
@@ -228,7 +227,7 @@ class ScheduledDayTest extends DeskCase implements DayEvents {
 
     at("17:01");
     assertThat(at("17:02")).filteredOn(event -> event.contains("waits for a person")).hasSize(2);
-    DeskBank program = new DeskBank(new OpenDesk(desk, rules));
+    ClubBank program = new ClubBank(desk);
     MemberMoney money = program.money(ledger);
     ForgottenPayOuts forgotten = OrderBook.of(money).forgotten().payOuts();
     forgotten.update();
@@ -257,7 +256,7 @@ class ScheduledDayTest extends DeskCase implements DayEvents {
     ledger.recover(beforeTradeNs, Long.MAX_VALUE);
     ledger.confirmRestore();
     start();
-    MemberMoney money = new DeskBank(opened).money(ledger);
+    MemberMoney money = new ClubBank(opened).money(ledger);
     ForgottenPayOuts forgotten = OrderBook.of(money).forgotten().payOuts();
     forgotten.update();
     // B's stays undecided.

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
 
 /** Tables, and limits on short positions, whose changes require two people. */
 class TableLoadingTest extends DeskCase {
-  private Desk deskOf(String... limits) {
-    return Desk.open(ledger, Samples.rules(limits), folder.resolve("desk"), () -> now);
+  private ClubDesk deskOf(String... limits) {
+    return Clubs.open(ledger, Samples.rules(limits), folder.resolve("desk"), () -> now);
   }
 
   @Test
   void aLimitIsInForceOnceASecondPersonHasApprovedIt() {
-    Desk first = deskOf("A: EUR 1000, all 9000");
+    ClubDesk first = deskOf("A: EUR 1000, all 9000");
     LimitChange change = new LimitChange("A", "EUR", 0, 1_000);
     LimitResult asked = first.setLimits();
     assertThat(asked.waiting()).containsExactly(change);
@@ -38,7 +38,7 @@ class TableLoadingTest extends DeskCase {
   @Test
   void theSameChangeLaterNeedsAnotherApproval() {
     for (long limit : new long[] {1_000, 500, 1_000, 500}) {
-      Desk desk = deskOf("A: EUR %d, all 9000".formatted(limit));
+      ClubDesk desk = deskOf("A: EUR %d, all 9000".formatted(limit));
       assertThat(desk.setLimits().waiting()).hasSize(1);
       ledger.approveAll();
       assertThat(desk.setLimits().changed()).hasSize(1);
@@ -71,7 +71,7 @@ class TableLoadingTest extends DeskCase {
     Map<String, String> texts = Map.of("rates", "a table\nof \\two lines and more".repeat(99));
     TableVersions versions = TableVersions.of(texts);
     DeskRules rules = Samples.rules("A: all 0", "B: all 0").with(versions);
-    Desk other = Desk.open(ledger, rules, folder.resolve("other"), () -> now);
+    ClubDesk other = Clubs.open(ledger, rules, folder.resolve("other"), () -> now);
     assertThat(other.isUpToDate()).isFalse();
     other.load(new NewTables(texts, TableVersions.NONE, Optional.empty()));
     assertThat(other.isUpToDate()).isTrue();
@@ -83,7 +83,7 @@ class TableLoadingTest extends DeskCase {
     assertThat(desk.isUpToDate()).isFalse();
     assertThat(other.settle().settled()).hasSize(1);
     assertThat(other.save()).isTrue();
-    assertThat(Desk.open(ledger, rules, folder.resolve("other"), () -> now).isUpToDate())
+    assertThat(Clubs.open(ledger, rules, folder.resolve("other"), () -> now).isUpToDate())
         .as("after a restart")
         .isTrue();
   }

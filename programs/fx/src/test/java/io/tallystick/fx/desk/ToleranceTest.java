@@ -48,10 +48,10 @@ class ToleranceTest extends DeskCase {
             plain.hours(),
             plain.fixSessions());
     desk =
-        Desk.open(
+        Clubs.open(
             ledger,
             rules,
-            new HistorySource(folder.resolve("desk"), SharedTail.none(), 0),
+            new HistorySource(folder.resolve("desk"), SharedTail.none(), Clubs::books, 0),
             () -> now);
   }
 

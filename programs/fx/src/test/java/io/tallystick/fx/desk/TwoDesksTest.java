@@ -48,7 +48,7 @@ class TwoDesksTest {
     final DeskRules rules =
         Samples.rules(
             "A: EUR 2000, USD 1000, JPY 500, all 4000", "B: JPY 3000, all 9000", "C: all 0");
-    final List<Desk> desks = new ArrayList<>();
+    final List<ClubDesk> desks = new ArrayList<>();
     Instant now = Samples.CAPTURE;
     boolean isBetween = true;
 
@@ -66,19 +66,19 @@ class TwoDesksTest {
       return this;
     }
 
-    Desk anyDesk() {
+    ClubDesk anyDesk() {
       return desks.get(random.nextInt(desks.size()));
     }
 
-    Desk open() {
+    ClubDesk open() {
       return open(SharedTail.none());
     }
 
-    Desk open(SharedTail tail) {
-      return Desk.open(
+    ClubDesk open(SharedTail tail) {
+      return Clubs.open(
           new AuditedLedger(ledger, rules, () -> now, this::actBetween),
           rules,
-          new HistorySource(Path.of("target", "no-snapshot"), tail),
+          new HistorySource(Path.of("target", "no-snapshot"), tail, Clubs::books),
           () -> now);
     }
 
@@ -109,7 +109,7 @@ class TwoDesksTest {
       }
     }
 
-    void act(Desk desk) {
+    void act(ClubDesk desk) {
       try {
         switch (random.nextInt(now.equals(Samples.CAPTURE) ? 12 : 5)) {
           case 0 -> desk.payIn(RandomSteps.payment(random));
@@ -147,7 +147,7 @@ class TwoDesksTest {
     }
   }
 
-  private static Map<String, TradeView> views(Desk desk) {
+  private static Map<String, TradeView> views(ClubDesk desk) {
     Map<String, TradeView> views = new HashMap<>();
     desk.book().trades().forEach(view -> views.put(view.trade().id().toString(), view));
     return views;

@@ -46,9 +46,10 @@ class UsedUpIdsTest extends DeskCase {
     settleDay();
     assertThat(desk.settle().settled()).hasSize(1);
 
-    Desk other =
-        Desk.open(ledger, Samples.rules("A" + FREE, "B" + FREE), folder.resolve("none"), () -> now);
-    for (Desk each : List.of(desk, other)) {
+    ClubDesk other =
+        Clubs.open(
+            ledger, Samples.rules("A" + FREE, "B" + FREE), folder.resolve("none"), () -> now);
+    for (ClubDesk each : List.of(desk, other)) {
       assertThat(each.capture(all)).allMatch(capture -> capture.isTaken());
       Map.of(
               "A/1", TradeState.SETTLED,

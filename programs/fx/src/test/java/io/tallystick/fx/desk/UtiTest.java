@@ -32,7 +32,7 @@ class UtiTest extends DeskCase {
     return Samples.withUti(Samples.trade(text), "U");
   }
 
-  private static String outcome(Desk desk, Trade trade) {
+  private static String outcome(ClubDesk desk, Trade trade) {
     Capture capture = desk.capture(List.of(trade)).get(0);
     return capture.isTaken()
         ? capture.view().state().name()
@@ -69,15 +69,15 @@ class UtiTest extends DeskCase {
       desk.cancel(id("A/" + number));
       // Another desk reads from the ledger which number the UTI has.
       desk =
-          Desk.open(
+          Clubs.open(
               ledger, Samples.rules("A" + FREE, "B" + FREE), folder.resolve("none"), () -> now);
     }
   }
 
   @Test
   void ofTwoDesksAtOnceOneGetsTheUti() {
-    Desk other =
-        Desk.open(ledger, Samples.rules("A" + FREE, "B" + FREE), folder.resolve("b"), () -> now);
+    ClubDesk other =
+        Clubs.open(ledger, Samples.rules("A" + FREE, "B" + FREE), folder.resolve("b"), () -> now);
     assertThat(outcome(desk, trade("A/1" + BUYS))).isEqualTo("ALLEGED");
     assertThat(outcome(other, trade("A/2" + BUYS))).isEqualTo("uti_used");
     assertThat(outcome(other, trade("A/1 buys EUR 2000 from B for USD 2200")))
@@ -98,8 +98,8 @@ class UtiTest extends DeskCase {
     "sells EUR 1000 to B for JPY 1600, 7, uti_used"
   })
   void theLegsOfASwapShareAUtiInEitherOrder(String second, int daysLater, String expected) {
-    Desk stale =
-        Desk.open(ledger, Samples.rules("A" + FREE, "B" + FREE), folder.resolve("b"), () -> now);
+    ClubDesk stale =
+        Clubs.open(ledger, Samples.rules("A" + FREE, "B" + FREE), folder.resolve("b"), () -> now);
     outcome(desk, Samples.later(trade("A/1" + BUYS), 1));
     assertThat(outcome(stale, Samples.later(trade("A/2 " + second), 1 + daysLater)))
         .isEqualTo(expected);
@@ -120,8 +120,8 @@ class UtiTest extends DeskCase {
 
   @Test
   void aCancelledFarLegLeavesTheUtiWithTheNearLeg() {
-    Desk stale =
-        Desk.open(ledger, Samples.rules("A" + FREE, "B" + FREE), folder.resolve("b"), () -> now);
+    ClubDesk stale =
+        Clubs.open(ledger, Samples.rules("A" + FREE, "B" + FREE), folder.resolve("b"), () -> now);
     Trade far = Samples.later(trade("A/2 sells EUR 1000 to B for USD 1110"), 7);
     assertThat(desk.capture(List.of(trade("A/1" + BUYS), far))).allMatch(Capture::isTaken);
     desk.cancel(far.id());
@@ -136,8 +136,8 @@ class UtiTest extends DeskCase {
     assertThat(desk.book().matched()).isEmpty();
     desk.match(id("A/1"), id("B/1"));
     desk.apply(List.of(Samples.message("A amend 2 1 2000"), Samples.message("B amend 2 1 2000")));
-    Desk replayed =
-        Desk.open(ledger, Samples.rules("A" + FREE, "B" + FREE), folder.resolve("b"), () -> now);
+    ClubDesk replayed =
+        Clubs.open(ledger, Samples.rules("A" + FREE, "B" + FREE), folder.resolve("b"), () -> now);
     assertThat(replayed.book().get(id("A/2")).match()).contains(id("B/2"));
   }
 

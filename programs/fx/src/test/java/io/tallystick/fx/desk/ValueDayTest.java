@@ -66,8 +66,8 @@ class ValueDayTest extends DeskCase {
     open("A: all 0", "B: all 0");
     settleDay();
     now = Samples.CAPTURE;
-    Desk other =
-        Desk.open(ledger, Samples.rules("A: all 0", "B: all 0"), folder.resolve("b"), () -> now);
+    ClubDesk other =
+        Clubs.open(ledger, Samples.rules("A: all 0", "B: all 0"), folder.resolve("b"), () -> now);
     desk.closeDay(Samples.VALUE_DATE);
     Trade trade = Samples.trade("A/1 sells EUR 1000 to B for USD 1100");
     assertThat(desk.capture(List.of(trade)).get(0).refusal().orElseThrow())

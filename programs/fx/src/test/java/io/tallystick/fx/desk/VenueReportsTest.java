@@ -139,7 +139,7 @@ class VenueReportsTest extends DeskCase {
   }
 
   /** The reference of the last message's trade, or its refusal. */
-  private static String send(Desk desk, List<TradeMessage> messages) {
+  private static String send(ClubDesk desk, List<TradeMessage> messages) {
     Capture last = desk.apply(messages).get(messages.size() - 1);
     return last.isTaken() ? last.view().trade().reference() : last.refusal().orElseThrow().code();
   }
@@ -180,7 +180,7 @@ class VenueReportsTest extends DeskCase {
     assertThat(openTrades(desk)).isEqualTo(open);
 
     Ledger shared = InMemoryLedger.unsigned(Code::isOurs);
-    List<Desk> stale =
+    List<ClubDesk> stale =
         messages(reports).stream().map(any -> open(shared, folder.resolve("none"))).toList();
     for (int at = 0; at < stale.size(); at++) {
       send(stale.get(at), messages(reports).subList(at, at + 1));
@@ -205,11 +205,12 @@ class VenueReportsTest extends DeskCase {
     assertThat(send("X new 2 100 17=e+a")).isEqualTo("repeat_ambiguous");
   }
 
-  private Desk open(Ledger on, Path snapshot) {
-    return Desk.open(on, RULES, new HistorySource(snapshot, SharedTail.none(), 0), () -> now);
+  private ClubDesk open(Ledger on, Path snapshot) {
+    return Clubs.open(
+        on, RULES, new HistorySource(snapshot, SharedTail.none(), Clubs::books, 0), () -> now);
   }
 
-  private static String openTrades(Desk desk) {
+  private static String openTrades(ClubDesk desk) {
     return desk.book()
         .trades()
         .filter(view -> !view.state().isEnd())
@@ -336,10 +337,10 @@ class VenueReportsTest extends DeskCase {
     for (Way way : Way.values()) {
       InMemoryLedger own = InMemoryLedger.unsigned(Code::isOurs);
       Path snapshot = folder.resolve(way.name());
-      List<Desk> stale = messages.stream().map(any -> open(own, snapshot)).toList();
+      List<ClubDesk> stale = messages.stream().map(any -> open(own, snapshot)).toList();
       String result = way == Way.TOGETHER ? send(stale.get(0), messages) : "";
       for (int at = 0; way != Way.TOGETHER && at < messages.size(); at++) {
-        Desk next =
+        ClubDesk next =
             way == Way.RESTARTS_FROM_SNAPSHOTS
                 ? open(own, snapshot)
                 : stale.get(way == Way.STALE_DESKS ? at : 0);
@@ -349,7 +350,7 @@ class VenueReportsTest extends DeskCase {
         }
       }
       assertThat(result).as(way.name()).isEqualTo(last);
-      Desk later = open(own, snapshot);
+      ClubDesk later = open(own, snapshot);
       assertThat(openTrades(later)).as(way.name()).isEqualTo(open);
 
       int transfers = own.size();
@@ -432,7 +433,7 @@ class VenueReportsTest extends DeskCase {
     for (Id id : List.of(ExecutionClaimed.id(digest, 0), new Ids().trade(id("A/2")))) {
       ledger.submit(List.of(Posting.of(id, Code.TURN, Ops.none("no-account", Accounts.TURNED))));
     }
-    Desk stale = open(ledger, folder.resolve("none"));
+    ClubDesk stale = open(ledger, folder.resolve("none"));
     assertThat(send("X new 1 100 17=e; X new 2 100 17=e 97=Y")).isEqualTo("1");
     assertThat(ledger.find(new Ids().of("execution/" + digest + "/0/1"))).isPresent();
     assertThat(send(stale, messages("X new 3 100 17=e"))).isEqualTo("repeat_ambiguous");

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.fx.console.RefusedReportTasks;
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
+import io.tallystick.fx.desk.Clubs;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.desk.Samples;
 import io.tallystick.fx.ledger.Code;
@@ -84,8 +85,8 @@ class DropCopyTest implements FixEvents {
   private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
   private DeskRules rules;
 
-  private Desk desk() {
-    return Desk.open(ledger, rules, folder.resolve("desk"), () -> Samples.CAPTURE);
+  private ClubDesk desk() {
+    return Clubs.open(ledger, rules, folder.resolve("desk"), () -> Samples.CAPTURE);
   }
 
   /** Returns the live trades, then the codes of the open tasks. */
@@ -111,7 +112,7 @@ class DropCopyTest implements FixEvents {
         isBusy = session.deliver();
       }
     }
-    Desk desk = desk();
+    ClubDesk desk = desk();
     Stream<String> trades =
         desk.book()
             .trades(TradeState.ALLEGED)
@@ -421,7 +422,7 @@ class DropCopyTest implements FixEvents {
       damaged.add(String.join(" ", fields));
     }
     send(1, 17, damaged);
-    Desk desk = desk();
+    ClubDesk desk = desk();
     assertThat(
             Stream.concat(
                     desk.book().trades().map(view -> view.trade().execId()),

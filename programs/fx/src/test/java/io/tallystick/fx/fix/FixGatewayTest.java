@@ -12,7 +12,7 @@ import io.tallystick.base.process.Ports;
 import io.tallystick.base.tls.KeyStores;
 import io.tallystick.base.tls.PemFiles;
 import io.tallystick.client.RowResult;
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.Clubs;
 import io.tallystick.fx.desk.Samples;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.load.FixSession;
@@ -128,7 +128,7 @@ class FixGatewayTest implements FixEvents {
                 List.of(KeyStores.presenting(own.resolve("tls.crt"), own.resolve("tls.key"))),
                 folder.resolve("fix")),
             Samples.withBics(sessions),
-            rules -> Desk.open(ledger, rules, folder.resolve("desk"), () -> Samples.CAPTURE),
+            rules -> Clubs.open(ledger, rules, folder.resolve("desk"), () -> Samples.CAPTURE),
             InstantSource.system(),
             pauseMs -> {},
             this);

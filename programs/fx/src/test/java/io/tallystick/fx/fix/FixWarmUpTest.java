@@ -3,7 +3,8 @@ package io.tallystick.fx.fix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.tls.KeyStores;
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
+import io.tallystick.fx.desk.Clubs;
 import io.tallystick.fx.desk.Samples;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.program.memory.InMemoryLedger;
@@ -24,8 +25,8 @@ class FixWarmUpTest {
     List<KeyManager> keys =
         List.of(KeyStores.presenting(tls.resolve("tls.crt"), tls.resolve("tls.key")));
     InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
-    Desk desk =
-        Desk.open(
+    ClubDesk desk =
+        Clubs.open(
             ledger,
             Samples.rules("A: all 0", "B: all 0"),
             folder.resolve("desk"),
@@ -33,7 +34,7 @@ class FixWarmUpTest {
     desk.openDay(desk.today());
     long newestNs = ledger.newestNs();
     FixSettings real = new FixSettings("DESK", "127.0.0.1", keys, folder.resolve("fix"));
-    try (FixWarmUp copy = new FixWarmUp(real, ledger, InstantSource.system())) {
+    try (FixWarmUp copy = new FixWarmUp(real, ledger, Clubs::open, InstantSource.system())) {
       copy.round();
     }
     assertThat(ledger.newestNs()).isEqualTo(newestNs);

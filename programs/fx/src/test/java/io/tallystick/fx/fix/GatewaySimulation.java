@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
+import io.tallystick.fx.desk.Clubs;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.desk.Samples;
 import io.tallystick.fx.funding.Payment;
@@ -59,7 +60,7 @@ final class GatewaySimulation implements FixEvents, AutoCloseable {
   private final Path folder;
   private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
   private final DeskRules rules;
-  private final Desk observer;
+  private final ClubDesk observer;
   private final List<SimulatedGateway> gateways = new ArrayList<>();
   private final List<SimulatedSession> sessions = new ArrayList<>();
   private final List<List<Posting>> delayed = new ArrayList<>();
@@ -90,7 +91,7 @@ final class GatewaySimulation implements FixEvents, AutoCloseable {
       rows.add(row(bank, "TWO-STANDBY", Optional.empty()));
     }
     rules = Samples.withBics(rows);
-    observer = Desk.open(ledger, rules, folder.resolve("observer"), () -> Samples.CAPTURE);
+    observer = Clubs.open(ledger, rules, folder.resolve("observer"), () -> Samples.CAPTURE);
     for (String name : List.of("first", "second")) {
       gateways.add(new SimulatedGateway(new StallingLedger(), rules, folder.resolve(name)));
     }
@@ -334,7 +335,7 @@ final class GatewaySimulation implements FixEvents, AutoCloseable {
             observer.refusedReports().open())
         .containsExactlyInAnyOrderElementsOf(refusedExecIds);
     Instant valueDate = Samples.CAPTURE.plus(Duration.ofDays(2));
-    Desk desk = Desk.open(ledger, rules, folder.resolve("settling"), () -> valueDate);
+    ClubDesk desk = Clubs.open(ledger, rules, folder.resolve("settling"), () -> valueDate);
     long plenty = 1_000_000_000;
     desk.payIn(new Payment("A", "USD", plenty, "in", false, "test"));
     desk.payIn(new Payment("B", "EUR", plenty, "in", false, "test"));

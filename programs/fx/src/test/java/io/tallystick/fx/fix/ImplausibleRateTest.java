@@ -3,7 +3,8 @@ package io.tallystick.fx.fix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
+import io.tallystick.fx.desk.Clubs;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.desk.Samples;
 import io.tallystick.fx.file.CapturedFile;
@@ -71,7 +72,7 @@ class ImplausibleRateTest {
     "5000000.0, rate_implausible"
   })
   void everyRouteHasTheSameBounds(String rate, String expected) throws IOException {
-    Desk desk = open();
+    ClubDesk desk = open();
     desk.capture(List.of(Samples.trade("A/0 buys EUR 100 from B for USD 110")));
     String row = ",A,B,buy,EUR,USD,1000,<usd>,<rate>,2026-11-10,2026-11-12,";
 
@@ -89,7 +90,7 @@ class ImplausibleRateTest {
 
   @Test
   void aRepeatPassesAfterTheRateHasMovedEvenAtADeskThatHasNotReadIt() {
-    Desk behind = open();
+    ClubDesk behind = open();
     List<Trade> trade = List.of(Samples.trade("A/1 buys EUR 100 from B for USD 1100"));
     open().capture(trade);
     now = Instant.parse("2026-11-12T10:00:00Z");
@@ -97,8 +98,8 @@ class ImplausibleRateTest {
     assertThat(behind.capture(trade)).allMatch(Capture::isRepeat);
   }
 
-  private Desk open() {
-    return Desk.open(ledger, RULES, folder.resolve("desk"), () -> now);
+  private ClubDesk open() {
+    return Clubs.open(ledger, RULES, folder.resolve("desk"), () -> now);
   }
 
   private static String at(String rate, String text) {
@@ -106,15 +107,15 @@ class ImplausibleRateTest {
     return text.replace("<rate>", rate).replace("<usd>", dollars);
   }
 
-  private String file(Desk desk, String name, String text) throws IOException {
+  private String file(ClubDesk desk, String name, String text) throws IOException {
     Path file = Files.writeString(folder.resolve(name), text);
     try (CapturedFile result =
-        new FileCapture(desk, RULES).capture(file, Optional.of("A"), TableFiles.PLAIN)) {
+        new FileCapture(desk).capture(file, Optional.of("A"), TableFiles.PLAIN)) {
       return result.counts().taken() == 1 ? "accepted" : result.firstRefused().get(0).code();
     }
   }
 
-  private static String report(Desk desk, String from, String to) {
+  private static String report(ClubDesk desk, String from, String to) {
     FixFields fields =
         FixFields.of(FixBank.message(FixBank.report("r", 1, 1000, "B").replace(from, to)));
     Capture result = desk.apply(List.of(new ReportReader(SESSION, RULES).read(fields))).get(0);

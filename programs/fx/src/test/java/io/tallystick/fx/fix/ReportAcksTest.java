@@ -2,7 +2,8 @@ package io.tallystick.fx.fix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
+import io.tallystick.fx.desk.Clubs;
 import io.tallystick.fx.desk.Samples;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.trade.TradeMessage;
@@ -37,8 +38,8 @@ class ReportAcksTest {
       """)
   void onlyATradeThatCannotSettleIsReportedAsCancelled(
       String sent, String expected, @TempDir Path folder) {
-    Desk desk =
-        Desk.open(
+    ClubDesk desk =
+        Clubs.open(
             InMemoryLedger.unsigned(Code::isOurs),
             Samples.rules("A: all 0", "B: all 0"),
             folder.resolve("desk"),

@@ -3,7 +3,8 @@ package io.tallystick.fx.fix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
+import io.tallystick.fx.desk.Clubs;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.desk.Samples;
 import io.tallystick.program.cli.Failures;
@@ -18,7 +19,7 @@ final class SimulatedGateway {
   private final Ledger ledger;
   private final Path snapshot;
   private final DeskQueue queue;
-  private Optional<Desk> desk = Optional.empty();
+  private Optional<ClubDesk> desk = Optional.empty();
   private boolean isBusy;
 
   SimulatedGateway(Ledger ledger, DeskRules rules, Path snapshot) {
@@ -27,14 +28,14 @@ final class SimulatedGateway {
     this.queue = new DeskQueue(rules, this::desk);
   }
 
-  private Desk desk(DeskRules rules) {
-    desk = desk.or(() -> Optional.of(Desk.open(ledger, rules, snapshot, () -> Samples.CAPTURE)));
+  private ClubDesk desk(DeskRules rules) {
+    desk = desk.or(() -> Optional.of(Clubs.open(ledger, rules, snapshot, () -> Samples.CAPTURE)));
     return desk.orElseThrow();
   }
 
   void restart(boolean withSnapshot) {
     if (withSnapshot) {
-      desk.ifPresent(Desk::save);
+      desk.ifPresent(ClubDesk::save);
     }
     desk = Optional.empty();
   }

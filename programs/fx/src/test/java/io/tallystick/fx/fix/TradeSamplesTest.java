@@ -3,7 +3,8 @@ package io.tallystick.fx.fix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.fx.currency.Scales;
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
+import io.tallystick.fx.desk.Clubs;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.desk.Samples;
 import io.tallystick.fx.ledger.Code;
@@ -41,7 +42,7 @@ class TradeSamplesTest {
 
   @TempDir Path folder;
   private DeskRules rules;
-  private Desk desk;
+  private ClubDesk desk;
 
   @BeforeEach
   void open() throws IOException {
@@ -58,7 +59,7 @@ class TradeSamplesTest {
             new BankTables(List.of(), List.of(), tables.members().keySet()),
             Optional.empty(),
             List.of(SESSION));
-    desk = Desk.open(InMemoryLedger.unsigned(Code::isOurs), rules, folder.resolve("desk"), CLOCK);
+    desk = Clubs.open(InMemoryLedger.unsigned(Code::isOurs), rules, folder.resolve("desk"), CLOCK);
   }
 
   @Test

@@ -6,7 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.tallystick.base.process.Ports;
 import io.tallystick.base.tls.KeyStores;
 import io.tallystick.base.tls.PemFiles;
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
+import io.tallystick.fx.desk.Clubs;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.desk.Samples;
 import io.tallystick.fx.ledger.Code;
@@ -199,8 +200,8 @@ class VenueSessionTest extends ApplicationAdapter implements FixEvents {
         this);
   }
 
-  private Desk desk(DeskRules rules) {
-    return Desk.open(ledger, rules, folder.resolve("desk"), () -> Samples.CAPTURE);
+  private ClubDesk desk(DeskRules rules) {
+    return Clubs.open(ledger, rules, folder.resolve("desk"), () -> Samples.CAPTURE);
   }
 
   private Connector venue(FixSession row) throws Exception {

@@ -16,7 +16,7 @@ import io.tallystick.nostro.match.ReversalRule;
 import io.tallystick.nostro.match.Source;
 import io.tallystick.nostro.match.Verdict;
 import io.tallystick.nostro.money.BankTables;
-import io.tallystick.nostro.money.Debts;
+import io.tallystick.nostro.money.DebtRules;
 import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.register.DuplicateCredits;
 import io.tallystick.nostro.register.MoneyRows;
@@ -68,7 +68,7 @@ final class EntryBook {
   EntryBook(EntryBatch batch, BankTables tables, Map<Long, String> suspended, LocalDate today) {
     Register register = batch.register();
     NostroAccount account = register.account();
-    Debts debts = new Debts(account.money());
+    DebtRules debts = account.money().debts();
     DuplicateCredits duplicates = new DuplicateCredits(account, one -> !register.isMatched(one));
     MoneyRows.Guard guard =
         (member, amount, row) -> duplicates.supersede(member, amount, CreditRequest::isPayIn, row);

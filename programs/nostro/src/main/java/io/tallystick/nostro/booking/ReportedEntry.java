@@ -3,7 +3,7 @@ package io.tallystick.nostro.booking;
 import io.tallystick.nostro.match.Hashes;
 import io.tallystick.nostro.match.Listing;
 import io.tallystick.nostro.match.Payer;
-import io.tallystick.nostro.match.PayerRule;
+import io.tallystick.nostro.match.Payers;
 import io.tallystick.nostro.match.ReferenceSet;
 import io.tallystick.nostro.match.Report;
 import io.tallystick.nostro.match.Source;
@@ -33,7 +33,7 @@ public record ReportedEntry(
    *
    * @param members finds the member that an entry names
    */
-  public record Message(Source source, LocalDate reported, PayerRule members) {
+  public record Message(Source source, LocalDate reported, Payers members) {
     /**
      * An entry with its reports.
      *

@@ -143,10 +143,7 @@ final class ItemSteps {
             .toList();
     boolean isCharge = item.kind() == ItemKind.UNIDENTIFIED && item.amount() < 0;
     String likely = owners.contains(suggested) ? suggested : isCharge ? NETWORK : "";
-    String debt =
-        item.amount() < 0 && accounts.isPrefunded()
-            ? " Any part that its balance does not cover becomes a debt."
-            : "";
+    String debt = item.amount() < 0 ? accounts.terms().afterDebit() : "";
     Action assign =
         decision(
                 "Assign",

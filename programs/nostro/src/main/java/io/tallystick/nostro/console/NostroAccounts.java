@@ -12,6 +12,7 @@ import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.Debts;
 import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.money.PrefundedMoney;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.orderbook.OrderLine;
@@ -43,7 +44,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,7 +55,7 @@ public final class NostroAccounts {
   private final BankTables tables;
   private final ToIntFunction<String> scales;
   private final PayOutFolders folders;
-  private final Optional<Function<PayOut, List<String>>> paying;
+  private final ProgramTerms terms;
   private final OrderBook orders;
   private final Registers registers;
   private final Map<Nostro, OpenItems> items = new HashMap<>();
@@ -75,20 +75,21 @@ public final class NostroAccounts {
    * @param folders where the server writes orders and advices
    */
   public NostroAccounts(
-      MemberMoney money, BankTables tables, ToIntFunction<String> scales, PayOutFolders folders) {
-    this(money, tables, scales, folders, Optional.empty());
+      PrefundedMoney money,
+      BankTables tables,
+      ToIntFunction<String> scales,
+      PayOutFolders folders) {
+    this(money, tables, scales, folders, new PrefundedTerms(money.program()));
   }
 
-  /**
-   * @param paying the command that repeats a pay-out, unless that is {@code member pay-out}
-   */
+  /** The same for a program with terms of its own. */
   public NostroAccounts(
       MemberMoney money,
       BankTables tables,
       ToIntFunction<String> scales,
       PayOutFolders folders,
-      Optional<Function<PayOut, List<String>>> paying) {
-    this.paying = paying;
+      ProgramTerms terms) {
+    this.terms = terms;
     this.folders = folders;
     this.scales = scales;
     this.ledger = money.ledger();
@@ -102,12 +103,8 @@ public final class NostroAccounts {
     return money;
   }
 
-  boolean isPrefunded() {
-    return money.isPrefunded();
-  }
-
-  Optional<List<String>> payingCommand(PayOut payOut) {
-    return paying.map(words -> words.apply(payOut));
+  ProgramTerms terms() {
+    return terms;
   }
 
   List<Nostro> all() {
@@ -215,7 +212,7 @@ public final class NostroAccounts {
 
   /** The debts of some members, in all their currencies. */
   public List<Debts.Debt> debts(List<String> members) {
-    return new Debts(money).of(members);
+    return money.debts().of(members);
   }
 
   Cell money(long minorUnits, String currency) {

@@ -52,8 +52,7 @@ final class OrderSteps {
     List<Task> tasks = new ArrayList<>();
     accounts.unwritten().all().forEach(one -> tasks.add(unwritten(one)));
     for (Unpaid one : accounts.unpaid()) {
-      if (!accounts.isPrefunded() && !one.order().isToPayer()) {
-        // The task of the order's payable states why it waits.
+      if (accounts.terms().explainsUnbookedOrders() && !one.order().isToPayer()) {
         continue;
       }
       if (one.stage() == Stage.NOT_APPROVED) {
@@ -102,17 +101,7 @@ final class OrderSteps {
   }
 
   private List<String> repeat(PayOut payOut, Cell amount) {
-    return accounts
-        .payingCommand(payOut)
-        .orElse(
-            List.of(
-                accounts.program(),
-                "member",
-                "pay-out",
-                payOut.member(),
-                payOut.currency(),
-                amount.number().toPlainString(),
-                "--reference=" + payOut.reference()));
+    return accounts.terms().payingCommand(payOut, amount.number());
   }
 
   /** A return is requested again from its open item. */
@@ -122,11 +111,7 @@ final class OrderSteps {
             Tone.WARN,
             "The order " + name(order) + " was not approved",
             "It was declined, or has expired. No money has moved, and the server does not request it again."
-                + (order.nostro().use() == Nostro.Use.FX
-                        && accounts.isPrefunded()
-                        && !order.isToPayer()
-                    ? " A scheduled close requests whatever is payable then."
-                    : ""));
+                + (order.isToPayer() ? "" : accounts.terms().afterDecline(order)));
     if (!order.isToPayer()) {
       task.step("If it is to be paid after all", requestAgain(order));
     }

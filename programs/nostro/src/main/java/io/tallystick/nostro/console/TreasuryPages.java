@@ -89,7 +89,7 @@ public final class TreasuryPages implements ConsolePages.Section {
             .number("In the books", one -> amount(one, Reconciliation::ours))
             .number("Difference", one -> amount(one, books -> books.closing() - books.ours()))
             .number("Not yet available", one -> amount(one, TreasuryPages::forwardSum));
-    if (accounts.isPrefunded()) {
+    if (accounts.terms().takesManualPayIns()) {
       nostros.number("Manual pay-ins", this::manualPayIns);
     }
     return page.row(
@@ -97,9 +97,7 @@ public final class TreasuryPages implements ConsolePages.Section {
                 .number("Open items", one -> Cell.count(one.items().size()))
                 .state("State", TreasuryPages::state)
                 .orElse(
-                    accounts.isPrefunded()
-                        ? "No nostro account is loaded, so operators record payments manually."
-                        : "No nostro account is loaded, so nothing is paid."))
+                    "No nostro account is loaded, so " + accounts.terms().withoutNostro() + '.'))
         .row(ages(items), states(orders))
         .rowIfAny(items(items))
         .row(orders(orders));
@@ -140,7 +138,7 @@ public final class TreasuryPages implements ConsolePages.Section {
             .add("In the books", amount(account, Reconciliation::ours))
             .add("Difference", amount(account, books -> books.closing() - books.ours()))
             .add("Unexplained", amount(account, Reconciliation::unexplained));
-    if (accounts.isPrefunded()) {
+    if (accounts.terms().takesManualPayIns()) {
       tiles.add("Manual pay-ins", manualPayIns(account).over("Not yet on a statement"));
     }
     return new PageContent("Nostro " + name, clock)

@@ -4,23 +4,17 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.load.BankFileLoading;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.money.BankTables;
-import io.tallystick.nostro.money.Debts;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PayOut;
-import io.tallystick.nostro.reconcile.BankLedger;
-import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.calendar.Calendars;
 import io.tallystick.program.cli.UndecidedView;
 import io.tallystick.program.file.Pacs009;
-import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** The program that uses the settlement banks: card clearing or the currency desk. */
 public interface BankProgram {
@@ -44,49 +38,18 @@ public interface BankProgram {
     return new BankFileLoading(money(ledger), tables, currency -> scale(ledger, currency), clock);
   }
 
-  /**
-   * Runs {@link BankLedger#announcePayIn} for each account that may receive a manual pay-in, unless
-   * that pay-in is booked.
-   *
-   * @param mayReceive selects among the nostro accounts of the currency
-   * @return rows to link with the pay-in
-   */
-  default List<Posting> announcePayIn(
-      Ledger ledger,
-      String member,
-      String currency,
-      long amount,
-      String reference,
-      Predicate<Nostro> mayReceive) {
-    MemberMoney money = money(ledger);
-    Optional<Settled> booked = ledger.find(money.payInId(member, currency, reference));
-    if (booked.filter(row -> row.code() == Codes.BANK_SUPERSEDED).isPresent()) {
-      throw BankLedger.reportedByBank(
-          "the bank reported this payment, and its report has replaced the pay-in %s: see bank reconcile"
-              .formatted(reference));
-    }
-    BankTables tables = tables(ledger);
-    return tables.nostros().stream()
-        .filter(one -> booked.isEmpty() && one.currency().equals(currency) && mayReceive.test(one))
-        .map(one -> new BankLedger(money, one, tables))
-        .flatMap(bank -> bank.announcePayIn(member, amount, reference).stream())
-        .toList();
-  }
-
   /** Repays members' debts from what a settlement has just credited them. */
   default void collectDebts(Ledger ledger) {
-    new Debts(money(ledger)).collect(tables(ledger).members());
+    money(ledger).debts().collect(tables(ledger).members());
   }
 
   /**
    * The gate that every new pay-out to a member passes, in any currency and by any route. A program
-   * adds its own overdue debts and suspensions.
+   * checks its debts and suspensions here.
    *
    * @throws TallystickException of the kind {@code UNPROCESSABLE}, if the member is paid nothing
    */
-  default void requirePayable(Ledger ledger, String member) {
-    new Debts(money(ledger)).requireNone(member);
-  }
+  default void requirePayable(Ledger ledger, String member) {}
 
   /**
    * Minor units by which the program's own record of its funds in a currency exceeds its members'

@@ -12,6 +12,14 @@ public interface MemberPayment {
   /** Refuses a pay-out without sufficient funds, before its order is approved. */
   void refuseUnfunded();
 
+  /**
+   * The part of a nostro account's cash that this pay-out may take, in minor units. A program can
+   * keep cash back for others that come first.
+   */
+  default long freeCash(long cash) {
+    return cash;
+  }
+
   /** Moves the money, in one chain with the records of its order or advice. */
   void move(List<Posting> records);
 

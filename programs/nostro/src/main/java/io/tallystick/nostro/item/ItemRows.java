@@ -16,7 +16,6 @@ import io.tallystick.nostro.match.Placement;
 import io.tallystick.nostro.match.Report;
 import io.tallystick.nostro.match.Source;
 import io.tallystick.nostro.message.Counterparty;
-import io.tallystick.nostro.money.Debts;
 import io.tallystick.nostro.money.MemberMoney.Typed;
 import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.orderbook.OrderBook;
@@ -59,7 +58,7 @@ final class ItemRows {
     this.account = register.account();
     this.register = register;
     this.records = new EntryRows(account);
-    this.moneyRows = new MoneyRows(account, new Debts(account.money()), this::credit);
+    this.moneyRows = new MoneyRows(account, account.money().debts(), this::credit);
     this.key = key;
     this.why = EntryNote.line(why, 140);
   }

@@ -9,7 +9,7 @@ import io.tallystick.nostro.booking.ReportedEntry.Message;
 import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.match.Dispute;
 import io.tallystick.nostro.match.ItemKind;
-import io.tallystick.nostro.match.PayerRule;
+import io.tallystick.nostro.match.Payers;
 import io.tallystick.nostro.match.Report;
 import io.tallystick.nostro.match.Source;
 import io.tallystick.nostro.match.Statement;
@@ -46,7 +46,7 @@ final class AccountLoading {
   private final NostroLoad load;
   private final Nostro nostro;
   private final BankTables tables;
-  private final PayerRule members;
+  private final Payers members;
   private final OrderBook orders;
   private final LocalDate today;
   private final LoadedFile result;
@@ -61,7 +61,7 @@ final class AccountLoading {
       NostroAccount account, BankTables tables, LocalDate today, int scale, LoadedFile result) {
     this.load = new NostroLoad(account, tables, today, result::booked);
     this.nostro = account.nostro();
-    this.members = tables.payers(nostro.currency());
+    this.members = account.money().payers(nostro, tables);
     this.orders = OrderBook.of(account.money());
     this.today = today;
     this.tables = tables;

@@ -5,7 +5,6 @@ import io.tallystick.nostro.event.entry.EntryNote.Purpose;
 import io.tallystick.nostro.message.BankFile;
 import io.tallystick.nostro.message.BankMessages;
 import io.tallystick.nostro.money.BankTables;
-import io.tallystick.nostro.money.Debts;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.orderbook.OrderAnswers;
@@ -90,7 +89,7 @@ public final class BankFileLoading {
             account.book(content.notices().getOrDefault(account.nostro(), List.of()), pages));
     content.answers().forEach(answer -> result.addAnswer(answer.apply(orders)));
     if (result.entries().containsKey(Purpose.PAY_IN_TAKEN_BACK)) {
-      result.owe(new Debts(money).of(tables.members()));
+      result.owe(money.debts().of(tables.members()));
     }
     return result;
   }

@@ -4,7 +4,7 @@ import io.tallystick.nostro.booking.ReportedEntry;
 import io.tallystick.nostro.booking.ReportedEntry.Message;
 import io.tallystick.nostro.match.Hashes;
 import io.tallystick.nostro.match.Listing;
-import io.tallystick.nostro.match.PayerRule;
+import io.tallystick.nostro.match.Payers;
 import io.tallystick.nostro.match.Source;
 import io.tallystick.nostro.message.BankEntry;
 import io.tallystick.nostro.message.ReportHead;
@@ -71,7 +71,7 @@ record NoticeMessage(ReportHead head, List<byte[]> packed, boolean isWhole) {
    * @param first position of the first entry in its file
    */
   Supplier<Stream<ReportedEntry>> entries(
-      int first, Function<byte[], BankEntry> unpack, LocalDate today, PayerRule members) {
+      int first, Function<byte[], BankEntry> unpack, LocalDate today, Payers members) {
     Message message = new Message(source(head), today, members);
     Map<Long, Listing> listings =
         head.kind() == ReportKind.INTRADAY

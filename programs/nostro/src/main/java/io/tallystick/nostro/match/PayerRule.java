@@ -15,13 +15,15 @@ import java.util.TreeSet;
  * @param instructions of one currency
  * @param members short names of all members
  */
-public record PayerRule(Collection<Instruction> instructions, Collection<String> members) {
+public record PayerRule(Collection<Instruction> instructions, Collection<String> members)
+    implements Payers {
   /** A BIC of eight characters names the same bank as one with the branch XXX. */
   private static final int BANK_CODE = 8;
 
   private static final String HEAD_OFFICE = "XXX";
 
   /** The member, if exactly one is named. */
+  @Override
   public Optional<String> payer(BankEntry entry) {
     NavigableSet<String> named = new TreeSet<>();
     for (Instruction instruction : instructions) {

@@ -25,10 +25,10 @@ import java.util.Map;
  * an account that cannot rise above 0. All money that reaches a member repays it first. Not
  * thread-safe.
  */
-public final class Debts {
+public final class Debts implements DebtRules {
 
   private final Ledger ledger;
-  private final MemberMoney money;
+  private final PrefundedMoney money;
 
   /** Whether an account shows a debt, since the last {@link #readAgain}. */
   private final Map<String, Boolean> owing = new HashMap<>();
@@ -40,7 +40,7 @@ public final class Debts {
    */
   public record Debt(String member, String currency, long amount) {}
 
-  public Debts(MemberMoney money) {
+  public Debts(PrefundedMoney money) {
     this.ledger = money.ledger();
     this.money = money;
   }
@@ -54,15 +54,12 @@ public final class Debts {
   }
 
   /** The account that is negative by a member's debt. */
-  public String account(String member, String currency) {
+  private String account(String member, String currency) {
     return SharedAccounts.debt(money.program(), member, currency).name();
   }
 
-  /** The debts of these members in all their currencies, by one request. */
+  @Override
   public List<Debt> of(Collection<String> members) {
-    if (!money.isPrefunded()) {
-      return List.of();
-    }
     List<String> names = new ArrayList<>();
     for (String member : members) {
       money.currencies(member).forEach(currency -> names.add(account(member, currency)));
@@ -80,16 +77,12 @@ public final class Debts {
     return debts;
   }
 
-  /** Clears the cache of debtors. */
+  @Override
   public void readAgain() {
     owing.clear();
   }
 
-  /**
-   * Rows that follow a credit of a member's account and repay its debt from it; empty without one.
-   *
-   * @param key identifies the credit
-   */
+  @Override
   public List<Posting> repayment(String member, Nostro nostro, long amount, String key) {
     return repayment(member, nostro.currency(), money.account(member, nostro), amount, key);
   }
@@ -115,20 +108,14 @@ public final class Debts {
     return new DebtRepaid().posting(id, movement).asProbe();
   }
 
-  /** Rows that precede a debit of a member's account: what it lacks now becomes its debt. */
+  @Override
   public List<Posting> cover(String member, Nostro nostro, long amount, String key) {
     long own = own(member, nostro.currency(), money.account(member, nostro));
     return own >= amount ? List.of() : charge(member, nostro, amount - own, key);
   }
 
-  /**
-   * Rows that precede a debit which may wait for approval, and so cannot depend on the balance: all
-   * of it becomes a debt, for {@link #collect}.
-   */
+  @Override
   public List<Posting> charge(String member, Nostro nostro, long amount, String key) {
-    if (!money.isPrefunded()) {
-      return List.of();
-    }
     String currency = nostro.currency();
     AccountDraft debt = SharedAccounts.debt(money.program(), member, currency);
     ledger.open(List.of(debt));
@@ -137,11 +124,7 @@ public final class Debts {
     return List.of(Posting.of(money.ids().of("owed/" + key), Codes.BANK_DEBT, movement));
   }
 
-  /**
-   * Repays debts from what the members have, such as the proceeds of a settlement.
-   *
-   * @return the debts that remain
-   */
+  @Override
   public List<Debt> collect(Collection<String> members) {
     List<Debt> debts = of(members);
     debts.forEach(this::collect);

@@ -1,6 +1,7 @@
 package io.tallystick.nostro.money;
 
 import io.tallystick.nostro.event.BankIds;
+import io.tallystick.nostro.match.Payers;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.table.Nostro;
@@ -48,6 +49,16 @@ public interface MemberMoney {
     return currencies(member).contains(currency);
   }
 
+  /** Identifies who has paid a credit to a nostro account. */
+  default Payers payers(Nostro nostro, BankTables tables) {
+    return tables.payers(nostro.currency());
+  }
+
+  /** What follows from a debit beyond a member's balance. Each call returns fresh state. */
+  default DebtRules debts() {
+    return DebtRules.NONE;
+  }
+
   /** The account from which a member is paid out. */
   String account(String member, String currency);
 
@@ -67,9 +78,7 @@ public interface MemberMoney {
    */
   List<Posting> payIn(String member, long amount, Nostro nostro, String reference, String text);
 
-  /**
-   * The id of the transfer that credits a manual pay-in: the one that has settled, or still can.
-   */
+  /** The id of the transfer that credits a pay-in: the one that has settled, or still can. */
   Id payInId(String member, String currency, String reference);
 
   /** Transfers that debit a member, whose balance must suffice. */
@@ -81,18 +90,8 @@ public interface MemberMoney {
    *
    * @param isIncoming whether the member is credited
    */
-  List<Posting> beside(boolean isIncoming, long amount, Nostro nostro, String reference);
-
-  /**
-   * Credit line of a member's account, in minor units: credited to it, but not the member's money.
-   */
-  default long creditLine(String member, String currency) {
-    return 0;
-  }
-
-  /** Whether members pay in first, so that a debit beyond a balance is a debt. */
-  default boolean isPrefunded() {
-    return true;
+  default List<Posting> beside(boolean isIncoming, long amount, Nostro nostro, String reference) {
+    return List.of();
   }
 
   /**
@@ -138,7 +137,9 @@ public interface MemberMoney {
   }
 
   /** Manual pay-ins through a nostro account within a stretch of time, oldest first. */
-  List<Typed> typedPayIns(Nostro nostro, long fromNs, long toNs);
+  default List<Typed> typedPayIns(Nostro nostro, long fromNs, long toNs) {
+    return List.of();
+  }
 
   /**
    * Draws of collateral within a stretch of time, oldest first. The ledger moves the money at once,

@@ -4,7 +4,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.money.Approvals;
 import io.tallystick.nostro.money.BankTables;
-import io.tallystick.nostro.money.Debts;
+import io.tallystick.nostro.money.DebtRules;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.table.Nostro;
@@ -84,7 +84,7 @@ public final class ForgottenDecisions {
               .formatted(terms.member(), terms.currency()));
     }
     Nostro none = Nostro.unlisted(terms.currency());
-    Debts debts = new Debts(money);
+    DebtRules debts = money.debts();
     String key = "forgotten " + terms.key();
     List<Posting> rows = new ArrayList<>(List.of(decisions.confirmation(payOut)));
     rows.addAll(debts.charge(terms.member(), none, terms.amount(), key));

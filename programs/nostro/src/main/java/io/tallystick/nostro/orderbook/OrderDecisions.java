@@ -2,7 +2,6 @@ package io.tallystick.nostro.orderbook;
 
 import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.money.Approvals;
-import io.tallystick.nostro.money.Debts;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.OrderEvent;
 import io.tallystick.nostro.order.OrderEvent.Kind;
@@ -41,7 +40,7 @@ public final class OrderDecisions {
         order.state() == OrderState.EXECUTED
             ? PaymentOutcome.DONE_BEFORE
             : decide(order, Kind.CONFIRM, "confirmed by " + who);
-    new Debts(money).collect(List.of(order.order().payee().member()));
+    money.debts().collect(List.of(order.order().payee().member()));
     return outcome;
   }
 

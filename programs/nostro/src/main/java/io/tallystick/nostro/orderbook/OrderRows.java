@@ -9,7 +9,6 @@ import io.tallystick.nostro.event.order.OrderStateEntered;
 import io.tallystick.nostro.event.order.OrderTurnTaken;
 import io.tallystick.nostro.event.order.OrderWithdrawn;
 import io.tallystick.nostro.message.Counterparty;
-import io.tallystick.nostro.money.Debts;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.order.Creditor;
@@ -134,9 +133,9 @@ final class OrderRows {
     if (change > 0) {
       rows.add(row);
       rows.addAll(money.beside(true, change, nostro, "back " + key));
-      rows.addAll(new Debts(money).repayment(member, nostro, change, "back " + key));
+      rows.addAll(money.debts().repayment(member, nostro, change, "back " + key));
     } else {
-      rows.addAll(new Debts(money).charge(member, nostro, -change, "paid " + key));
+      rows.addAll(money.debts().charge(member, nostro, -change, "paid " + key));
       rows.add(row);
       rows.addAll(money.beside(false, -change, nostro, "paid " + key));
     }

@@ -221,7 +221,7 @@ public final class PayOuts {
           program.requirePayable(ledger, payOut.member());
         }
         payment.refuseUnfunded();
-        new NostroFunds(money).require(order, tables);
+        new NostroFunds(money).require(order, tables, payment::freeCash);
         if (!requests.isApproved(order, payment.evidence())) {
           return Paid.withoutOrder(PaymentOutcome.WAITING);
         }

@@ -11,7 +11,6 @@ import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.money.BankTables;
-import io.tallystick.nostro.money.Debts;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.money.MemberMoney.Typed;
 import io.tallystick.nostro.money.NostroAccount;
@@ -27,6 +26,7 @@ import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.event.Evidence;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.SharedAccounts;
 import io.tallystick.protocol.Id;
 import java.time.Duration;
 import java.time.Instant;
@@ -155,7 +155,7 @@ public final class BankLedger {
     return new Backlog(
         register.findings().size() + inDoubt + (overdue(register).isPresent() ? 1 : 0),
         orders.unanswered(nostro),
-        register.members().isEmpty() ? List.of() : new Debts(money).of(register.members()));
+        register.members().isEmpty() ? List.of() : money.debts().of(register.members()));
   }
 
   /** Reads what is new, and finds the first statement that has missed the account's schedule. */
@@ -265,6 +265,7 @@ public final class BankLedger {
           "the bank reported this amount, and a request to credit it to %s awaits approval. Approve or decline that request"
               .formatted(member));
     }
+
     Id id = money.payInId(member, nostro.currency(), reference);
     List<Posting> rows = duplicates.supersede(member, amount, one -> !one.isPayIn(), id);
     Register register = registers.catchUp(nostro);
@@ -318,8 +319,12 @@ public final class BankLedger {
   private long membersMoney(long atNs) {
     List<String> all = new ArrayList<>(money.accounts(nostro));
     if (nostro.use() != Use.COLLATERAL) {
-      Debts debts = new Debts(money);
-      tables.members().forEach(member -> all.add(debts.account(member, nostro.currency())));
+
+      tables
+          .members()
+          .forEach(
+              member ->
+                  all.add(SharedAccounts.debt(money.program(), member, nostro.currency()).name()));
     }
     return net(all, atNs);
   }

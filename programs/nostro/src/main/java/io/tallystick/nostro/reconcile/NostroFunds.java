@@ -18,6 +18,7 @@ import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.currency.MinorUnits;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongUnaryOperator;
 
 /**
  * The cash at a settlement bank: the one figure that members' shares and all orders use. It is the
@@ -55,18 +56,20 @@ public final class NostroFunds {
    * credit may draw on suspense.
    *
    * @param order with the account's current row
+   * @param freeCash the part of the cash that the program leaves to this order
    * @throws TallystickException {@code nostro_short}
    */
-  public void require(PaymentOrder order, BankTables tables) {
+  public void require(PaymentOrder order, BankTables tables, LongUnaryOperator freeCash) {
     Nostro nostro = order.nostro();
     Funds funds = read(nostro, tables);
     long suspense = order.isToPayer() ? funds.doubtfulBeside(order.amount()) : funds.suspense;
-    if (funds.held - suspense < order.amount() - nostro.creditLine()) {
+    long free = freeCash.applyAsLong(funds.held - suspense);
+    if (free < order.amount() - nostro.creditLine()) {
       throw BankError.NOSTRO_SHORT.error(
           "the nostro account %s holds only %s %s after the orders under way%s%s: fund it, or load the"
                   .formatted(
                       nostro.name(),
-                      MinorUnits.format(funds.held - suspense, order.scale()),
+                      MinorUnits.format(free, order.scale()),
                       nostro.currency(),
                       suspense == 0 ? "" : " and without credits in suspense",
                       funds.forward == 0 ? "" : " and without credits of a later value date")

@@ -5,7 +5,7 @@ import io.tallystick.nostro.event.entry.ForwardCreditMoved;
 import io.tallystick.nostro.event.entry.MoneyMoved;
 import io.tallystick.nostro.match.Place;
 import io.tallystick.nostro.match.Placement;
-import io.tallystick.nostro.money.Debts;
+import io.tallystick.nostro.money.DebtRules;
 import io.tallystick.nostro.money.MemberEntry;
 import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.table.Nostro;
@@ -28,10 +28,10 @@ public final class MoneyRows {
   }
 
   private final NostroAccount account;
-  private final Debts debts;
+  private final DebtRules debts;
   private final Guard guard;
 
-  public MoneyRows(NostroAccount account, Debts debts, Guard guard) {
+  public MoneyRows(NostroAccount account, DebtRules debts, Guard guard) {
     this.account = account;
     this.debts = debts;
     this.guard = guard;

@@ -1,6 +1,7 @@
 package io.tallystick.fx.cli;
 
 import io.tallystick.fx.funding.bank.DeskBank;
+import io.tallystick.fx.kind.DeskKind;
 import io.tallystick.program.console.ConsolePage;
 import io.tallystick.program.ledger.Ledger;
 import java.nio.file.Path;
@@ -14,6 +15,6 @@ public final class PagesOfDesk {
   public static List<ConsolePage> open(Ledger ledger, Path folder, InstantSource clock) {
     DeskFolder place = new DeskFolder(folder);
     DeskBank bank = new DeskBank(new DeskOfFolder(place, clock));
-    return new FxPages(ledger, () -> ledger, bank, place, clock).all();
+    return new FxPages(ledger, () -> ledger, bank, place, clock).all(DeskKind.CLUB);
   }
 }

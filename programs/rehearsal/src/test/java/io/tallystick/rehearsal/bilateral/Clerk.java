@@ -1,9 +1,9 @@
 package io.tallystick.rehearsal.bilateral;
 
+import io.tallystick.fx.bilateral.BilateralDesk;
 import io.tallystick.fx.bilateral.Decisions;
 import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.tasks.BilateralTask;
-import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.event.bilateral.Amount;
 import io.tallystick.fx.event.bilateral.FixingName;
 import io.tallystick.fx.trade.Trade;
@@ -110,8 +110,7 @@ final class Clerk {
       case "fixing write-off" -> {
         Amount open =
             desk()
-                .bilateral()
-                .book()
+                .settlements()
                 .get(FixingName.parse(words.get(3)))
                 .leg(words.get(4))
                 .orElseThrow()
@@ -128,7 +127,7 @@ final class Clerk {
     };
   }
 
-  private Desk desk() {
+  private BilateralDesk desk() {
     return site.machine.server().desk;
   }
 
@@ -137,7 +136,7 @@ final class Clerk {
   }
 
   private Amount item(BilateralTask task) {
-    return desk().bilateral().book().receipt(task.subject()).orElseThrow().rest();
+    return desk().settlements().receipt(task.subject()).orElseThrow().rest();
   }
 
   private String firstId(Trade ours) {
@@ -199,7 +198,7 @@ final class Clerk {
     }
     boolean isFixingToCome =
         site.ledger.holdsPayOuts()
-            || desk().bilateral().fixingRules().drafts().stream()
+            || desk().fixingRules().drafts().stream()
                 .anyMatch(one -> one.counterparty().equals(task.counterparty()))
             || tasks.stream()
                 .anyMatch(
@@ -215,7 +214,7 @@ final class Clerk {
 
   /** Two people may void any fixing, also one that has no task. */
   private void voidAny() {
-    List<Fixing> open = desk().bilateral().book().fixings().filter(Fixing::isOpen).toList();
+    List<Fixing> open = desk().settlements().fixings().filter(Fixing::isOpen).toList();
     if (!open.isEmpty()) {
       perform(List.of("fx", "fixing", "void", dice.anyOf(open).name().toString()));
     }
@@ -299,14 +298,11 @@ final class Clerk {
   }
 
   private Object call(Machine.Life life, List<String> words) throws IOException {
-    Decisions decisions = life.desk.bilateral().decisions();
+    Decisions decisions = life.desk.decisions();
     String first = words.get(2);
     return switch (words.get(0) + ' ' + words.get(1)) {
       case "trade affirm" ->
-          life.desk
-              .bilateral()
-              .affirmations()
-              .affirm(life.desk.find(TradeId.ofLabel(first)).orElseThrow());
+          life.desk.affirmations().affirm(life.desk.find(TradeId.ofLabel(first)).orElseThrow());
       case "trade cancel" -> life.desk.cancel(TradeId.ofLabel(first)).state();
       case "fixing agree" -> decisions.agree(FixingName.parse(first));
       case "fixing void" ->

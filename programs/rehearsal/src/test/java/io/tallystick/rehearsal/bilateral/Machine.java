@@ -2,16 +2,17 @@ package io.tallystick.rehearsal.bilateral;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.bilateral.BilateralDesk;
+import io.tallystick.fx.bilateral.pay.BilateralBank;
 import io.tallystick.fx.bilateral.pay.PayableOrders;
 import io.tallystick.fx.bilateral.round.BilateralRound;
 import io.tallystick.fx.bilateral.rules.Wait;
 import io.tallystick.fx.cli.FolderOfDesk;
 import io.tallystick.fx.cli.FxCommandLine;
-import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.event.bilateral.BilateralEvent;
 import io.tallystick.fx.funding.bank.DeskBank;
-import io.tallystick.fx.funding.bank.OpenDesk;
+import io.tallystick.fx.kind.Desks;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.options.Invocation;
@@ -58,9 +59,9 @@ final class Machine {
   /** One process between its start and its death. */
   final class Life {
     final Ledger ledger;
-    final Desk desk;
+    final BilateralDesk desk;
     final DeskRules rules;
-    final DeskBank bank;
+    final BilateralBank bank;
     final PayableOrders payables;
 
     final MemberMoney money;
@@ -73,9 +74,9 @@ final class Machine {
       ledger = new RequestingLedger(connection, requester);
 
       rules = opening.rules(ledger);
-      desk = opening.desk(ledger);
-      bank = new DeskBank(new OpenDesk(desk, rules));
-      payables = bank.payables(desk.bilateral());
+      desk = Desks.own(opening.desk(ledger));
+      payables = new PayableOrders(desk);
+      bank = payables.bank();
       money = bank.money(ledger);
       round =
           new BilateralRound(

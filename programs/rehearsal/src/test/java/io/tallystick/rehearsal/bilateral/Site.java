@@ -2,7 +2,7 @@ package io.tallystick.rehearsal.bilateral;
 
 import io.tallystick.fx.desk.Desk;
 import io.tallystick.fx.file.CapturedFile;
-import io.tallystick.fx.file.FileCapture;
+import io.tallystick.fx.kind.DeskKind;
 import io.tallystick.fx.ledger.Code;
 import io.tallystick.fx.trade.ChangeState;
 import io.tallystick.fx.trade.TradeId;
@@ -236,7 +236,8 @@ final class Site {
   private Object loadTrades(Machine.Life life, Letter letter) throws IOException {
     String sender = letter.source == Source.OWN ? name : SwiftTexts.sender(letter.text);
     try (CapturedFile captured =
-        new FileCapture(life.desk, life.rules)
+        DeskKind.OWN
+            .files(life.desk)
             .capture(letter.file, Optional.of(sender), ReadOptions.AUTOMATIC)) {
       List<String> codes = captured.firstRefused().stream().map(CapturedFile.Row::code).toList();
       Check.WINDS_UP.that(

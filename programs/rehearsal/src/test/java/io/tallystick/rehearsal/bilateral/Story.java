@@ -100,7 +100,7 @@ final class Story {
     leaveAlone(13);
     for (Site site : sites.values()) {
       Check.WINDS_UP.that(
-          site.machine.server().desk.bilateral().book().fixings().findAny().isEmpty(),
+          site.machine.server().desk.settlements().fixings().findAny().isEmpty(),
           "%s keeps fixings that are long settled",
           site.name);
     }
@@ -139,7 +139,7 @@ final class Story {
     return site.hasReadAll()
         && site.ledger.waiting().isEmpty()
         && !site.ledger.holdsPayOuts()
-        && site.machine.server().desk.bilateral().fixingRules().drafts().isEmpty();
+        && site.machine.server().desk.fixingRules().drafts().isEmpty();
   }
 
   private void pass(int hours) {
@@ -203,7 +203,7 @@ final class Story {
       return Optional.empty();
     }
     Machine.Life server = staff.site.machine.server();
-    BilateralDesk desk = server.desk.bilateral();
+    BilateralDesk desk = server.desk;
     return Optional.of(BilateralTasks.of(desk, new PayableWaits(desk, server.money)));
   }
 

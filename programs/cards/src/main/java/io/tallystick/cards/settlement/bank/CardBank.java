@@ -14,15 +14,15 @@ import io.tallystick.cards.settlement.payment.CardPayments;
 import io.tallystick.cards.settlement.payment.CardPayments.Payment;
 import io.tallystick.cards.settlement.payment.MemberDebts;
 import io.tallystick.cards.settlement.payment.PayOutGate;
-import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.desk.Booker;
 import io.tallystick.nostro.desk.MemberPayment;
 import io.tallystick.nostro.desk.NostroChanges;
+import io.tallystick.nostro.desk.PrefundedProgram;
 import io.tallystick.nostro.money.AccountClaims;
 import io.tallystick.nostro.money.BankBooks;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.Debts;
-import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.money.PrefundedMoney;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.orderbook.OrderRequests;
 import io.tallystick.nostro.table.Nostro;
@@ -45,7 +45,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Connects card clearing to its settlement banks. A process has one instance. */
-public final class CardBank implements BankProgram {
+public final class CardBank implements PrefundedProgram {
   private static final Set<TableName> BANK_TABLES =
       Set.of(
           TableName.MEMBERS,
@@ -67,7 +67,7 @@ public final class CardBank implements BankProgram {
   }
 
   @Override
-  public MemberMoney money(Ledger ledger) {
+  public PrefundedMoney money(Ledger ledger) {
     return new CardMoney(ledger, books, new Catalogue(ledger, parsed).members());
   }
 
@@ -141,7 +141,7 @@ public final class CardBank implements BankProgram {
   /** The network also gets back what members have repaid of its cover. */
   @Override
   public void collectDebts(Ledger ledger) {
-    BankProgram.super.collectDebts(ledger);
+    PrefundedProgram.super.collectDebts(ledger);
     new MemberDebts(ledger).releaseClaims(new Catalogue(ledger, parsed).members());
   }
 

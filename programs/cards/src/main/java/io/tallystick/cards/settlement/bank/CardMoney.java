@@ -9,8 +9,8 @@ import io.tallystick.cards.settlement.payment.CardPayments.Payment;
 import io.tallystick.client.Attempts;
 import io.tallystick.nostro.money.BankBooks;
 import io.tallystick.nostro.money.Debts;
-import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.money.MemberMoney.Typed;
+import io.tallystick.nostro.money.PrefundedMoney;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
@@ -35,7 +35,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Transfers of members' settlement funds and collateral for settlement banks. */
-final class CardMoney implements MemberMoney {
+final class CardMoney implements PrefundedMoney {
 
   private final Ledger ledger;
   private final BankBooks books;

@@ -3,12 +3,17 @@ package io.tallystick.fx.bilateral.book;
 import io.tallystick.base.Checks;
 import io.tallystick.fx.event.bilateral.AdviceEvent;
 import io.tallystick.fx.event.bilateral.BilateralEvent;
+import io.tallystick.fx.event.bilateral.BilateralEvents;
 import io.tallystick.fx.event.bilateral.FixingEvent;
 import io.tallystick.fx.event.bilateral.FixingName;
 import io.tallystick.fx.event.bilateral.MessagesEvent;
 import io.tallystick.fx.event.bilateral.PaymentEvent;
 import io.tallystick.fx.event.bilateral.ReceiptEvent;
 import io.tallystick.fx.event.bilateral.StoredJson;
+import io.tallystick.fx.history.SettlementBook;
+import io.tallystick.fx.ledger.TableVersions;
+import io.tallystick.fx.tables.RowsInUse;
+import io.tallystick.program.ledger.Settled;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -16,10 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /** The state of a bank's own desk beyond its trades. A club's is empty. Not thread-safe. */
-public final class BilateralBook {
+public final class BilateralBook implements SettlementBook {
   private final Map<String, CounterpartyBook> counterparties = new TreeMap<>();
   private final FixedTrades trades = new FixedTrades();
   private final UnwrittenMessages messages = new UnwrittenMessages();
@@ -67,11 +73,21 @@ public final class BilateralBook {
     return messages;
   }
 
+  @Override
+  public String word() {
+    return "bilateral";
+  }
+
+  @Override
+  public void apply(Settled row) {
+    BilateralEvents.read(row).ifPresent(event -> apply(event, row.timestampNs()));
+  }
+
   /**
    * Applies the next event. A decision may have waited for its approval, so one whose subject has
    * ended since has no effect.
    */
-  public void apply(BilateralEvent event, long atNs) {
+  private void apply(BilateralEvent event, long atNs) {
     if (event instanceof FixingEvent ofFixing) {
       applyToFixing(ofFixing, open(ofFixing.fixing().counterparty()), atNs);
     } else if (event instanceof AdviceEvent advice) {
@@ -105,6 +121,7 @@ public final class BilateralBook {
   }
 
   /** The state as lines of a snapshot, each a word and a JSON object. */
+  @Override
   public Stream<String> lines() {
     Stream<String> progress = messages.stored().map(stored -> line("messages", stored)).stream();
     return Stream.concat(progress, counterparties.values().stream().flatMap(this::lines));
@@ -125,7 +142,7 @@ public final class BilateralBook {
     return word + ' ' + StoredJson.write(value);
   }
 
-  /** Reads one of the {@link #lines}, in their order. */
+  @Override
   public void restore(String line) {
     String[] parts = line.split(" ", 2);
     switch (parts[0]) {
@@ -145,6 +162,30 @@ public final class BilateralBook {
         open(receipt.counterparty()).receipts.put(receipt);
       }
       default -> Checks.that(false, "lines of a snapshot have a known kind");
+    }
+  }
+
+  @Override
+  public void captured(String bank, long atNs, TableVersions tables) {
+    if (tables.byTable().containsKey(TableVersions.OWN_BANK)) {
+      messages.add(bank, atNs);
+    }
+  }
+
+  @Override
+  public void requireRows(BiPredicate<String, String> isListed) {
+    for (CounterpartyBook book : counterparties()) {
+      Stream.concat(
+              book.fixings().stream().flatMap(one -> one.terms().amounts().stream()),
+              book.receipts().stream().filter(Receipt::isOpen).map(Receipt::amount))
+          .filter(amount -> !isListed.test(book.counterparty(), amount.currency()))
+          .findFirst()
+          .ifPresent(
+              amount -> {
+                throw RowsInUse.needed(
+                    book.counterparty() + ' ' + amount.currency(),
+                    "it has a recent fixing or an open item");
+              });
     }
   }
 }

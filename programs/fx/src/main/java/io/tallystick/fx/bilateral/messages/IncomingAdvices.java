@@ -9,6 +9,8 @@ import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.event.bilateral.AdviceEvent;
 import io.tallystick.fx.event.bilateral.Amount;
+import io.tallystick.fx.file.AdviceReceiver;
+import io.tallystick.fx.file.AdviceReceiver.Accepted;
 import io.tallystick.fx.ledger.Refusals;
 import io.tallystick.fx.load.Bics;
 import io.tallystick.fx.swift.NetAdvice;
@@ -20,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Records counterparties' MT370. A repeat has no effect. */
-public final class IncomingAdvices {
+public final class IncomingAdvices implements AdviceReceiver {
   /** Of one counterparty, in memory. */
   private static final int ADVICES_MAX = 10_000;
 
@@ -30,13 +32,18 @@ public final class IncomingAdvices {
     this.desk = desk;
   }
 
+  @Override
+  public Accepted accept(NetAdvice advice) {
+    return new AcceptedAdvice(this, event(advice));
+  }
+
   /**
    * The advice as an event, from our point of view. Records nothing.
    *
    * @throws TallystickException if it is not from a counterparty to our bank, or has an amount that
    *     the desk cannot settle
    */
-  public AdviceEvent event(NetAdvice advice) {
+  private AdviceEvent event(NetAdvice advice) {
     Bics bics = desk.timetable().tables().bics();
     String own = desk.timetable().ownBank().member();
     String counterparty =
@@ -73,9 +80,9 @@ public final class IncomingAdvices {
   }
 
   /** Returns whether it was recorded before. Fails with {@code advices_limit}. */
-  public boolean record(AdviceEvent event) {
+  boolean record(AdviceEvent event) {
     Posting row = event.posting("");
-    if (desk.book().of(event.counterparty()).advices().size() >= ADVICES_MAX
+    if (desk.settlements().of(event.counterparty()).advices().size() >= ADVICES_MAX
         && desk.ledger().find(row.id()).isEmpty()) {
       throw DeskError.ADVICES_LIMIT.error(
           "the desk already has %d recent advices of %s: have two people agree its nets with fx fixing agree"
@@ -89,8 +96,8 @@ public final class IncomingAdvices {
   }
 
   /** Whether the counterparty has cancelled or replaced an advice, even before it arrived. */
-  public boolean isCancelled(AdviceEvent.Received advice) {
-    return desk.book().of(advice.counterparty()).advices().stream()
+  boolean isCancelled(AdviceEvent.Received advice) {
+    return desk.settlements().of(advice.counterparty()).advices().stream()
         .anyMatch(
             one ->
                 one.state() == Advice.State.CANCELLED
@@ -100,8 +107,8 @@ public final class IncomingAdvices {
   }
 
   /** The fixing whose amount an advice agrees. */
-  public Optional<Fixing> agreedBy(AdviceEvent.Received advice) {
-    return desk.book().of(advice.counterparty()).fixings().stream()
+  Optional<Fixing> agreedBy(AdviceEvent.Received advice) {
+    return desk.settlements().of(advice.counterparty()).fixings().stream()
         .filter(fixing -> fixing.valueDate().equals(advice.valueDate()))
         .filter(
             fixing ->

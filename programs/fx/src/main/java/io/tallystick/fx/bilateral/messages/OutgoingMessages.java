@@ -50,7 +50,7 @@ public final class OutgoingMessages {
 
   /** Returns the files that it has written. */
   public List<Path> run() throws IOException {
-    UnwrittenMessages unwritten = desk.book().messages();
+    UnwrittenMessages unwritten = desk.settlements().messages();
     Optional<UnwrittenMessages.Span> due = unwritten.of(desk.timetable().ownBank().member());
     if (due.isEmpty()) {
       return List.of();

@@ -1,5 +1,6 @@
 package io.tallystick.fx.bilateral.pay;
 
+import io.tallystick.fx.bank.FxMoney;
 import io.tallystick.fx.bilateral.BilateralAccounts;
 import io.tallystick.fx.event.bilateral.Amount;
 import io.tallystick.fx.event.bilateral.OrderReference;
@@ -11,71 +12,28 @@ import io.tallystick.fx.ledger.Ids;
 import io.tallystick.fx.load.DeskTables;
 import io.tallystick.nostro.money.BankBooks;
 import io.tallystick.nostro.money.MemberEntry;
-import io.tallystick.nostro.money.MemberMoney;
-import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.event.PayInReported;
 import io.tallystick.program.event.PayInTakenBack;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Movement;
-import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.protocol.Id;
-import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 
 /** Books the entries of nostro accounts to counterparties, and the bank's own funding. */
-public final class CounterpartyMoney implements MemberMoney {
+public final class CounterpartyMoney extends FxMoney {
   private static final Ids IDS = new Ids();
 
-  private final Ledger ledger;
-  private final BankBooks books;
-  private final DeskTables tables;
-
   public CounterpartyMoney(Ledger ledger, BankBooks books, DeskTables tables) {
-    this.ledger = ledger;
-    this.books = books;
-    this.tables = tables;
-  }
-
-  @Override
-  public Ledger ledger() {
-    return ledger;
-  }
-
-  @Override
-  public BankBooks books() {
-    return books;
-  }
-
-  @Override
-  public String program() {
-    return "fx";
-  }
-
-  @Override
-  public boolean isPrefunded() {
-    return false;
-  }
-
-  @Override
-  public Collection<String> currencies(String member) {
-    return tables.members().containsKey(member)
-        ? new TreeSet<>(tables.instalments().keySet())
-        : List.of();
+    super(ledger, books, tables);
   }
 
   @Override
   public String account(String member, String currency) {
     return BilateralAccounts.of(member, currency);
-  }
-
-  @Override
-  public Nostro.Use use(PayOut payOut) {
-    return Nostro.Use.FX;
   }
 
   @Override
@@ -107,13 +65,8 @@ public final class CounterpartyMoney implements MemberMoney {
   }
 
   @Override
-  public List<Posting> beside(boolean isIncoming, long amount, Nostro nostro, String reference) {
-    return List.of();
-  }
-
-  @Override
   public List<Posting> recordsOf(MemberEntry entry, String key) {
-    if (entry.member().equals(tables.ownBank().orElseThrow().member())) {
+    if (entry.member().equals(tables().ownBank().orElseThrow().member())) {
       return List.of();
     }
     Amount amount = amount(entry.currency(), entry.amount());
@@ -125,7 +78,7 @@ public final class CounterpartyMoney implements MemberMoney {
   }
 
   private Amount amount(String currency, long minorUnits) {
-    return new Amount(currency, minorUnits, ledger.scales(Set.of(currency)).get(currency));
+    return new Amount(currency, minorUnits, ledger().scales(Set.of(currency)).get(currency));
   }
 
   @Override
@@ -138,18 +91,7 @@ public final class CounterpartyMoney implements MemberMoney {
   }
 
   @Override
-  public Movement approval() {
-    return Ops.approval(Accounts.TURNED);
-  }
-
-  /** Only statements record receipts. */
-  @Override
-  public List<Typed> typedPayIns(Nostro nostro, long fromNs, long toNs) {
-    return List.of();
-  }
-
-  @Override
   public List<String> accounts(Nostro nostro) {
-    return BilateralAccounts.all(tables.members().keySet(), nostro.currency());
+    return BilateralAccounts.all(tables().members().keySet(), nostro.currency());
   }
 }

@@ -1,6 +1,5 @@
 package io.tallystick.fx.bilateral.pay;
 
-import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.bilateral.BilateralDesk;
 import io.tallystick.fx.bilateral.OrderSteps;
@@ -8,15 +7,10 @@ import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.book.Leg;
 import io.tallystick.fx.bilateral.rules.PaymentRules;
 import io.tallystick.fx.error.DeskError;
-import io.tallystick.fx.event.bilateral.FixingEvent;
 import io.tallystick.fx.event.bilateral.FixingName;
-import io.tallystick.fx.tables.SharedTables;
-import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.desk.Booker;
-import io.tallystick.nostro.desk.MemberPayment;
 import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.money.BankBooks;
-import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.orderbook.OrderBook;
@@ -25,103 +19,41 @@ import io.tallystick.nostro.payout.PayOutFolders;
 import io.tallystick.nostro.payout.PayOutSchedule;
 import io.tallystick.nostro.payout.PayOuts;
 import io.tallystick.nostro.table.Nostro;
-import io.tallystick.program.calendar.Calendars;
-import io.tallystick.program.event.Evidence;
 import io.tallystick.program.event.PayOutTerms;
-import io.tallystick.program.file.Pacs009;
 import io.tallystick.program.forgotten.Due;
 import io.tallystick.program.forgotten.ForgottenPayOuts;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
-import io.tallystick.program.ledger.Posting;
-import io.tallystick.program.ledger.Settled;
 import java.io.IOException;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** The open payables as the pay-out runner sees them. Confined to the desk's thread. */
-public final class PayableOrders implements BankProgram, PayOutSchedule {
+public final class PayableOrders implements PayOutSchedule {
   private final BilateralDesk desk;
-  private final BankBooks books;
+  private final BilateralBank bank;
+
+  /** For a process with one desk. */
+  public PayableOrders(BilateralDesk desk) {
+    this(desk, new BankBooks());
+  }
 
   public PayableOrders(BilateralDesk desk, BankBooks books) {
     this.desk = desk;
-    this.books = books;
+    this.bank = new BilateralBank(desk.rules(), () -> desk, books);
+  }
+
+  public BilateralBank bank() {
+    return bank;
+  }
+
+  public MemberMoney money() {
+    return bank.money(desk.ledger());
   }
 
   public BilateralDesk desk() {
     return desk;
-  }
-
-  @Override
-  public MemberMoney money(Ledger ledger) {
-    return new CounterpartyMoney(ledger, books, desk.timetable().tables());
-  }
-
-  @Override
-  public BankTables tables(Ledger ledger) {
-    return desk.timetable().banks();
-  }
-
-  @Override
-  public Calendars calendars(Ledger ledger, long bookedNs) {
-    return new SharedTables(ledger).calendarsAt(bookedNs).orElseGet(desk.timetable()::calendars);
-  }
-
-  @Override
-  public int scale(Ledger ledger, String currency) {
-    return desk.scales().of(currency);
-  }
-
-  /** A counterparty has no debts of the kind that prefunding members have. */
-  @Override
-  public void requirePayable(Ledger ledger, String member) {}
-
-  @Override
-  public MemberPayment payment(Ledger ledger, PayOut payOut, Booker booker, String who) {
-    return new MemberPayment() {
-      @Override
-      public void refuseUnfunded() {
-        desk.orders().require(payOut);
-      }
-
-      @Override
-      public void move(List<Posting> records) {
-        desk.orders().book(payOut, who, records);
-      }
-
-      @Override
-      public Evidence evidence() {
-        FixingEvent.Made terms = desk.orders().require(payOut).fixing().terms();
-        return Evidence.NONE.and(
-            "It pays the fixing %s, by which we %s.".formatted(terms.fixing(), terms.payments()));
-      }
-
-      @Override
-      public Optional<LocalDate> settlementDate() {
-        return desk.orders()
-            .find(payOut)
-            .map(
-                one ->
-                    desk.timetable()
-                        .paymentDate(
-                            payOut.currency(), one.fixing().valueDate(), desk.clock().instant()));
-      }
-    };
-  }
-
-  @Override
-  public Optional<Settled> booking(Ledger ledger, PayOut payOut) {
-    return desk.orders().booking(payOut);
-  }
-
-  @Override
-  public Pacs009.Order advice(Ledger ledger, PayOut payOut, Settled booking) {
-    throw BankError.NOSTRO_UNKNOWN
-        .as(ErrorKind.INTERNAL)
-        .error("a payable is paid only from a nostro account");
   }
 
   @Override
@@ -153,7 +85,7 @@ public final class PayableOrders implements BankProgram, PayOutSchedule {
   /** The requests whose payable was voided, written off, or settled by a debit in the meantime. */
   List<PayOut> outdated() {
     List<PayOut> requested =
-        new OrderRequests(money(desk.ledger()))
+        new OrderRequests(money())
             .unpaid().stream()
                 .filter(
                     one -> one.stage() != OrderRequests.Stage.WITHDRAWN && !one.order().isToPayer())
@@ -175,7 +107,7 @@ public final class PayableOrders implements BankProgram, PayOutSchedule {
   public PayOuts.Paid pay(FixingName name, String currency, PayOutFolders folders, String who)
       throws IOException {
     Ledger ledger = desk.ledger();
-    PayOuts payOuts = new PayOuts(ledger, this, tables(ledger), folders, Booker.OPERATOR);
+    PayOuts payOuts = new PayOuts(ledger, bank, bank.tables(ledger), folders, Booker.OPERATOR);
     OrderSteps.Payable payable = payable(name, currency);
     PayOut payOut = payable.payOut();
     if (!payable.leg().isOpen()) {
@@ -185,7 +117,7 @@ public final class PayableOrders implements BankProgram, PayOutSchedule {
       }
       return payOuts.pay(payOut.withAmount(ordered), who);
     }
-    if (new OrderRequests(money(ledger)).isWithdrawn(payOut.key()) || isEndedByRecovery(payOut)) {
+    if (new OrderRequests(money()).isWithdrawn(payOut.key()) || isEndedByRecovery(payOut)) {
       end(payOut);
     }
     desk.orders().renew(payOut);
@@ -205,7 +137,7 @@ public final class PayableOrders implements BankProgram, PayOutSchedule {
   }
 
   private boolean isEndedByRecovery(PayOut payOut) {
-    ForgottenPayOuts forgotten = OrderBook.of(money(desk.ledger())).forgotten().payOuts();
+    ForgottenPayOuts forgotten = OrderBook.of(money()).forgotten().payOuts();
     return forgotten.update().isPresent()
         && forgotten.isEnded(
             new PayOutTerms(

@@ -19,7 +19,7 @@ public final class Payments {
   public Payments(PayableOrders payables, Path bank, PayOutLog log, String who) {
     BilateralDesk desk = payables.desk();
     this.payables = payables;
-    this.runner = new PayOutRunner(desk.ledger(), payables, bank, desk.clock(), log, who);
+    this.runner = new PayOutRunner(desk.ledger(), payables.bank(), bank, desk.clock(), log, who);
   }
 
   public void run() throws IOException {

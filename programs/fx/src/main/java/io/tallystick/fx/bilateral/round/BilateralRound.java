@@ -63,7 +63,7 @@ public final class BilateralRound {
     Instant now = desk.clock().instant();
     // The messages read the trades that they confirm.
     if (!now.isBefore(nextRetirement)
-        && desk.book().messages().of(desk.timetable().ownBank().member()).isEmpty()) {
+        && desk.settlements().messages().of(desk.timetable().ownBank().member()).isEmpty()) {
       nextRetirement = now.plus(BETWEEN_RETIREMENTS);
       desk.retirement().run();
     }

@@ -36,7 +36,7 @@ public final class BilateralTasks {
   public static List<BilateralTask> of(BilateralDesk desk, PayableWaits waits) {
     BilateralTasks all = new BilateralTasks(desk);
     all.tasks.addAll(TradeTasks.of(desk));
-    desk.book().fixings().forEach(all::ofFixing);
+    desk.settlements().fixings().forEach(all::ofFixing);
     desk.orders()
         .open()
         .forEach(payable -> waits.of(payable).forEach(wait -> all.ofPayable(payable, wait)));
@@ -67,7 +67,7 @@ public final class BilateralTasks {
 
   private void unagreed(Fixing net) {
     FixingName name = net.name();
-    CounterpartyBook book = desk.book().of(name.counterparty());
+    CounterpartyBook book = desk.settlements().of(name.counterparty());
     List<String> differences = NetDifferences.of(net, book);
     List<BilateralTask.Remedy> remedies = new ArrayList<>();
     remedies.add(
@@ -147,7 +147,7 @@ public final class BilateralTasks {
 
   private List<BilateralTask.Remedy> offsetRemedies(Fixing fixing, Leg payable) {
     List<Fixing> voidable =
-        desk.book().of(fixing.name().counterparty()).series(fixing.name()).stream()
+        desk.settlements().of(fixing.name().counterparty()).series(fixing.name()).stream()
             .filter(one -> !one.has(Fixing.Mark.BEGUN))
             .toList();
     Object[] together =
@@ -186,7 +186,7 @@ public final class BilateralTasks {
   private void ofReceipt(Receipt receipt, ReceiptRules.Doubt doubt) {
     boolean isCredit = receipt.amount().minor() > 0;
     List<BilateralTask.Remedy> remedies = new ArrayList<>();
-    desk.book().of(receipt.counterparty()).fixings().stream()
+    desk.settlements().of(receipt.counterparty()).fixings().stream()
         .flatMap(
             fixing ->
                 fixing.legs().stream()

@@ -45,7 +45,7 @@ public record CashNeed(
                     timetable.paymentDate(amount.currency(), valueDate, now),
                     any -> new ArrayList<>())
                 .add(amount.minor());
-    desk.book()
+    desk.settlements()
         .fixings()
         .forEach(
             fixing ->

@@ -33,7 +33,7 @@ public record NetPosition(
   /** By value date and counterparty, without void fixings. */
   public static List<NetPosition> all(BilateralDesk desk) {
     Stream<NetPosition> fixed =
-        desk.book()
+        desk.settlements()
             .fixings()
             .filter(one -> !one.has(Fixing.Mark.VOID))
             .map(

@@ -34,7 +34,7 @@ final class TradeTasks {
 
   private TradeTasks(BilateralDesk desk) {
     this.desk = desk;
-    this.book = desk.history().book();
+    this.book = desk.book();
     this.differences = new TradeDifferences(desk);
     this.timetable = desk.timetable();
   }

@@ -1,9 +1,8 @@
 package io.tallystick.fx.day.scheduled;
 
 import io.tallystick.fx.day.DayClose;
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
 import io.tallystick.fx.event.day.LongBalance;
-import io.tallystick.fx.funding.bank.OpenDesk;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.program.ledger.Ledger;
 import java.time.LocalDate;
@@ -19,10 +18,10 @@ public final class CloseRecords {
   }
 
   /** Closes a value date. Under the table {@code day}, a server then reports and pays out. */
-  public DayClose close(OpenDesk open, LocalDate valueDate) {
-    Desk desk = open.desk();
+  public DayClose close(ClubDesk desk, LocalDate valueDate) {
+
     boolean isOpen = desk.openDays().contains(valueDate);
-    if (isOpen && open.rules().hours().isPresent() && !records.isScheduled(valueDate)) {
+    if (isOpen && desk.rules().hours().isPresent() && !records.isScheduled(valueDate)) {
       records.schedule(valueDate);
     }
     DayClose close = desk.closeDay(valueDate);
@@ -33,7 +32,7 @@ public final class CloseRecords {
   }
 
   /** Records what the latest close keeps back. The first record stands. */
-  void keepBack(Desk desk, LocalDate valueDate) {
+  void keepBack(ClubDesk desk, LocalDate valueDate) {
     if (desk.defaults().lastEnded().equals(Optional.of(valueDate))) {
       List<LongBalance> kept =
           desk.defaults().payOuts().payable().stream()
@@ -47,7 +46,7 @@ public final class CloseRecords {
   }
 
   /** Whether a server pays out after this close. Only the latest close has pay-outs. */
-  public boolean hasPayOuts(Desk desk, LocalDate valueDate) {
+  public boolean hasPayOuts(ClubDesk desk, LocalDate valueDate) {
     return desk.defaults().lastEnded().equals(Optional.of(valueDate))
         && records.isScheduled(valueDate);
   }
@@ -65,7 +64,7 @@ public final class CloseRecords {
   public record Fixed(List<PayOut> payOuts, long fixedNs) {}
 
   /** Empty until a server has fixed the pay-outs of the latest close. */
-  public Optional<Fixed> latestPayOuts(Desk desk) {
+  public Optional<Fixed> latestPayOuts(ClubDesk desk) {
     return desk.defaults()
         .lastEnded()
         .map(date -> records.lastRound(date, desk.isClosed(date)))

@@ -1,9 +1,8 @@
 package io.tallystick.fx.day.scheduled;
 
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
 import io.tallystick.fx.desk.DeskRules;
-import io.tallystick.fx.funding.bank.DeskBank;
-import io.tallystick.fx.funding.bank.OpenDesk;
+import io.tallystick.fx.funding.bank.ClubBank;
 import io.tallystick.fx.position.PositionReader;
 import io.tallystick.program.ledger.Ledger;
 import java.nio.file.Path;
@@ -16,8 +15,8 @@ import java.time.InstantSource;
  */
 public record DayContext(
     Ledger ledger,
-    OpenDesk open,
-    DeskBank program,
+    ClubDesk desk,
+    ClubBank program,
     InstantSource clock,
     Folders folders,
     String who,
@@ -28,12 +27,8 @@ public record DayContext(
    */
   public record Folders(Path bank, Path reports) {}
 
-  Desk desk() {
-    return open.desk();
-  }
-
   DeskRules rules() {
-    return open.rules();
+    return desk.rules();
   }
 
   PositionReader balances() {

@@ -1,7 +1,7 @@
 package io.tallystick.fx.day.scheduled;
 
 import io.tallystick.fx.defaults.Shortfall;
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
 import io.tallystick.fx.event.day.Round;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.payout.PayOutRunner;
@@ -24,7 +24,7 @@ final class DayPayOuts implements PayOutSchedule {
   private static final Duration BETWEEN_FOLLOW_UPS = Duration.ofSeconds(5);
 
   private final DayContext day;
-  private final Desk desk;
+  private final ClubDesk desk;
   private final DayRecords records;
   private final PayOutRounds rounds;
   private final PayOutRunner runner;

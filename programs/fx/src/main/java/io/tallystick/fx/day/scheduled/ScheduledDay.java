@@ -6,7 +6,7 @@ import io.tallystick.fx.calendar.DayHours;
 import io.tallystick.fx.day.DayClose;
 import io.tallystick.fx.defaults.DefaultProcedure.Ended;
 import io.tallystick.fx.defaults.Shortfall;
-import io.tallystick.fx.desk.Desk;
+import io.tallystick.fx.desk.ClubDesk;
 import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.net.Schedule;
@@ -45,7 +45,7 @@ public final class ScheduledDay {
   private static final int RECENT_DAYS = 5;
 
   private final DayContext day;
-  private final Desk desk;
+  private final ClubDesk desk;
   private final Attempts.Work loadBankFiles;
   private final DayRecords records;
   private final CloseRecords closes;
@@ -194,7 +194,7 @@ public final class ScheduledDay {
   }
 
   private void closeNow(LocalDate valueDate) {
-    DayClose close = closes.close(day.open(), valueDate);
+    DayClose close = closes.close(day.desk(), valueDate);
     day.program().collectDebts(day.ledger());
     if (close.isClosed()) {
       day.events().closed(close);

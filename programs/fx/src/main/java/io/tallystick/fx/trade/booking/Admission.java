@@ -1,27 +1,21 @@
 package io.tallystick.fx.trade.booking;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.fx.currency.Scales;
-import io.tallystick.fx.error.DeskError;
+import io.tallystick.fx.desk.DeskRules;
 import io.tallystick.fx.error.TradeError;
 import io.tallystick.fx.event.trade.TradeCaptured;
 import io.tallystick.fx.history.History;
 import io.tallystick.fx.load.DeskTables;
 import io.tallystick.fx.position.AmountBound;
-import io.tallystick.fx.position.Positions;
-import io.tallystick.fx.trade.AwaitedConfirmations;
 import io.tallystick.fx.trade.CaptureChecks;
 import io.tallystick.fx.trade.Tolerance;
 import io.tallystick.fx.trade.Trade;
-import io.tallystick.fx.trade.TradeMessage;
 import io.tallystick.fx.trade.TradeRoom;
 import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Posting;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Validates new trades: members, currencies, amounts, rates, dates, cut-offs and their number. */
 public final class Admission {
@@ -29,6 +23,7 @@ public final class Admission {
   /** The limit on further references is that on places, divided by this. One takes 700 bytes. */
   private static final int PLACES_OF_REFERENCE = 2;
 
+  private final CapturePolicy policy;
   private final DeskTables tables;
   private final CaptureChecks checks;
   private final PlausibleRates rates;
@@ -38,33 +33,18 @@ public final class Admission {
   /**
    * @param placesMax the limit on open trades: see {@link TradeRoom}
    */
-  public Admission(
-      DeskTables tables, Scales scales, CaptureChecks checks, History history, int placesMax) {
-    this.tables = tables;
-    this.checks = checks;
-    this.rates = new PlausibleRates(tables.rates(), scales);
+  public Admission(DeskRules rules, CapturePolicy policy, History history, int placesMax) {
+    this.policy = policy;
+    this.tables = rules.tables();
+    this.checks = rules.checks();
+    this.rates = new PlausibleRates(tables.rates(), rules.scales());
     this.history = history;
     this.placesMax = placesMax;
   }
 
   TradeRoom room() {
-    // A bank's own desk takes trades for closed dates too, so their places count.
-    return tables
-        .ownBank()
-        .map(
-            own ->
-                history.book().room(placesMax, Set.of(), tolerance()).withoutShareOf(own.member()))
-        .orElseGet(() -> history.book().room(placesMax, history.turns().closed(), tolerance()));
-  }
-
-  /** Empty at a club, which affirms nothing. Reads the whole book. */
-  Optional<AwaitedConfirmations> awaited() {
-    return tables.ownBank().map(own -> new AwaitedConfirmations(history.book(), own.member()));
-  }
-
-  /** Whether this is a bank's own desk, and the message is a counterparty's. */
-  boolean isFromCounterparty(TradeMessage message) {
-    return tables.ownBank().filter(own -> !own.member().equals(message.bank())).isPresent();
+    return policy.shares(
+        history.book().room(placesMax, policy.refusedDates(history.turns()), tolerance()));
   }
 
   /** References that are no trades have their own limit, so that they pass in a full book. */
@@ -85,50 +65,23 @@ public final class Admission {
 
   /** Returns whether the trade is late, so that two people have to admit it. */
   boolean check(Trade trade, Arrival arrival) {
-    for (String bank : List.of(trade.party(), trade.counterparty())) {
-      if (!tables.members().containsKey(bank)) {
-        throw Positions.unknown(bank);
-      }
-    }
+    tables.requireMember(trade.party());
+    tables.requireMember(trade.counterparty());
     checkCurrency(tables, trade.paidCurrency());
     checkCurrency(tables, trade.receivedCurrency());
     AmountBound.check(trade.terms().baseAmount(), "base_amount");
     AmountBound.check(trade.terms().quoteAmount(), "quote_amount");
     checks.check(trade);
-    tables.ownBank().ifPresent(own -> checkParties(trade, own.member()));
-    Optional<TallystickException> late =
-        tables.isClub() ? checks.missedCutOff(trade.terms(), arrival.moment()) : Optional.empty();
-    if (late.isPresent() && !arrival.followsRecovery()) {
-      throw late.get();
-    }
+    boolean isLate = policy.check(trade, arrival, history.book());
     Optional<TallystickException> implausible = rates.refusal(trade.terms(), arrival.moment());
     if (implausible.isPresent()) {
       throw implausible.get();
     }
-    if (tables.isClub() && history.turns().closed().contains(trade.terms().valueDate())) {
+    if (policy.refusedDates(history.turns()).contains(trade.terms().valueDate())) {
       throw closed(trade.terms().valueDate());
     }
     checkNote(trade);
-    return late.isPresent();
-  }
-
-  private void checkParties(Trade trade, String ownBank) {
-    if (!trade.party().equals(ownBank) && !trade.counterparty().equals(ownBank)) {
-      throw DeskError.TRADE_NOT_OURS.field(
-          "counterparty",
-          trade.counterparty(),
-          "this is the desk of " + ownBank + ", which has to be a party to each trade");
-    }
-    if (trade
-        .replaces()
-        .flatMap(history.book()::find)
-        .filter(old -> !old.counterparty().equals(trade.counterparty()))
-        .isPresent()) {
-      throw TradeError.COUNTERPARTY_CHANGED.field(
-          "counterparty",
-          trade.counterparty(),
-          "an amendment keeps the counterparty: cancel the trade, and capture a new one");
-    }
+    return isLate;
   }
 
   boolean isImplausible(Trade trade, Instant moment) {

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** When a group of messages reaches the desk. */
-final class Arrival {
+public final class Arrival {
   private final Instant moment;
   private final LedgerRecoveries ledger;
   private Optional<Boolean> followsRecovery = Optional.empty();
@@ -15,7 +15,7 @@ final class Arrival {
     this.ledger = ledger;
   }
 
-  Instant moment() {
+  public Instant moment() {
     return moment;
   }
 
@@ -23,7 +23,7 @@ final class Arrival {
    * Whether banks may be resending what a recovery has lost, which lasts until {@code pay-out
    * resume}. Only a late trade causes this read, and only the first of the group.
    */
-  boolean followsRecovery() {
+  public boolean followsRecovery() {
     followsRecovery = followsRecovery.or(() -> Optional.of(ledger.holdsPayOuts()));
     return followsRecovery.orElseThrow();
   }

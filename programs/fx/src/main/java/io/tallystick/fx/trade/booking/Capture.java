@@ -39,7 +39,7 @@ public sealed interface Capture {
   /** A message that had no effect. */
   record Refused(TallystickException reason) implements Capture {
     /** Returns an error that concerns the message, and throws one that concerns the connection. */
-    static TallystickException reasonOrThrow(TallystickException error) {
+    public static TallystickException reasonOrThrow(TallystickException error) {
       return switch (error.kind()) {
         case INVALID, NOT_FOUND, CONFLICT, UNPROCESSABLE -> error;
         default -> throw error;

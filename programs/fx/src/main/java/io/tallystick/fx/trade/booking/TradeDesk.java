@@ -1,15 +1,10 @@
 package io.tallystick.fx.trade.booking;
 
 import io.tallystick.base.Checks;
-import io.tallystick.base.TallystickException;
 import io.tallystick.fx.event.trade.TradeRows;
 import io.tallystick.fx.history.History;
 import io.tallystick.fx.history.PastTrades;
 import io.tallystick.fx.ledger.Refusals;
-import io.tallystick.fx.trade.Action;
-import io.tallystick.fx.trade.AwaitedConfirmations;
-import io.tallystick.fx.trade.Change;
-import io.tallystick.fx.trade.ChangeRules;
 import io.tallystick.fx.trade.CutOffs;
 import io.tallystick.fx.trade.MatchedTrade;
 import io.tallystick.fx.trade.Trade;
@@ -20,7 +15,6 @@ import io.tallystick.fx.trade.TradeRefusals;
 import io.tallystick.fx.trade.TradeState;
 import io.tallystick.fx.trade.TradeVersions;
 import io.tallystick.fx.trade.TradeView;
-import io.tallystick.fx.trade.booking.Capture.Refused;
 import io.tallystick.fx.trade.booking.Capture.Taken;
 import io.tallystick.fx.trade.booking.Capture.Withdrawn;
 import io.tallystick.fx.trade.booking.Chains.Answer;
@@ -33,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Captures, matches and ends trades. Every change is submitted to the ledger first and then applied
@@ -95,18 +90,34 @@ public final class TradeDesk {
 
   /** Applies messages in order. Returns one result per message, as of the end of the last one. */
   public List<Capture> apply(List<TradeMessage> messages, Instant moment) {
+    return apply(messages, moment, any -> false, UnaryOperator.identity());
+  }
+
+  /**
+   * The same, where the meaning of some messages depends on those before them. Each of these goes
+   * alone.
+   *
+   * @param restate returns the message to apply in its place, once the earlier ones are booked
+   */
+  public List<Capture> apply(
+      List<TradeMessage> messages,
+      Instant moment,
+      Predicate<TradeMessage> isDependent,
+      UnaryOperator<TradeMessage> restate) {
     if (messages.stream().anyMatch(message -> message.objection().isPresent())) {
       // Such a message never reaches the ledger, which would show that another desk has taken it.
       history.catchUp();
     }
     Arrival arrival = new Arrival(moment, ledger);
-    Predicate<TradeMessage> isOfAffirmed = ofAffirmedTrades(messages);
+
     List<Capture> results = new ArrayList<>(messages.size());
     while (results.size() < messages.size()) {
       List<TradeMessage> left = messages.subList(results.size(), messages.size());
       boolean isNew = left.get(0).isNew();
-      if (isOfAffirmed.test(left.get(0))) {
-        results.add(applyToAffirmed(left.get(0), arrival));
+      if (isDependent.test(left.get(0))) {
+        List<TradeMessage> one = List.of(restate.apply(left.get(0)));
+        results.addAll(
+            one.get(0).isNew() ? newTrades.capture(one, arrival) : changes.apply(one, arrival));
       } else if (isNew && left.get(0).isSwap()) {
         results.add(newTrades.captureSwap(left.get(0), arrival));
       } else {
@@ -114,7 +125,7 @@ public final class TradeDesk {
             left.stream()
                 .takeWhile(
                     one ->
-                        one.isNew() == isNew && !(isNew && one.isSwap()) && !isOfAffirmed.test(one))
+                        one.isNew() == isNew && !(isNew && one.isSwap()) && !isDependent.test(one))
                 .toList();
         results.addAll(isNew ? newTrades.capture(run, arrival) : changes.apply(run, arrival));
       }
@@ -123,28 +134,6 @@ public final class TradeDesk {
     TradeVersions versions = past.versions();
     results.replaceAll(result -> result.isTaken() ? asItStands(result, versions) : result);
     return results;
-  }
-
-  private Predicate<TradeMessage> ofAffirmedTrades(List<TradeMessage> messages) {
-    if (messages.stream().noneMatch(admission::isFromCounterparty)) {
-      return any -> false;
-    }
-    // The ledger books an affirmation when it is approved, without this desk.
-    history.catchUp();
-    return admission.awaited().orElseThrow()::concerns;
-  }
-
-  /** Such a message goes alone, since its meaning depends on the messages before it. */
-  private Capture applyToAffirmed(TradeMessage message, Arrival arrival) {
-    AwaitedConfirmations awaited = admission.awaited().orElseThrow();
-    if (message.action() == Action.AMEND) {
-      awaited
-          .sideOf(message.trade())
-          .ifPresent(side -> unmatchedAmendedBy(message).ifPresent(old -> drop(old.id(), side)));
-    }
-    List<TradeMessage> one = List.of(awaited.recognise(message));
-    return (one.get(0).isNew() ? newTrades.capture(one, arrival) : changes.apply(one, arrival))
-        .get(0);
   }
 
   /** Cancels an unmatched confirmation. Later messages that name it concern the affirmed side. */
@@ -157,19 +146,6 @@ public final class TradeDesk {
     return book.get(confirmation);
   }
 
-  private Optional<TradeView> unmatchedAmendedBy(TradeMessage amendment) {
-    try {
-      return Optional.of(new ChangeRules(past.versions()).decide(amendment))
-          .filter(change -> change.replacement().isPresent())
-          .map(Change::standing)
-          .filter(standing -> standing.state() == TradeState.ALLEGED);
-    } catch (TallystickException e) {
-      // A refusal is reported when the message is applied.
-      Refused.reasonOrThrow(e);
-      return Optional.empty();
-    }
-  }
-
   private Capture asItStands(Capture taken, TradeVersions versions) {
     TradeId id = taken.view().id();
     TradeView view = book.state(id).isPresent() ? book.get(id) : taken.view();
@@ -177,11 +153,6 @@ public final class TradeDesk {
         .keptInsteadOf(view)
         .<Capture>map(kept -> new Withdrawn(view, taken.isRepeat(), kept))
         .orElseGet(() -> new Taken(view, taken.isRepeat()));
-  }
-
-  /** Captures and matches trades in order. Returns one result per trade. */
-  public List<Capture> capture(List<Trade> trades, Instant moment) {
-    return apply(trades.stream().map(TradeMessage::of).toList(), moment);
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.tallystick.fx.tables;
 
-import io.tallystick.base.TallystickException;
 import io.tallystick.fx.error.DeskError;
 import io.tallystick.fx.history.History;
 import io.tallystick.fx.ledger.Accounts;
@@ -13,23 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** A desk is a club or one bank's own, so that no trade settles in both ways. */
-public final class DeskKind {
-  private DeskKind() {}
-
-  /** Fails with {@code desk_is_bilateral}. */
-  public static void requireClub(DeskTables tables) {
-    if (!tables.isClub()) {
-      throw DeskError.DESK_IS_BILATERAL.error(
-          "this is the own desk of %s, whose counterparties prefund nothing: see ./tallystick fx fixing --help"
-              .formatted(tables.ownBank().orElseThrow().member()));
-    }
-  }
-
-  /** The refusal of a command that only a bank's own desk has. */
-  public static TallystickException isClub() {
-    return DeskError.DESK_IS_CLUB.error(
-        "this desk is a club, since the table own-bank names no bank: see docs/guides/bilateral-settlement.md");
-  }
+final class KindChange {
+  private KindChange() {}
 
   /**
    * Refuses another kind, or another own bank, once the desk has a trade or a member has money.
