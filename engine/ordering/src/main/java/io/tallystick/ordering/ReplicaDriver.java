@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +41,12 @@ final class ReplicaDriver {
   private final List<LeadershipListener> listeners = new ArrayList<>();
   private List<FollowerStatus> followers = List.of();
   private long now;
+
+  /**
+   * Time in which this replica got no tick. Its core does not count that as the silence of others.
+   */
+  private long pausedNanos;
+
   private RoleChange role = new RoleChange(Role.FOLLOWER, 0, null, 0);
 
   ReplicaDriver(
@@ -109,8 +116,10 @@ final class ReplicaDriver {
   }
 
   void tick(long nowNanos) {
+    long tickNanosMax = TimeUnit.MILLISECONDS.toNanos(2L * settings.raft().heartbeatMs());
+    pausedNanos += Math.max(0, nowNanos - now - tickNanosMax);
     now = nowNanos;
-    core.tick(nowNanos);
+    core.tick(nowNanos - pausedNanos);
     administration.tick(nowNanos);
     barriers.advance(nowNanos);
     carryOut();

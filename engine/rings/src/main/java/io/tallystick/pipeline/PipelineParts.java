@@ -4,9 +4,9 @@ import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.checkpoint.CheckpointTarget;
+import io.tallystick.pipeline.clock.StampClock;
 import io.tallystick.pipeline.commit.LedgerPast;
 import io.tallystick.pipeline.ingress.Admission;
-import java.util.function.LongSupplier;
 
 /**
  * The parts of {@link Pipelines}, recovered up to the same batch.
@@ -14,7 +14,6 @@ import java.util.function.LongSupplier;
  * @param termBase added to the log's terms in headers; above 0 after a rebuild
  * @param past the lookup with which the ledger was created
  * @param format the format that all replicas can read
- * @param wallNanos the wall clock, nanoseconds since 1970
  */
 public record PipelineParts(
     PipelineSettings settings,
@@ -26,4 +25,4 @@ public record PipelineParts(
     GroupFormat format,
     CheckpointTarget checkpoints,
     Admission admission,
-    LongSupplier wallNanos) {}
+    StampClock clock) {}

@@ -7,6 +7,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchHeader;
 import io.tallystick.ledger.LedgerReads;
 import io.tallystick.participant.MemberDirectory;
+import io.tallystick.pipeline.clock.StampClock;
 import io.tallystick.pipeline.commit.ApplyThreadRead;
 import io.tallystick.pipeline.commit.BatchMeter;
 import io.tallystick.pipeline.commit.CommitFeeder;
@@ -18,14 +19,12 @@ import io.tallystick.pipeline.ingress.Admission;
 import io.tallystick.pipeline.ingress.IngressRing;
 import io.tallystick.pipeline.ingress.LedgerGauge;
 import io.tallystick.pipeline.ingress.LedgerRoom;
-import io.tallystick.pipeline.ingress.StampClock;
 import io.tallystick.pipeline.leader.Duty;
 import io.tallystick.pipeline.leader.DutySwitch;
 import io.tallystick.pipeline.leader.Leadership;
 import io.tallystick.pipeline.thread.FatalFailure;
 import io.tallystick.pipeline.thread.ParkingWaitStrategy;
 import io.tallystick.pipeline.thread.RingThreads;
-import io.tallystick.pipeline.thread.SleepTime;
 import io.tallystick.settlement.HoldShares;
 import io.tallystick.settlement.SettlementError;
 import java.security.SecureRandom;
@@ -95,7 +94,7 @@ public final class Pipelines implements AutoCloseable {
                 new SecureRandom(),
                 parts.checkpoints(),
                 background),
-            new Stages.Clocks(parts.wallNanos(), System::nanoTime, new SleepTime()),
+            new Stages.Clocks(parts.clock(), System::nanoTime),
             new Stages.Listeners(directory::replace, members, commitRing::poke, this::sealed),
             failures);
     stages.reads.wakeWith(commitRing::poke);

@@ -12,7 +12,6 @@ import java.util.OptionalInt;
  * @param unitAgeMaxMs age of its first batch that closes a journal unit
  * @param checkpointLogBytes bytes of log between two checkpoints
  * @param checkpointPagesPerSlice pages copied in one step of the apply stage
- * @param clockJumpMaxMs forward jump of the wall clock beyond which no timestamps are assigned
  * @param pendingsMax limit on open pending transfers while the node leads; empty to follow the heap
  * @param heapBytes memory for accounts and open pending transfers
  */
@@ -24,6 +23,5 @@ public record StageSettings(
     long unitAgeMaxMs,
     long checkpointLogBytes,
     int checkpointPagesPerSlice,
-    long clockJumpMaxMs,
     OptionalInt pendingsMax,
     long heapBytes) {}

@@ -8,6 +8,7 @@ import io.tallystick.participant.MemberDirectory;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.checkpoint.CheckpointScheduler;
 import io.tallystick.pipeline.checkpoint.CheckpointTarget;
+import io.tallystick.pipeline.clock.StampClock;
 import io.tallystick.pipeline.commit.ApplyStage;
 import io.tallystick.pipeline.commit.LedgerClock;
 import io.tallystick.pipeline.commit.LedgerPast;
@@ -20,7 +21,6 @@ import io.tallystick.pipeline.ingress.Admission;
 import io.tallystick.pipeline.ingress.Batcher;
 import io.tallystick.pipeline.ingress.LedgerRoom;
 import io.tallystick.pipeline.ingress.ProposalsInFlight;
-import io.tallystick.pipeline.ingress.StampClock;
 import io.tallystick.pipeline.ingress.UnitClock;
 import io.tallystick.pipeline.leader.DutySwitch;
 import io.tallystick.pipeline.leader.Leadership;
@@ -37,8 +37,10 @@ import java.util.random.RandomGenerator;
  * simulations use the production stages.
  */
 final class Stages {
-  /** Clocks, all in nanoseconds. */
-  record Clocks(LongSupplier wall, LongSupplier monotonic, LongSupplier slept) {}
+  /**
+   * @param monotonic like {@link System#nanoTime()}
+   */
+  record Clocks(StampClock stamps, LongSupplier monotonic) {}
 
   /**
    * Listeners of the apply and seal stages.
@@ -99,10 +101,8 @@ final class Stages {
     unit =
         new UnitClock(
             settings.unitBytes(), settings.unitAgeMaxMs(), clocks.monotonic().getAsLong());
-    clock =
-        new StampClock(
-            clocks.wall(), clocks.monotonic(), clocks.slept(), settings.clockJumpMaxMs());
-    ledgerClock = new LedgerClock(clocks.wall(), clocks.monotonic());
+    clock = clocks.stamps();
+    ledgerClock = new LedgerClock(clock::nanos, clocks.monotonic());
     reads = new ReadQueue(settings.readsWaitingMax(), settings.readsPerSlice());
     appliedIndex = new Milestone(logIndex);
     sealedIndex = new Milestone(logIndex);

@@ -7,6 +7,7 @@ import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.checkpoint.CheckpointTarget;
+import io.tallystick.pipeline.clock.StampClock;
 import io.tallystick.pipeline.commit.LedgerPast;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
@@ -20,7 +21,6 @@ import java.util.random.RandomGenerator;
  * @param salts source of the entries' salts
  * @param checkpoints stores checkpoints
  * @param background commits a checkpoint in a later step
- * @param wallNanos nanoseconds since 1970
  * @param nanoTime monotonic clock, nanoseconds
  * @param watcher receives what is applied and sealed
  */
@@ -35,7 +35,7 @@ public record SteppedParts(
     RandomGenerator salts,
     CheckpointTarget checkpoints,
     Executor background,
-    LongSupplier wallNanos,
+    StampClock clock,
     LongSupplier nanoTime,
     Watcher watcher) {
 

@@ -54,7 +54,7 @@ public final class SteppedPipelines {
                 parts.salts(),
                 parts.checkpoints(),
                 parts.background()),
-            new Stages.Clocks(parts.wallNanos(), parts.nanoTime(), () -> 0),
+            new Stages.Clocks(parts.clock(), parts.nanoTime()),
             new Stages.Listeners(
                 ledgers -> {},
                 new MemberDirectory(),

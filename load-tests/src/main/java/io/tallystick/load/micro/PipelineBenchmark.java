@@ -17,6 +17,7 @@ import io.tallystick.pipeline.PipelineParts;
 import io.tallystick.pipeline.Pipelines;
 import io.tallystick.pipeline.RecoveredLedger;
 import io.tallystick.pipeline.WallClock;
+import io.tallystick.pipeline.clock.StampClock;
 import io.tallystick.pipeline.commit.BatchLinks;
 import io.tallystick.pipeline.commit.LedgerPast;
 import io.tallystick.pipeline.ingress.Admission;
@@ -113,7 +114,7 @@ public class PipelineBenchmark {
                 GroupFormat.alone(),
                 new NoCheckpoints(),
                 new Admission(),
-                WallClock::nowNanos));
+                StampClock.alone(PipelineBounds.clock(settings, WallClock::nowNanos))));
     pipelines.leading().toCompletableFuture().join();
     fill();
   }

@@ -229,7 +229,7 @@ public final class EntityHost implements AutoCloseable {
    *     policy_unavailable} (UNAVAILABLE)
    */
   public CompletionStage<Long> noteWaiting(String group, String id, long untilMs) {
-    return withNotes(notes -> notes.note(group, id, untilMs, System.currentTimeMillis()));
+    return withNotes(notes -> notes.note(group, id, untilMs));
   }
 
   /**

@@ -2,7 +2,6 @@ package io.tallystick.persistence.entity;
 
 import akka.stream.alpakka.cassandra.javadsl.CassandraSession;
 import com.datastax.oss.driver.api.core.cql.Row;
-import io.tallystick.base.Checks;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -11,14 +10,17 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Entities in which something is waiting: one row each, in a partition for the last day of the
- * wait. Rows expire a day later, and partitions of past days are never read, so queries do not slow
- * down over time.
+ * wait. Rows expire after the longest wait, and partitions of past days are never read, so queries
+ * do not slow down over time.
  */
 final class WaitingEntities {
   /** Maximum number of days that a wait can extend into the future. */
   private static final int DAYS_MAX = 31;
 
   private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
+
+  /** Fixed, because a node whose clock is wrong still hosts entities. */
+  private static final int TTL_SECONDS = (int) TimeUnit.DAYS.toSeconds(DAYS_MAX + 2);
 
   private final CassandraSession session;
   private final String table;
@@ -29,18 +31,16 @@ final class WaitingEntities {
   }
 
   /** Returns the end of the last day covered by the row, ms since 1970. */
-  CompletionStage<Long> note(String group, String entity, long untilMs, long nowMs) {
-    Checks.inRange(untilMs - nowMs, Long.MIN_VALUE, DAYS_MAX * DAY_MS, "time of a wait");
+  CompletionStage<Long> note(String group, String entity, long untilMs) {
     long day = untilMs / DAY_MS;
     long endMs = (day + 1) * DAY_MS;
-    int seconds = (int) TimeUnit.MILLISECONDS.toSeconds(endMs + DAY_MS - nowMs);
     return session
         .executeWrite(
             "INSERT INTO " + table + " (group_name, day, entity) VALUES (?, ?, ?) USING TTL ?",
             group,
             day,
             entity,
-            seconds)
+            TTL_SECONDS)
         .thenApply(written -> endMs);
   }
 

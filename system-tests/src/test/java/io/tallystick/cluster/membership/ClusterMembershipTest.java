@@ -56,6 +56,7 @@ final class ClusterMembershipTest {
     /** How often the ordering does not respond to it. */
     private final AtomicInteger refusals = new AtomicInteger();
 
+    private volatile boolean hasEarlierPeer;
     private volatile Optional<Address> leader = Optional.empty();
 
     /** Its view of a peer while it leads; by default a voter that responds. */
@@ -100,6 +101,7 @@ final class ClusterMembershipTest {
               () -> addresses,
               () -> raft(addresses),
               peer -> true,
+              () -> !hasEarlierPeer,
               () ->
                   refusals.getAndDecrement() > 0
                       ? CompletableFuture.failedStage(new IllegalStateException("no leader"))

@@ -9,6 +9,9 @@ import akka.actor.ActorRefProvider;
 import akka.actor.Address;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.Identify;
+import akka.stream.snapshot.StreamSnapshot;
+import io.tallystick.cluster.internals.ArteryConnections;
+import io.tallystick.cluster.internals.ArteryStreams;
 import io.tallystick.cluster.membership.ClusterMembers;
 import io.tallystick.ordering.transport.AkkaAddresses;
 import java.time.Duration;
@@ -52,9 +55,6 @@ final class LaneProber extends AbstractActorWithTimers {
 
   private final Set<Address> reconnecting = new HashSet<>();
 
-  /** Peers that have not started yet are not worth a warning. */
-  private final Set<Address> everHeard = new HashSet<>();
-
   LaneProber(Targets targets, Map<Address, PeerLanes> peers, LongAdder reconnects) {
     this.targets = targets;
     this.peers = peers;
@@ -72,6 +72,7 @@ final class LaneProber extends AbstractActorWithTimers {
     return receiveBuilder()
         .matchEquals(Timer.ROUND, timer -> round())
         .matchEquals(Timer.KEEPALIVE, this::findConnections)
+        .match(StreamSnapshot.class, stream -> ArteryStreams.stopIfAbandoned(stream, getSender()))
         .match(ActorIdentity.class, this::identified)
         .build();
   }
@@ -84,7 +85,6 @@ final class LaneProber extends AbstractActorWithTimers {
         node -> node.equals(provider.getDefaultAddress()) || !AkkaAddresses.isUsable(node));
     peers.keySet().retainAll(nodes);
     reconnecting.retainAll(nodes);
-    everHeard.retainAll(nodes);
     probes.values().removeIf(probe -> !nodes.contains(probe.peer()));
     for (Address node : nodes) {
       check(node, peers.computeIfAbsent(node, added -> new PeerLanes(targets.silentRounds())));
@@ -97,13 +97,15 @@ final class LaneProber extends AbstractActorWithTimers {
   private void check(Address node, PeerLanes lanes) {
     lanes.carries(targets.work().apply(node));
     if (lanes.nextRound()) {
-      if (everHeard.contains(node) && reconnecting.add(node)) {
+      // A peer that has not started yet is not worth a warning.
+      if (lanes.hasEverResponded() && reconnecting.add(node)) {
         LOG.warn(
             "{} does not respond on the lanes {}: reconnecting until it does",
             node,
             lanes.silent().stream().map(Lane::label).toList());
       }
       findConnections(new Reconnect(node));
+      ArteryStreams.requestSnapshots(getContext());
     } else if (lanes.isConfirmed() && reconnecting.remove(node)) {
       reconnects.increment();
       LOG.info("{} responds on all lanes again", node);
@@ -136,7 +138,6 @@ final class LaneProber extends AbstractActorWithTimers {
       ArteryConnections.keepAliveIfIncoming(actor);
     } else if (purpose instanceof String id && probes.containsKey(id)) {
       Probe probe = probes.get(id);
-      everHeard.add(probe.peer());
       peers.get(probe.peer()).heard(probe.lane());
     }
   }

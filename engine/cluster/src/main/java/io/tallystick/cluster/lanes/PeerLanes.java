@@ -25,8 +25,16 @@ final class PeerLanes {
   /** Rounds without a silent lane after which earlier reconnects no longer count. */
   private static final int CALM_ROUNDS = 20;
 
-  private final int silentRounds;
+  /** For a late peer: the longest election timeout, and a second. */
+  private static final int LATE_SILENT_ROUNDS_MAX = 10;
+
+  /** Rounds for which a late response lengthens the wait. */
+  private static final int LATE_ROUNDS = 30;
+
+  private final int usualSilentRounds;
   private final Map<Lane, Long> heardInRound = new EnumMap<>(Lane.class);
+  private long silentRounds;
+  private long lateInRound;
   private long round;
   private long reconnectedInRound;
   private long silentInRound;
@@ -45,15 +53,30 @@ final class PeerLanes {
    * @param silentRounds rounds without a response after which a lane is silent
    */
   PeerLanes(int silentRounds) {
+    this.usualSilentRounds = silentRounds;
     this.silentRounds = silentRounds;
   }
 
   synchronized void heard(Lane lane) {
-    heardInRound.put(lane, round);
+    Long before = heardInRound.put(lane, round);
     if (lane == Lane.LARGE) {
       transitRounds = 0;
+    } else if (before != null && before > reconnectedInRound) {
+      respondedAfter(round - before);
     }
     findSilent();
+  }
+
+  /**
+   * The connection has survived this gap, so the peer was slow. New handshakes would slow it
+   * further.
+   */
+  private void respondedAfter(long gapRounds) {
+    long wanted = Math.min(2 * gapRounds, LATE_SILENT_ROUNDS_MAX);
+    if (wanted > usualSilentRounds) {
+      silentRounds = Math.max(silentRounds, wanted);
+      lateInRound = round;
+    }
   }
 
   /** Confirmed work proves that the large lane delivers, while its probes wait behind more. */
@@ -69,6 +92,9 @@ final class PeerLanes {
   /** Counts a round; returns whether to reconnect now. */
   synchronized boolean nextRound() {
     round++;
+    if (round - lateInRound >= LATE_ROUNDS) {
+      silentRounds = usualSilentRounds;
+    }
     findSilent();
     if (!silent.isEmpty()) {
       silentInRound = round;
@@ -85,8 +111,8 @@ final class PeerLanes {
 
   private boolean isDead(Lane lane) {
     long since = Math.max(heardInRound.getOrDefault(lane, 0L), reconnectedInRound);
-    int patience = silentRounds + (lane == Lane.LARGE ? LARGE_RECONNECT_ROUNDS : RECONNECT_ROUNDS);
-    return round - since >= (long) backoff * patience + transit(lane);
+    long patience = silentRounds + (lane == Lane.LARGE ? LARGE_RECONNECT_ROUNDS : RECONNECT_ROUNDS);
+    return round - since >= backoff * patience + transit(lane);
   }
 
   private long transit(Lane lane) {
@@ -112,5 +138,9 @@ final class PeerLanes {
   /** A new peer is not silent, but it is confirmed only once all its lanes have responded. */
   synchronized boolean isConfirmed() {
     return heardInRound.size() == Lane.values().length && silent().isEmpty();
+  }
+
+  synchronized boolean hasEverResponded() {
+    return !heardInRound.isEmpty();
   }
 }

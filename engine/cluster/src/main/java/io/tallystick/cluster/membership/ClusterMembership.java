@@ -11,12 +11,12 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.cluster.Cluster;
-import akka.cluster.InternalClusterAction;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.SelfRemoved;
 import akka.cluster.typed.SelfUp;
 import akka.cluster.typed.Subscribe;
 import akka.remote.UniqueAddress;
+import io.tallystick.cluster.internals.ClusterInternals;
 import io.tallystick.cluster.membership.ClusterView.Status;
 import io.tallystick.ordering.transport.AkkaAddresses;
 import java.time.Duration;
@@ -27,13 +27,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * The node's membership in the Akka cluster, which determines where the actors of accounts run. A
@@ -46,7 +46,8 @@ import scala.jdk.javaapi.CollectionConverters;
  * <ul>
  *   <li>it learns that it was removed;
  *   <li>its leader is in another cluster, since two clusters never merge;
- *   <li>it has been cut off from the leader for long, since nodes of 0.6 remove it without notice.
+ *   <li>it has been cut off from the leader for long while a peer runs 0.6, which removes it
+ *       without notice.
  * </ul>
  *
  * <p>Every request to another node is a {@link UniqueAddress}, whose meaning depends on the actor
@@ -93,6 +94,7 @@ public final class ClusterMembership {
 
   /**
    * @param reaches whether all lanes to a node respond
+   * @param notifiesOfRemoval false while a peer is known to run 0.6 or earlier
    * @param ordered completes once the node has started and a majority has confirmed a read barrier;
    *     called until it succeeds. The node joins only then
    * @param downed called if this node is removed while it runs
@@ -101,6 +103,7 @@ public final class ClusterMembership {
       ClusterMembers peers,
       Supplier<RaftView> raft,
       Predicate<Address> reaches,
+      BooleanSupplier notifiesOfRemoval,
       Supplier<? extends CompletionStage<?>> ordered,
       Runnable downed) {}
 
@@ -300,13 +303,14 @@ public final class ClusterMembership {
   }
 
   private Set<UniqueAddress> tombstones() {
-    return CollectionConverters.asJava(cluster.state().memberTombstones()).stream()
+    return ClusterInternals.tombstones(cluster).stream()
         .map(ClusterView::run)
         .collect(Collectors.toSet());
   }
 
   private void checkCutOff(RaftView raft, ClusterView own) {
-    cutOffTicks = raft.leader().isEmpty() && !own.brokenLinks().isEmpty() ? cutOffTicks + 1 : 0;
+    boolean isCutOff = raft.leader().isEmpty() && !own.brokenLinks().isEmpty();
+    cutOffTicks = isCutOff && !parts.notifiesOfRemoval().getAsBoolean() ? cutOffTicks + 1 : 0;
     if (cutOffTicks == CUT_OFF_TICKS_MAX) {
       leave("is cut off from the leader");
     }
@@ -322,12 +326,8 @@ public final class ClusterMembership {
     UniqueAddress member = without.orElseThrow().viewer();
     if (own.viewerIs(Status.JOINING) && own.has(member)) {
       // The node that admitted this one was lost before it informed the others, which ignore
-      // unknown nodes. Akka's public API refuses a second join.
-      send(
-          member.address(),
-          "cluster/core/daemon",
-          new InternalClusterAction.Join(
-              cluster.selfUniqueAddress(), cluster.selfRoles(), cluster.selfMember().appVersion()));
+      // unknown nodes.
+      ClusterInternals.joinAgain(cluster, member.address());
     } else if (apartTicks == APART_TICKS_MAX * (1 + Math.max(0, peers().indexOf(self.address())))) {
       leave("is in a different Akka cluster than its leader");
     }

@@ -3,13 +3,12 @@ package io.tallystick.cluster.membership;
 import akka.cluster.Cluster;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
-import akka.cluster.Reachability;
 import akka.remote.UniqueAddress;
+import io.tallystick.cluster.internals.ClusterInternals;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.StreamSupport;
-import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * The Akka cluster as one node sees it. A {@link UniqueAddress} names one run of a node's actor
@@ -39,13 +38,8 @@ public record ClusterView(UniqueAddress viewer, List<Node> members, Set<BrokenLi
             .map(member -> new Node(run(member.uniqueAddress()), status(member.status())))
             .toList();
     Set<BrokenLink> broken = new HashSet<>();
-    // Akka's public state names the unreachable members, but not who cannot reach them.
-    Reachability reachability = cluster.readView().reachability();
-    for (Reachability.Record link : CollectionConverters.asJava(reachability.records())) {
-      if (!reachability.isReachable(link.observer(), link.subject())) {
-        broken.add(new BrokenLink(run(link.observer()), run(link.subject())));
-      }
-    }
+    ClusterInternals.forEachBrokenLink(
+        cluster, (observer, subject) -> broken.add(new BrokenLink(run(observer), run(subject))));
     return new ClusterView(run(cluster.selfUniqueAddress()), members, broken);
   }
 

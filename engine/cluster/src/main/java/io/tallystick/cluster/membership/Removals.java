@@ -20,6 +20,12 @@ final class Removals {
   /** Longer than Artery takes to reconnect after a partition, and Akka to complete a change. */
   static final int GRACE_TICKS = 6;
 
+  /** Without a leader for longer than any election takes, this node has had no majority. */
+  static final int OUTAGE_TICKS = 12;
+
+  /** After an outage the links return one by one, each with its next attempt to reconnect. */
+  static final int RECOVERY_TICKS = 30;
+
   record Removal(UniqueAddress run, String reason) {}
 
   private final int brokenTicksMin;
@@ -29,6 +35,8 @@ final class Removals {
   private final Map<UniqueAddress, Integer> silentTicks = new HashMap<>();
 
   private int changingTicks;
+  private int cutOffTicks;
+  private int recoveryTicksLeft;
 
   /**
    * @param brokenTicksMin age from which a broken link counts; a dead connection is replaced sooner
@@ -45,7 +53,8 @@ final class Removals {
   Optional<Removal> tick(Address self, RaftView raft, ClusterView view) {
     brokenTicks.keySet().retainAll(view.brokenLinks());
     view.brokenLinks().forEach(link -> brokenTicks.merge(link, 1, Integer::sum));
-    if (!raft.isLedBy(self) || !raft.hasMajority()) {
+    countOutage(raft, view);
+    if (recoveryTicksLeft > 0 || !raft.isLedBy(self) || !raft.hasMajority()) {
       silentTicks.clear();
       changingTicks = 0;
       return Optional.empty();
@@ -66,6 +75,16 @@ final class Removals {
       changingTicks = 0;
     }
     return removal;
+  }
+
+  private void countOutage(RaftView raft, ClusterView view) {
+    boolean isWhole = view.brokenLinks().isEmpty();
+    cutOffTicks = raft.leader().isEmpty() && !isWhole ? cutOffTicks + 1 : 0;
+    if (cutOffTicks >= OUTAGE_TICKS) {
+      recoveryTicksLeft = RECOVERY_TICKS;
+    } else {
+      recoveryTicksLeft = isWhole ? 0 : Math.max(0, recoveryTicksLeft - 1);
+    }
   }
 
   private Optional<Removal> lost(List<UniqueAddress> silent, ClusterView view) {

@@ -1,11 +1,10 @@
 package io.tallystick.node.cluster;
 
-import io.tallystick.base.TallystickException;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.OrderingStatus;
 import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.ordering.raft.Role;
-import io.tallystick.pipeline.ingress.StampClock;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,41 +16,45 @@ import org.slf4j.LoggerFactory;
 final class LeaderFitness {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderFitness.class);
 
+  /** Timestamps do not depend on the leader's clock, but the journal's writes carry its time. */
+  private static final long OFFSET_MS_MAX = 500;
+
   private final Ordering ordering;
   private final ReplicaService service;
   private final BooleanSupplier room;
-  private final StampClock clock;
   private final LeadershipHandover leadAway = new LeadershipHandover();
   private boolean hasRoom = true;
-  private TallystickException clockTrouble;
+  private boolean hasRightClock = true;
 
   /**
    * @param room whether this node has enough free disk space to lead
    */
-  LeaderFitness(Ordering ordering, ReplicaService service, BooleanSupplier room, StampClock clock) {
+  LeaderFitness(Ordering ordering, ReplicaService service, BooleanSupplier room) {
     this.ordering = ordering;
     this.service = service;
     this.room = room;
-    this.clock = clock;
   }
 
   /** Checks disk and clock; returns whether this node is fit to lead. */
   boolean look() {
     hasRoom = room.getAsBoolean();
-    clock.compared(service.clockAheadNanos(clock.nanos()));
-    TallystickException before = clockTrouble;
-    clockTrouble = clock.trouble();
-    if (clockTrouble != null && before == null) {
-      LOG.warn("this node is unfit to lead: {}", clockTrouble.getMessage());
-    } else if (clockTrouble == null && before != null) {
-      LOG.info("this node's clock agrees with the other members' again");
+    long offsetMs = TimeUnit.NANOSECONDS.toMillis(service.clock().offsetNanos());
+    boolean wasRight = hasRightClock;
+    hasRightClock = Math.abs(offsetMs) <= OFFSET_MS_MAX;
+    if (wasRight && !hasRightClock) {
+      LOG.warn(
+          "this node's clock is {} ms {} the other nodes'; correct it",
+          Math.abs(offsetMs),
+          offsetMs < 0 ? "behind" : "ahead of");
+    } else if (hasRightClock && !wasRight) {
+      LOG.info("this node's clock no longer differs from an agreeing majority");
     }
-    return hasRoom && clockTrouble == null;
+    return hasRoom && hasRightClock;
   }
 
   /** Hands over leadership if this node leads and was unfit at the last check. */
   void leadAwayIfUnfit(OrderingStatus status) {
-    if (hasRoom && clockTrouble == null) {
+    if (hasRoom && hasRightClock) {
       leadAway.fit();
     } else if (status.role() == Role.LEADER) {
       leadAway
@@ -63,14 +66,12 @@ final class LeaderFitness {
   private void handOver(ReplicaId target) {
     LOG.warn(
         "this node leads, but {}: handing over to {}",
-        hasRoom ? clockTrouble.getMessage() : "its disk is nearly full",
+        hasRoom ? "its clock is wrong" : "its disk is nearly full",
         target);
-    clock.handsOver(clockTrouble != null);
     ordering
         .transferLeadership(target)
         .whenComplete(
             (done, problem) -> {
-              clock.handsOver(false);
               if (problem != null) {
                 LOG.warn("{} did not take over: {}", target, problem.toString());
               }

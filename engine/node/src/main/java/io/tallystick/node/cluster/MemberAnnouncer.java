@@ -14,8 +14,8 @@ import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.ordering.raft.Role;
 import io.tallystick.ordering.transport.PeerDirectory;
 import io.tallystick.pipeline.Pipelines;
+import io.tallystick.pipeline.clock.ClockReport;
 import io.tallystick.pipeline.ingress.LedgerRoom;
-import io.tallystick.pipeline.ingress.StampClock;
 import io.tallystick.storage.folder.FormatsFile;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +40,9 @@ final class MemberAnnouncer implements AutoCloseable {
   /** Interval between announcements, ms. */
   private static final long HELLO_MS = 1_000;
 
+  /** A later response says too little about a clock. */
+  private static final long TIME_MS_MAX = 4_000;
+
   private final ReplicaId self;
   private final NodeOptions.Place place;
   private final MemberLink link;
@@ -51,7 +55,6 @@ final class MemberAnnouncer implements AutoCloseable {
   private volatile Ordering ordering;
   private volatile MembershipManager manager;
   private volatile LeaderFitness fitness;
-  private volatile StampClock clock;
   private volatile LedgerRoom ledgerRoom;
 
   /** The last heap that was logged as smaller than this node's. */
@@ -91,9 +94,8 @@ final class MemberAnnouncer implements AutoCloseable {
             departures,
             formats.format(),
             belonged);
-    clock = pipelines.clock();
     ledgerRoom = pipelines.room();
-    fitness = new LeaderFitness(newOrdering, service, room, clock);
+    fitness = new LeaderFitness(newOrdering, service, room);
     timer.scheduleWithFixedDelay(this::tick, 0, HELLO_MS, TimeUnit.MILLISECONDS);
   }
 
@@ -132,9 +134,20 @@ final class MemberAnnouncer implements AutoCloseable {
         link.tell(node, hello);
         link.tell(node, new MemberMessage.Built(self.node(), BuildVersion.commit()));
         link.tell(node, new MemberMessage.Heap(self.node(), ledgerRoom.ownHeapBytes()));
-        link.tell(node, service.standing(node, clock.nanos()));
+        link.tell(node, service.standing(node));
+        measureClock(node);
       }
     }
+  }
+
+  private void measureClock(int node) {
+    Consumer<ClockReport> measurement = service.clock().measure(node);
+    link.ask(
+            node,
+            MemberMessage.Time.class,
+            number -> new MemberMessage.WantTime(self.node(), number),
+            TIME_MS_MAX)
+        .thenAccept(time -> measurement.accept(time.clocks()));
   }
 
   private void followSmallestHeap() {

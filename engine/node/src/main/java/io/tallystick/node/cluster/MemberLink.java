@@ -94,6 +94,8 @@ public final class MemberLink {
     } else if (message instanceof MemberMessage.WhoAreYou who) {
       tellFormat(who.from());
       send("members", who.from(), service.whoAmI(who.request()));
+    } else if (message instanceof MemberMessage.WantTime want) {
+      send("members", want.from(), new MemberMessage.Time(self, want.request(), service.time()));
     } else if (message instanceof MemberMessage.WantStart want) {
       answer("members", want.from(), want.request(), service.start(want.request()));
     } else if (message instanceof MemberMessage.WantBatches want) {

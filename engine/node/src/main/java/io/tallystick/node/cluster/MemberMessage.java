@@ -4,6 +4,7 @@ import io.tallystick.base.ErrorKind;
 import io.tallystick.ordering.members.Announced;
 import io.tallystick.ordering.raft.LogStart;
 import io.tallystick.ordering.raft.ReplicaId;
+import io.tallystick.pipeline.clock.ClockReport;
 import io.tallystick.storage.folder.GroupIdentity;
 import java.util.Optional;
 
@@ -205,4 +206,12 @@ public sealed interface MemberMessage {
    * @param note its text with all signatures
    */
   record LogCheckpoint(int from, byte[] note) implements MemberMessage {}
+
+  /**
+   * Asks for a node's clocks, every second; the response is {@link Time}. Releases up to 0.7 ignore
+   * it.
+   */
+  record WantTime(int from, long request) implements MemberMessage {}
+
+  record Time(int from, long request, ClockReport clocks) implements Answer {}
 }

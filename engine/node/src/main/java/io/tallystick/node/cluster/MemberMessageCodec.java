@@ -6,6 +6,7 @@ import io.tallystick.node.error.NodeError;
 import io.tallystick.ordering.raft.LogStart;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
+import io.tallystick.pipeline.clock.ClockReport;
 import io.tallystick.storage.folder.GroupIdentity;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -14,6 +15,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 
@@ -39,6 +41,7 @@ final class MemberMessageCodec {
   private static final int STANDING = 12;
   private static final int INVITED = 13;
   private static final int LOG_CHECKPOINT = 14;
+  private static final int TIME = 15;
 
   /** A refusal with this request number is a {@link MemberMessage.Built}. */
   private static final long BUILT_REQUEST = -1;
@@ -48,6 +51,9 @@ final class MemberMessageCodec {
 
   /** A refusal with this request number is a {@link MemberMessage.ReadsMessages}. */
   private static final long MESSAGES_REQUEST = -3;
+
+  /** A refusal with this request number is a {@link MemberMessage.WantTime}. */
+  private static final long TIME_REQUEST = -4;
 
   private MemberMessageCodec() {}
 
@@ -132,6 +138,13 @@ final class MemberMessageCodec {
   private static void writeReport(MemberMessage message, DataOutputStream out) throws IOException {
     if (message instanceof MemberMessage.Built built) {
       report(out, built.from(), BUILT_REQUEST, "built", built.commit());
+    } else if (message instanceof MemberMessage.WantTime want) {
+      report(out, want.from(), TIME_REQUEST, "time", Long.toString(want.request()));
+    } else if (message instanceof MemberMessage.Time time) {
+      request(out, TIME, time.from(), time.request());
+      out.writeLong(time.clocks().wallNanos());
+      out.writeLong(time.clocks().steadyNanos());
+      out.writeLong(time.clocks().agreedNanos().orElse(0));
     } else if (message instanceof MemberMessage.Heap heap) {
       report(out, heap.from(), HEAP_REQUEST, "heap", Long.toString(heap.bytes()));
     } else if (message instanceof MemberMessage.ReadsMessages reads) {
@@ -278,10 +291,19 @@ final class MemberMessageCodec {
               : new MemberMessage.Done(from, request);
       case REMOVED -> new MemberMessage.Removed(from, readReplica(in));
       case STANDING -> new MemberMessage.Standing(from, in.readLong(), in.readLong(), request);
+      case TIME -> new MemberMessage.Time(from, request, readClocks(in));
       case INVITED -> new MemberMessage.Invited(from, in.readInt(), in.readUTF());
       case LOG_CHECKPOINT -> new MemberMessage.LogCheckpoint(from, readBytes(in));
       default -> throw new IllegalArgumentException("type " + type);
     };
+  }
+
+  private static ClockReport readClocks(DataInputStream in) throws IOException {
+    long wall = in.readLong();
+    long steady = in.readLong();
+    long agreed = in.readLong();
+    return new ClockReport(
+        wall, steady, agreed == 0 ? OptionalLong.empty() : OptionalLong.of(agreed));
   }
 
   private static MemberMessage readIAm(DataInputStream in, int from, long request)
@@ -326,6 +348,9 @@ final class MemberMessageCodec {
     }
     if (request == MESSAGES_REQUEST) {
       return new MemberMessage.ReadsMessages(from, Integer.parseInt(message));
+    }
+    if (request == TIME_REQUEST) {
+      return new MemberMessage.WantTime(from, Long.parseLong(message));
     }
     boolean ofField = in.available() > 0;
     return new MemberMessage.Refused(

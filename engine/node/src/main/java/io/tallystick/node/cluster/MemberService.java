@@ -1,5 +1,6 @@
 package io.tallystick.node.cluster;
 
+import io.tallystick.pipeline.clock.ClockReport;
 import java.util.concurrent.CompletionStage;
 
 /** Responds to other nodes. Called by the actor's thread; must return immediately. */
@@ -50,4 +51,7 @@ public interface MemberService {
 
   /** The leader shows its newest signed checkpoint. */
   void signed(MemberMessage.LogCheckpoint checkpoint);
+
+  /** This node's clocks now. */
+  ClockReport time();
 }

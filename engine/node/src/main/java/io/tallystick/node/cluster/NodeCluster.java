@@ -14,6 +14,7 @@ import io.tallystick.cluster.forward.ForwardingIntake;
 import io.tallystick.cluster.forward.OrderingLeader;
 import io.tallystick.cluster.forward.PeerLinks;
 import io.tallystick.cluster.lookup.LookupServer;
+import io.tallystick.cluster.membership.ClusterMembers;
 import io.tallystick.cluster.membership.ClusterMembership;
 import io.tallystick.cluster.membership.RaftView;
 import io.tallystick.cluster.outbox.Outboxes;
@@ -38,6 +39,8 @@ import io.tallystick.persistence.file.FreeSpace;
 import io.tallystick.pipeline.Members;
 import io.tallystick.pipeline.Pipelines;
 import io.tallystick.pipeline.RecoveredLedger;
+import io.tallystick.pipeline.clock.StampClock;
+import io.tallystick.pipeline.clock.SteadyClock;
 import io.tallystick.settlement.Intake;
 import io.tallystick.settlement.Lookups;
 import io.tallystick.settlement.Outcome;
@@ -91,18 +94,25 @@ public final class NodeCluster implements AutoCloseable {
   private final PeerLinks peerLinks;
   private final CompletableFuture<Pipelines> started = new CompletableFuture<>();
   private Agreement agreement;
-  private ForwardingIntake intake;
+  private volatile ForwardingIntake intake;
+  private volatile ClusterMembers gateways = Set::of;
   private ReplicaFile replica;
   private GroupIdentity identity;
   private boolean belonged;
   private volatile Ordering order;
 
-  private NodeCluster(
+  /**
+   * Starts responding to other nodes.
+   *
+   * @param known the folder's history; empty if it has none
+   */
+  public NodeCluster(
       ActorSystem<?> system,
       NodeOptions.Place place,
       NodeFolder folder,
       NodeSettings settings,
       Optional<GroupIdentity> known,
+      SteadyClock ownClock,
       Ends ends) {
     this.ends = ends;
     this.place = place;
@@ -113,8 +123,10 @@ public final class NodeCluster implements AutoCloseable {
     this.format = new GroupFormat(place.node(), () -> order.membership());
     this.formats = new FormatsFile(folder, format);
     PeerReleases releases = new PeerReleases(directory, this::mayBeMember);
+    StampClock clock = new StampClock(ownClock, place.node(), this::voters);
     this.service =
-        new ReplicaService(replica.replica(), format, releases, this::learnAddress, ends::removed);
+        new ReplicaService(
+            replica.replica(), format, releases, clock, this::learnAddress, ends::removed);
     // Before the first response: empty nodes would form a new group with one that seems empty.
     known.ifPresent(this::found);
     this.link = new MemberLink(system, place.node(), settings.group().name(), directory, service);
@@ -131,7 +143,7 @@ public final class NodeCluster implements AutoCloseable {
             directory,
             formats,
             DeparturesFile.open(folder));
-    this.links = new NodeLinks(system, place.node(), settings, directory, this::status);
+    this.links = new NodeLinks(system, place.node(), settings, directory, linkSources());
     parts.add("links", links);
     this.peerLinks = new PeerLinks(links, Outboxes.onReplica(system, releases::isCurrent));
     ClusterMembership.start(
@@ -140,13 +152,29 @@ public final class NodeCluster implements AutoCloseable {
             this::addresses,
             () -> RaftView.of(status(), directory),
             links::isConfirmed,
+            releases::noneIsEarlier,
             () -> started.thenCompose(Pipelines::appliedBarrier),
             ends::downed),
         ClusterMembership.Timing.of(settings.log().electionTimeoutMaxMs()));
   }
 
+  private NodeLinks.Sources linkSources() {
+    return new NodeLinks.Sources(
+        () -> Optional.ofNullable(order),
+        () -> Optional.ofNullable(intake),
+        () -> gateways.others());
+  }
+
   private OrderingStatus status() {
     return order == null ? OrderingStatus.OPENING : order.status();
+  }
+
+  private List<Integer> voters() {
+    return order == null ? List.of() : order.membership().votingNodes();
+  }
+
+  public StampClock clock() {
+    return service.clock();
   }
 
   private Set<Address> addresses() {
@@ -183,21 +211,6 @@ public final class NodeCluster implements AutoCloseable {
 
     /** It lacks entries that are no longer in the leader's log. */
     void behind(ReplicaId leader);
-  }
-
-  /**
-   * Starts responding to other nodes.
-   *
-   * @param known the folder's history; empty if it has none
-   */
-  public static NodeCluster start(
-      ActorSystem<?> system,
-      NodeOptions.Place place,
-      NodeFolder folder,
-      NodeSettings settings,
-      Optional<GroupIdentity> known,
-      Ends ends) {
-    return new NodeCluster(system, place, folder, settings, known, ends);
   }
 
   private void learnAddress(int node, String address) {
@@ -429,7 +442,6 @@ public final class NodeCluster implements AutoCloseable {
             () -> format.allows(GroupFormat.SALTED),
             peerLinks.outboxes());
     parts.add("forwarding", intake);
-    links.opened(ordering::membership, intake);
     return intake;
   }
 
@@ -447,6 +459,12 @@ public final class NodeCluster implements AutoCloseable {
   public void meters(MeterRegistry registry) {
     ForwardMeters.bind(registry, intake);
     links.meters(registry);
+    Gauge.builder("tallystick.clock.offset.seconds", clock(), clock -> clock.offsetNanos() / 1e9)
+        .description("How far this node's clock is provably ahead of an agreeing majority")
+        .register(registry);
+    Gauge.builder("tallystick.clock.agreed", clock(), clock -> clock.isAgreed() ? 1 : 0)
+        .description("1 while the clocks of a majority of voters agree, otherwise 0")
+        .register(registry);
     Gauge.builder("tallystick.agreed.height", agreement, Agreement::agreedHeight)
         .description("Highest batch known to be identical on a majority of nodes")
         .register(registry);
@@ -462,7 +480,7 @@ public final class NodeCluster implements AutoCloseable {
             () -> card(ordering),
             this::addresses);
     parts.add("directory", nodes);
-    links.alsoProbe(nodes::addresses);
+    gateways = nodes::addresses;
   }
 
   private NodeCard card(Ordering ordering) {

@@ -14,9 +14,9 @@ import io.tallystick.cluster.lanes.Lanes;
 import io.tallystick.cluster.membership.ClusterMembers;
 import io.tallystick.cluster.wire.SentMessages;
 import io.tallystick.config.NodeSettings;
+import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.OrderingStatus;
 import io.tallystick.ordering.raft.FollowerStatus;
-import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.ordering.raft.TransitTime;
 import io.tallystick.ordering.transport.PeerDirectory;
@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
@@ -35,24 +36,25 @@ final class NodeLinks implements Connectivity, AutoCloseable {
   private final ActorSystem<?> system;
   private final int self;
   private final PeerDirectory directory;
-  private final Supplier<OrderingStatus> status;
+  private final Sources sources;
   private final Lanes lanes;
-  private volatile Supplier<List<Integer>> replicas = List::of;
-  private volatile ClusterMembers gateways = Set::of;
 
-  /** Null until the node forwards. */
-  private volatile ForwardingIntake forwarding;
+  /** Probing begins before the replica has opened, so each of these is empty at first. */
+  record Sources(
+      Supplier<Optional<Ordering>> ordering,
+      Supplier<Optional<ForwardingIntake>> forwarding,
+      ClusterMembers gateways) {}
 
   NodeLinks(
       ActorSystem<?> system,
       int self,
       NodeSettings settings,
       PeerDirectory directory,
-      Supplier<OrderingStatus> status) {
+      Sources sources) {
     this.system = system;
     this.self = self;
     this.directory = directory;
-    this.status = status;
+    this.sources = sources;
     this.lanes =
         new Lanes(
             system,
@@ -62,31 +64,25 @@ final class NodeLinks implements Connectivity, AutoCloseable {
             this::work);
   }
 
-  /** Called once the replica orders and forwards. */
-  void opened(Supplier<Membership> members, ForwardingIntake intake) {
-    replicas =
-        () ->
-            members.get().all().stream()
-                .map(ReplicaId::node)
-                .filter(node -> node != self)
-                .distinct()
-                .toList();
-    forwarding = intake;
-  }
-
-  void alsoProbe(ClusterMembers nodes) {
-    gateways = nodes;
+  private List<Integer> replicas() {
+    return sources.ordering.get().stream()
+        .flatMap(ordering -> ordering.membership().all().stream())
+        .map(ReplicaId::node)
+        .filter(node -> node != self)
+        .distinct()
+        .toList();
   }
 
   private Set<Address> probed() {
     Set<Address> nodes = new HashSet<>(directory.all().values());
-    nodes.addAll(gateways.others());
+    nodes.addAll(sources.gateways.others());
     return nodes;
   }
 
   /** Entries or batches for a follower, or bodies for the leader. */
   private LaneWork work(Address node) {
-    OrderingStatus order = status.get();
+    OrderingStatus order =
+        sources.ordering.get().map(Ordering::status).orElse(OrderingStatus.OPENING);
     for (FollowerStatus follower : order.followers()) {
       if (isAt(follower.replica(), node)) {
         return follower.behind()
@@ -94,9 +90,16 @@ final class NodeLinks implements Connectivity, AutoCloseable {
             : new LaneWork(follower.matchIndex(), TransitTime.ms(follower.unconfirmedBytes()));
       }
     }
-    return forwarding != null && order.leader() != null && isAt(order.leader(), node)
-        ? new LaneWork(forwarding.bodiesConfirmed(), TransitTime.ms(forwarding.bytesInFlight()))
-        : LaneWork.NONE;
+    if (order.leader() == null || !isAt(order.leader(), node)) {
+      return LaneWork.NONE;
+    }
+    return sources
+        .forwarding
+        .get()
+        .map(
+            intake ->
+                new LaneWork(intake.bodiesConfirmed(), TransitTime.ms(intake.bytesInFlight())))
+        .orElse(LaneWork.NONE);
   }
 
   private boolean isAt(ReplicaId replica, Address node) {
@@ -110,12 +113,16 @@ final class NodeLinks implements Connectivity, AutoCloseable {
 
   @Override
   public boolean reachesLeader() {
-    return forwarding != null && forwarding.notReadyBecause().isEmpty();
+    return sources
+        .forwarding
+        .get()
+        .filter(intake -> intake.notReadyBecause().isEmpty())
+        .isPresent();
   }
 
   @Override
   public boolean reachesAll() {
-    return replicas.get().stream().allMatch(node -> isUp(node, Lane.ORDINARY));
+    return replicas().stream().allMatch(node -> isUp(node, Lane.ORDINARY));
   }
 
   boolean isConfirmed(Address node) {
@@ -152,7 +159,7 @@ final class NodeLinks implements Connectivity, AutoCloseable {
 
   private List<MultiGauge.Row<?>> rows() {
     List<MultiGauge.Row<?>> rows = new ArrayList<>();
-    for (int node : replicas.get()) {
+    for (int node : replicas()) {
       for (Lane lane : Lane.values()) {
         rows.add(
             MultiGauge.Row.of(

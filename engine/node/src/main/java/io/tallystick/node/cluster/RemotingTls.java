@@ -2,8 +2,8 @@ package io.tallystick.node.cluster;
 
 import akka.actor.ActorSystem;
 import akka.remote.artery.tcp.SSLEngineProvider;
-import akka.remote.artery.tcp.ssl.PeerSubjectVerifier;
 import com.typesafe.config.Config;
+import io.tallystick.cluster.internals.PeerNames;
 import io.tallystick.config.NodeAddress;
 import io.tallystick.config.tls.CertificateExpiry;
 import io.tallystick.config.tls.MutualTls;
@@ -159,15 +159,11 @@ public final class RemotingTls implements SSLEngineProvider {
 
   @Override
   public Option<Throwable> verifyClientSession(String hostname, SSLSession session) {
-    return names().verifyClientSession(hostname, session);
+    return PeerNames.check(current().certificate(), hostname, session);
   }
 
   @Override
   public Option<Throwable> verifyServerSession(String hostname, SSLSession session) {
-    return names().verifyServerSession(hostname, session);
-  }
-
-  private PeerSubjectVerifier names() {
-    return new PeerSubjectVerifier(current().certificate());
+    return PeerNames.check(current().certificate(), hostname, session);
   }
 }

@@ -13,6 +13,8 @@ import io.tallystick.ordering.raft.Role;
 import io.tallystick.persistence.segment.BatchCursor;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.Pipelines;
+import io.tallystick.pipeline.clock.ClockReport;
+import io.tallystick.pipeline.clock.StampClock;
 import io.tallystick.storage.journal.JournalReach;
 import io.tallystick.storage.replay.StoreBatchSource;
 import java.io.ByteArrayOutputStream;
@@ -49,7 +51,7 @@ final class ReplicaService implements MemberService, AutoCloseable {
   /** The replicas that have shown this node's history, by node. */
   private final Map<Integer, ReplicaId> confirmed = new ConcurrentHashMap<>();
 
-  private final MemberClocks clocks = new MemberClocks();
+  private final StampClock clock;
   private final MemberHeaps heaps = new MemberHeaps();
   private final JournalReach journalReach = new JournalReach();
   private final Invitations invitations = new Invitations();
@@ -81,11 +83,13 @@ final class ReplicaService implements MemberService, AutoCloseable {
       ReplicaId replica,
       GroupFormat format,
       PeerReleases releases,
+      StampClock clock,
       BiConsumer<Integer, String> onAddress,
       Runnable onRemoved) {
     this.replica = replica;
     this.format = format;
     this.releases = releases;
+    this.clock = clock;
     this.onAddress = onAddress;
     this.onRemoved = onRemoved;
     this.reads =
@@ -298,18 +302,14 @@ final class ReplicaService implements MemberService, AutoCloseable {
 
   @Override
   public void standing(MemberMessage.Standing standing) {
-    clocks.heard(
-        standing.from(), standing.wallNanos(), standing.receiverAheadNanos(), System.nanoTime());
+    clock.announced(standing.from(), standing.wallNanos(), standing.receiverAheadNanos());
     journalReach.heard(standing.journalledHeight());
   }
 
   /** The report for another node: this node's clock, the other's lead, and the journal position. */
-  MemberMessage.Standing standing(int node, long wallNanos) {
+  MemberMessage.Standing standing(int node) {
     return new MemberMessage.Standing(
-        replica.node(),
-        wallNanos,
-        journalReach.height(),
-        clocks.otherAheadNanos(node, wallNanos, System.nanoTime()));
+        replica.node(), clock.report().steadyNanos(), journalReach.height(), clock.leadNanos(node));
   }
 
   @Override
@@ -342,14 +342,13 @@ final class ReplicaService implements MemberService, AutoCloseable {
     return journalReach;
   }
 
-  /** By how much a wall clock is ahead of the other members', see {@link MemberClocks}. */
-  long clockAheadNanos(long wallNanos) {
-    List<Integer> members =
-        present().stream()
-            .filter(MemberMessage.Hello::member)
-            .map(MemberMessage.Hello::from)
-            .toList();
-    return clocks.aheadNanos(members, wallNanos, System.nanoTime());
+  StampClock clock() {
+    return clock;
+  }
+
+  @Override
+  public ClockReport time() {
+    return clock.report();
   }
 
   @Override

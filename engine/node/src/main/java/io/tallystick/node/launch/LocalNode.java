@@ -18,6 +18,8 @@ import io.tallystick.pipeline.PipelineParts;
 import io.tallystick.pipeline.Pipelines;
 import io.tallystick.pipeline.RecoveredLedger;
 import io.tallystick.pipeline.WallClock;
+import io.tallystick.pipeline.clock.StampClock;
+import io.tallystick.pipeline.clock.SteadyClock;
 import io.tallystick.pipeline.error.RingError;
 import io.tallystick.pipeline.ingress.Admission;
 import io.tallystick.recovery.Drill;
@@ -67,7 +69,7 @@ public final class LocalNode implements RunningNode {
   private final NodeConfiguration configuration;
   private final NodeSettings settings;
   private final NodeFolder folder;
-  private final LongSupplier wallNanos;
+  private final SteadyClock ownClock;
   private final StartProgress progress;
   private final NodeEnd end;
   private final ProcessParts process;
@@ -83,7 +85,7 @@ public final class LocalNode implements RunningNode {
     this.options = options;
     this.configuration = configuration;
     this.settings = configuration.settings();
-    this.wallNanos = wallNanos;
+    this.ownClock = PipelineBounds.clock(settings, wallNanos);
     this.progress = progress;
     this.folder = new NodeFolder(options.data());
     this.end = new NodeEnd(folder, admission);
@@ -152,8 +154,7 @@ public final class LocalNode implements RunningNode {
     teardown.add("ordering", ordering);
     refuseRequestsUntilLed();
     RecoveredLedger restored = restored(cluster, store, ordering, behind);
-    GroupFormat format = cluster == null ? GroupFormat.alone() : cluster.format();
-    Pipelines pipelines = pipelines(identity, store, ordering, format, restored);
+    Pipelines pipelines = pipelines(cluster, identity, store, ordering, restored);
     progress.step("applying the log");
     GroupComponents components = components(cluster, system, identity, ordering, pipelines, store);
     firstOperator(cluster, pipelines, components);
@@ -196,7 +197,8 @@ public final class LocalNode implements RunningNode {
   }
 
   private NodeCluster cluster(ActorSystem<Void> system, Optional<GroupIdentity> known) {
-    NodeCluster cluster = NodeCluster.start(system, options.place(), folder, settings, known, end);
+    NodeCluster cluster =
+        new NodeCluster(system, options.place(), folder, settings, known, ownClock, end);
     teardown.add("cluster", cluster);
     return cluster;
   }
@@ -275,10 +277,10 @@ public final class LocalNode implements RunningNode {
   }
 
   private Pipelines pipelines(
+      NodeCluster cluster,
       GroupIdentity identity,
       LocalStore store,
       Ordering ordering,
-      GroupFormat format,
       RecoveredLedger restored) {
     Pipelines pipelines =
         new Pipelines(
@@ -289,10 +291,10 @@ public final class LocalNode implements RunningNode {
                 store.past(),
                 store.store(),
                 ordering,
-                format,
+                cluster == null ? GroupFormat.alone() : cluster.format(),
                 store.checkpoints(),
                 admission,
-                wallNanos));
+                cluster == null ? StampClock.alone(ownClock) : cluster.clock()));
     teardown.add("pipelines", pipelines);
     pipelines
         .failed()

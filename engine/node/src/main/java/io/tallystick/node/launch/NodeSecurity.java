@@ -4,6 +4,7 @@ import akka.actor.typed.ActorSystem;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tallystick.api.auth.CertificateGate;
+import io.tallystick.api.auth.ClockGate;
 import io.tallystick.api.auth.SignedGate;
 import io.tallystick.api.http.Gate;
 import io.tallystick.config.NodeSettings;
@@ -44,9 +45,18 @@ final class NodeSecurity {
       Pipelines pipelines,
       ActorSystem<Void> system,
       MeterRegistry registry) {
-    if (!security.signed()) {
-      return Gate.OPEN;
-    }
+    return security.signed()
+        ? new ClockGate(
+            credentialsGate(security, pipelines, system, registry),
+            pipelines.clock()::wrongWallClock)
+        : Gate.OPEN;
+  }
+
+  private static Gate credentialsGate(
+      NodeSettings.Security security,
+      Pipelines pipelines,
+      ActorSystem<Void> system,
+      MeterRegistry registry) {
     NativeCrypto crypto = NativeCrypto.get();
     LOG.info("signatures are verified with {}", crypto.description());
     SignedGate gate =

@@ -150,7 +150,8 @@ final class NodeStatus implements AutoCloseable {
             connectivity.reachesLeader(),
             Optional.ofNullable(admission.refusal()).map(TallystickException::getMessage),
             lag.ms())
-        .obstacle();
+        .obstacle()
+        .or(() -> pipelines.clock().wrongWallClock().map(TallystickException::getMessage));
   }
 
   @Override

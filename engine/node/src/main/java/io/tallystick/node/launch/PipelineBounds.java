@@ -6,6 +6,9 @@ import io.tallystick.batch.BatchLimits;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.pipeline.PipelineSettings;
 import io.tallystick.pipeline.StageSettings;
+import io.tallystick.pipeline.clock.SteadyClock;
+import io.tallystick.pipeline.thread.SleepTime;
+import java.util.function.LongSupplier;
 
 /** Derives the limits of the pipelines from a node's settings. */
 public final class PipelineBounds {
@@ -26,7 +29,6 @@ public final class PipelineBounds {
             settings.journal().unitAgeMaxMs(),
             settings.store().checkpointLogBytes(),
             settings.store().checkpointPagesPerSlice(),
-            settings.clock().jumpMaxMs(),
             settings.ledger().pendingsMax(),
             Runtime.getRuntime().maxMemory());
     return new PipelineSettings(
@@ -46,5 +48,13 @@ public final class PipelineBounds {
               + " bytes, above ingress.proposed-bytes-max = "
               + settings.ingress().proposedBytesMax());
     }
+  }
+
+  /**
+   * @param wallNanos nanoseconds since 1970
+   */
+  public static SteadyClock clock(NodeSettings settings, LongSupplier wallNanos) {
+    return new SteadyClock(
+        wallNanos, System::nanoTime, new SleepTime(), settings.clock().jumpMaxMs());
   }
 }

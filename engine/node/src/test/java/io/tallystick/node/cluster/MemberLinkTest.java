@@ -10,7 +10,9 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.wire.OwnAddress;
 import io.tallystick.cluster.wire.WireErrors;
 import io.tallystick.ordering.transport.PeerDirectory;
+import io.tallystick.pipeline.clock.ClockReport;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +35,11 @@ class MemberLinkTest {
 
   /** Refuses orders, and a given number of requests for batches. */
   private final class Refusing implements MemberService {
+    @Override
+    public ClockReport time() {
+      return new ClockReport(1, 2, OptionalLong.empty());
+    }
+
     private final AtomicInteger refusals;
 
     Refusing(int refusals) {

@@ -12,6 +12,7 @@ import io.tallystick.pipeline.Pipelines;
 import io.tallystick.pipeline.RecoveredLedger;
 import io.tallystick.pipeline.WallClock;
 import io.tallystick.pipeline.checkpoint.CheckpointTarget;
+import io.tallystick.pipeline.clock.StampClock;
 import io.tallystick.pipeline.ingress.Admission;
 import io.tallystick.protocol.LedgerRequest;
 import io.tallystick.query.EngineQueries;
@@ -82,7 +83,7 @@ public final class ReplicaUnderTest implements AutoCloseable {
                 GroupFormat.alone(),
                 where.apply(store.checkpoints()),
                 admission,
-                WallClock::nowNanos));
+                StampClock.alone(PipelineBounds.clock(settings, WallClock::nowNanos))));
     teardown.add("pipelines", pipelines);
     queries =
         new EngineQueries(

@@ -63,7 +63,7 @@ final class Leader {
     commits.termBegins(state.nowNanos);
     membershipChanged();
     state.append(LogEntry.noOp(firstIndex, state.term()));
-    quorumCheckDueNanos = state.nowNanos + state.settings.electionTimeoutMinMs() * NANOS_PER_MS;
+    quorumCheckDueNanos = state.nowNanos + state.timeouts.minNanos();
     heartbeatDueNanos = state.nowNanos + state.settings.heartbeatMs() * NANOS_PER_MS;
     ownDiskWorkedNanos = state.nowNanos;
     broadcastEntries();
@@ -127,14 +127,13 @@ final class Leader {
     Progress follower = followers.get(id);
     return follower != null
         && follower.everHeard
-        && state.nowNanos - follower.heardNanos
-            < state.settings.electionTimeoutMinMs() * NANOS_PER_MS;
+        && state.nowNanos - follower.heardNanos < state.timeouts.minNanos();
   }
 
   /** Returns false if a majority was silent for a whole election timeout. */
   boolean tick() {
     if (state.nowNanos - quorumCheckDueNanos >= 0) {
-      quorumCheckDueNanos = state.nowNanos + state.settings.electionTimeoutMinMs() * NANOS_PER_MS;
+      quorumCheckDueNanos = state.nowNanos + state.timeouts.minNanos();
       if (!state.members.latest().majority(id -> id.equals(state.self) || isActive(id))) {
         return false;
       }

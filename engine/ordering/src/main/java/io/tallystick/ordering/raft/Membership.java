@@ -224,4 +224,9 @@ public record Membership(
     }
     return replicas;
   }
+
+  /** The node numbers of the voters. */
+  public List<Integer> votingNodes() {
+    return voters.stream().map(ReplicaId::node).distinct().toList();
+  }
 }

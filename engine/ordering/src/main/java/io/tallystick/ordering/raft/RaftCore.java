@@ -69,6 +69,7 @@ public final class RaftCore {
   public void tick(long nowNanos) {
     Checks.that(nowNanos - state.nowNanos >= 0, "time does not run backwards");
     state.nowNanos = nowNanos;
+    state.timeouts.tick(nowNanos);
     if (leading != null) {
       if (leading.isStuck()) {
         follow(state.term(), null);
@@ -92,6 +93,7 @@ public final class RaftCore {
     if (!message.to().equals(state.self)) {
       return;
     }
+    state.timeouts.received(message, state.nowNanos);
     if (message instanceof RaftMessage.PreVoteRequest request) {
       elections.onPreVoteRequest(request);
       return;

@@ -14,6 +14,7 @@ final class ReplicaState {
   final RaftLog log;
   final MembershipLog members;
   final Durability durability;
+  final ElectionTimeouts timeouts;
   private final RandomGenerator random;
 
   /** The role in the current term. */
@@ -60,6 +61,7 @@ final class ReplicaState {
       RandomGenerator random) {
     this.self = self;
     this.settings = settings;
+    this.timeouts = new ElectionTimeouts(settings);
     this.log = log;
     this.members = members;
     this.random = random;
@@ -92,6 +94,7 @@ final class ReplicaState {
   void enterTerm(long newTerm, ReplicaId newVote) {
     Checks.that(newTerm >= term, "terms never fall");
     Checks.that(newTerm > term || vote == null, "one vote a term");
+    timeouts.termEntered(newTerm, nowNanos);
     term = newTerm;
     vote = newVote;
     durability.hardStateChanged();
@@ -149,16 +152,15 @@ final class ReplicaState {
   }
 
   void drawElectionDeadline() {
-    long min = settings.electionTimeoutMinMs() * NANOS_PER_MS;
-    long max = settings.electionTimeoutMaxMs() * NANOS_PER_MS;
-    electionDeadlineNanos = nowNanos + random.nextLong(min, max + 1);
+    electionDeadlineNanos =
+        nowNanos + random.nextLong(timeouts.minNanos(), timeouts.maxNanos() + 1);
   }
 
   /**
    * Leaves the next election to the others, which this replica's longer log would otherwise win.
    */
   void sitOutElection() {
-    electionDeadlineNanos += 2L * settings.electionTimeoutMaxMs() * NANOS_PER_MS;
+    electionDeadlineNanos += 2L * timeouts.maxNanos();
   }
 
   boolean electionDue() {
@@ -179,8 +181,6 @@ final class ReplicaState {
     if (role == Role.LEADER) {
       return true;
     }
-    return leaderEverHeard
-        && leader != null
-        && nowNanos - leaderHeardNanos < settings.electionTimeoutMinMs() * NANOS_PER_MS;
+    return leaderEverHeard && leader != null && nowNanos - leaderHeardNanos < timeouts.minNanos();
   }
 }

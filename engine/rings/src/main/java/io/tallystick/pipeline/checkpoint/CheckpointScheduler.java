@@ -11,23 +11,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts checkpoints, one at a time, at intervals measured in bytes of log, and reports when one is
- * durable, so that the log can be cut. If the ledger exceeds {@link #LARGE_LEDGER_BYTES}, the
- * interval is at least its own size, so that checkpoints never write more than the log. A
- * checkpoint is postponed if there is no disk space for it: otherwise it would stop the node long
- * before bodies are refused for lack of space.
+ * Starts checkpoints, one at a time, at each {@link CheckpointInterval}, and reports when one is
+ * durable, so that the log can be cut. A checkpoint is postponed if there is no disk space for it:
+ * otherwise it would stop the node long before bodies are refused for lack of space.
  */
 public final class CheckpointScheduler {
-  /** Ledger size above which checkpoints are further apart than the setting. */
-  static final long LARGE_LEDGER_BYTES = 64L << 20;
-
-  /** A postponed checkpoint is reconsidered after this fraction of the interval. */
-  private static final int PUT_OFF_SHARE = 4;
 
   private static final Logger LOG = LoggerFactory.getLogger(CheckpointScheduler.class);
 
   private final CheckpointTarget target;
-  private final long everyBytes;
+  private final CheckpointInterval interval;
   private final int pagesPerSlice;
   private final Executor background;
   private final LongConsumer durable;
@@ -35,9 +28,6 @@ public final class CheckpointScheduler {
 
   /** The checkpoint whose pages are being copied; null for none. */
   private CheckpointJob copying;
-
-  /** Bytes of log since the last checkpoint. */
-  private long bytesSince;
 
   /** Whether the last checkpoint was put off for lack of disk space. */
   private boolean putOff;
@@ -58,7 +48,7 @@ public final class CheckpointScheduler {
       LongConsumer durable,
       FatalFailure failures) {
     this.target = target;
-    this.everyBytes = everyBytes;
+    this.interval = new CheckpointInterval(everyBytes);
     this.pagesPerSlice = pagesPerSlice;
     this.background = background;
     this.durable = durable;
@@ -70,15 +60,15 @@ public final class CheckpointScheduler {
    */
   public CheckpointJob afterBatch(
       Ledger ledger, CommittedEntry entry, long height, boolean unitOpen) {
-    bytesSince += entry.length();
-    if (underWay != null || bytesSince < everyBytes || bytesSince < stateBytes(ledger)) {
+    interval.count(entry.length());
+    if (underWay != null || !interval.isOver(ledger::stateBytes)) {
       return null;
     }
     if (!hasRoom(ledger.stateBytes(), height)) {
-      bytesSince -= everyBytes / PUT_OFF_SHARE;
+      interval.postpone();
       return null;
     }
-    bytesSince = 0;
+    interval.restart();
     CheckpointTarget.Writing writing = target.begin(height);
     LedgerCheckpoint copy = ledger.beginCheckpoint(writing.pages());
     writing.sections(LedgerCheckpoint.pagesOf(copy.meta()));
@@ -99,11 +89,6 @@ public final class CheckpointScheduler {
     }
     putOff = !room;
     return room;
-  }
-
-  private static long stateBytes(Ledger ledger) {
-    long bytes = ledger.stateBytes();
-    return bytes < LARGE_LEDGER_BYTES ? 0 : bytes;
   }
 
   /** Copies a limited part of the current checkpoint. Apply thread. */

@@ -4,18 +4,17 @@ import java.util.function.LongSupplier;
 
 /**
  * The ledger's time between batches: the newest batch's timestamp, plus the time elapsed on this
- * node since then. Independent of this node's wall clock, which is only used before the first batch
- * after a start.
+ * node since then. Before the first batch after a start, it is the time that this node would stamp.
  */
 public final class LedgerClock {
   private record Seen(long timestamp, long atNanos) {}
 
-  private final LongSupplier wallNanos;
+  private final LongSupplier stampNanos;
   private final LongSupplier monotonicNanos;
   private volatile Seen newest;
 
-  public LedgerClock(LongSupplier wallNanos, LongSupplier monotonicNanos) {
-    this.wallNanos = wallNanos;
+  public LedgerClock(LongSupplier stampNanos, LongSupplier monotonicNanos) {
+    this.stampNanos = stampNanos;
     this.monotonicNanos = monotonicNanos;
   }
 
@@ -28,7 +27,7 @@ public final class LedgerClock {
   public long now() {
     Seen seen = newest;
     return seen == null
-        ? wallNanos.getAsLong()
+        ? stampNanos.getAsLong()
         : seen.timestamp + (monotonicNanos.getAsLong() - seen.atNanos);
   }
 }

@@ -14,12 +14,12 @@ public enum RingError implements ErrorCode {
       DAMAGED, "The ordering log contains a request of a kind that this node does not know."),
   CLOCK_DIFFERS(
       UNAVAILABLE,
-      "The leader's time is too far from that of the other nodes. Correct [the leader's"
-          + " clock](../guides/cluster.md)."),
+      "This node's clock is over 5 s from those of a majority. Use another node, and correct [the"
+          + " clock](../guides/cluster.md#clocks)."),
   CLOCK_JUMPED(
       UNAVAILABLE,
-      "The leader's clock jumped forward. Correct it, or restart the node to accept its time."
-          + " Another node takes over, unless its clock jumped too."),
+      "The clock of a single node, or of a majority, jumped forward. Correct it, or restart those"
+          + " nodes to accept their time."),
   COMMIT_FEEDER_FAILED(INTERNAL, "The node could not read settled entries from its ordering log."),
   LEDGER_HEAP_FULL(
       UNAVAILABLE,

@@ -10,6 +10,7 @@ import io.tallystick.batch.Salt;
 import io.tallystick.ledger.LedgerLimits;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.members.GroupFormat;
+import io.tallystick.pipeline.clock.StampClock;
 import io.tallystick.pipeline.error.RingError;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.BodyKind;
@@ -199,13 +200,13 @@ public final class Batcher implements EventHandler<IngressSlot> {
   private boolean emptyBatchIsDue() {
     long expiry = nextExpiry.getAsLong();
     return unit.isOverdue(nanoTime.getAsLong())
-        || (expiry != 0 && expiry + BatchStamps.stampMin(0) <= wallOrNever());
+        || (expiry != 0 && expiry + BatchStamps.stampMin(0) <= nowOrNever());
   }
 
-  private long wallOrNever() {
+  private long nowOrNever() {
     try {
       return clock.now();
-    } catch (TallystickException jumped) {
+    } catch (TallystickException refused) {
       return Long.MIN_VALUE;
     }
   }

@@ -32,7 +32,7 @@ public final class Bounds {
 
   private static final int BODIES_PER_BATCH_MAX = 8;
   private static final int ENTRY_BYTES_MAX = 32 << 10;
-  private static final long CLOCK_JUMP_MAX_MS = 3_600_000;
+  static final long CLOCK_JUMP_MAX_MS = 3_600_000;
   private static final int PENDINGS_MAX_LEAST = 30;
   private static final int PENDINGS_MAX_STEP = 30;
 
@@ -48,16 +48,7 @@ public final class Bounds {
     int pendingsMax = PENDINGS_MAX_LEAST + (node + life) % 4 * PENDINGS_MAX_STEP;
     StageSettings stages =
         new StageSettings(
-            1,
-            1,
-            3,
-            4 << 10,
-            400,
-            48 << 10,
-            6,
-            CLOCK_JUMP_MAX_MS,
-            OptionalInt.of(pendingsMax),
-            Long.MAX_VALUE);
+            1, 1, 3, 4 << 10, 400, 48 << 10, 6, OptionalInt.of(pendingsMax), Long.MAX_VALUE);
     return new SteppedSettings(stages, 32, BODIES_PER_BATCH_MAX);
   }
 

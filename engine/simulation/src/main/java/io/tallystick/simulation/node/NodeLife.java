@@ -21,6 +21,8 @@ import io.tallystick.ordering.raft.Role;
 import io.tallystick.pipeline.RecoveredLedger;
 import io.tallystick.pipeline.SteppedParts;
 import io.tallystick.pipeline.SteppedPipelines;
+import io.tallystick.pipeline.clock.StampClock;
+import io.tallystick.pipeline.clock.SteadyClock;
 import io.tallystick.simulation.disk.SimulatedFileAccess;
 import io.tallystick.simulation.disk.SimulatedLogFiles;
 import java.util.List;
@@ -88,6 +90,7 @@ final class NodeLife {
   private final Ordering order;
   private final boolean firstRelease;
   private final GroupFormat format;
+  private final StampClock clock;
   private boolean belonged;
   private List<Turn> turns = List.of();
   private SteppedPipelines pipelines;
@@ -130,6 +133,15 @@ final class NodeLife {
             machine.random().split());
     this.firstRelease = firstRelease;
     this.format = new GroupFormat(firstRelease ? NO_NODE : self.node(), replica::membership);
+    this.clock =
+        new StampClock(
+            new SteadyClock(
+                machine.clock()::wallNanos,
+                machine.clock()::nanoTime,
+                () -> 0,
+                Bounds.CLOCK_JUMP_MAX_MS),
+            self.node(),
+            () -> replica.membership().votingNodes());
     this.belonged = place.members().contains(self) || log.lastIndex() >= log.firstIndex();
     this.order =
         new OrderQueue(
@@ -234,6 +246,7 @@ final class NodeLife {
             new MembershipManager(
                 self, order, listed, new Invitations(), departures(), format, belonged),
             format,
+            clock,
             firstRelease);
     order.onBehind((leader, start) -> ends.behind());
     lookAfterMembers();
@@ -264,7 +277,7 @@ final class NodeLife {
         new SplittableRandom(((long) number << Integer.SIZE) + machine.process().life()),
         stores.checkpoints,
         work -> machine.later(machine.pace().diskNanos(), work),
-        machine.clock()::wallNanos,
+        clock,
         machine.clock()::nanoTime,
         new SteppedParts.Watcher() {
           @Override

@@ -5,6 +5,8 @@ import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.ordering.members.MembershipManager;
 import io.tallystick.ordering.members.RemovalNotice;
 import io.tallystick.ordering.raft.ReplicaId;
+import io.tallystick.pipeline.clock.ClockReport;
+import io.tallystick.pipeline.clock.StampClock;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -33,6 +35,7 @@ final class SimulatedAnnouncer {
   private final ReplicaId self;
   private final MembershipManager desk;
   private final GroupFormat format;
+  private final StampClock clock;
   private final boolean firstRelease;
   private final Map<Integer, Heard> heard = new TreeMap<>();
   private final RemovalNotice removal = new RemovalNotice();
@@ -43,11 +46,13 @@ final class SimulatedAnnouncer {
       ReplicaId self,
       MembershipManager desk,
       GroupFormat format,
+      StampClock clock,
       boolean firstRelease) {
     this.place = place;
     this.self = self;
     this.desk = desk;
     this.format = format;
+    this.clock = clock;
     this.firstRelease = firstRelease;
   }
 
@@ -63,6 +68,7 @@ final class SimulatedAnnouncer {
     for (SimulatedNode node : place.nodes()) {
       if (node.number() != self.node() - 1) {
         tell(node.number(), keeper -> keeper.hear(hello));
+        compareClocks(node.number());
       }
     }
     if (leads) {
@@ -72,6 +78,21 @@ final class SimulatedAnnouncer {
       }
       desk.letIn(present);
     }
+  }
+
+  private void compareClocks(int index) {
+    long steadyNanos = clock.report().steadyNanos();
+    long leadNanos = clock.leadNanos(index + 1);
+    Consumer<ClockReport> measurement = clock.measure(index + 1);
+    tell(
+        index,
+        peer -> {
+          peer.clock.announced(self.node(), steadyNanos, leadNanos);
+          if (!firstRelease && !peer.firstRelease) {
+            ClockReport report = peer.clock.report();
+            peer.tell(self.node() - 1, asker -> measurement.accept(report));
+          }
+        });
   }
 
   private void tell(int node, Consumer<SimulatedAnnouncer> word) {

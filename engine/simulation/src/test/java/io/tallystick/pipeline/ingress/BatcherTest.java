@@ -16,6 +16,8 @@ import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.participant.Submitter;
+import io.tallystick.pipeline.clock.StampClock;
+import io.tallystick.pipeline.clock.SteadyClock;
 import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.AccountRequest;
 import io.tallystick.protocol.LedgerRequest;
@@ -63,7 +65,8 @@ class BatcherTest {
       new Batcher(
           new Order(),
           flight,
-          new StampClock(wallNanos::get, nanoTime::get, () -> 0, CLOCK_JUMP_MAX_MS),
+          StampClock.alone(
+              new SteadyClock(wallNanos::get, nanoTime::get, () -> 0, CLOCK_JUMP_MAX_MS)),
           unit,
           nanoTime::get,
           () -> 0,

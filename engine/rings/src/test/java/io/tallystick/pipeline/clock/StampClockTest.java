@@ -1,4 +1,4 @@
-package io.tallystick.pipeline.ingress;
+package io.tallystick.pipeline.clock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,13 +13,15 @@ import org.junit.jupiter.api.Test;
 class StampClockTest {
   private static final long HOUR = TimeUnit.HOURS.toNanos(1);
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
-  private static final long SETTLED = TimeUnit.MILLISECONDS.toNanos(StampClock.SETTLED_MS);
+  private static final long SETTLED = TimeUnit.MILLISECONDS.toNanos(SteadyClock.SETTLED_MS);
 
   private final AtomicLong wall = new AtomicLong(1_000 * HOUR);
   private final AtomicLong monotonic = new AtomicLong(7);
   private final AtomicLong slept = new AtomicLong(11);
   private final StampClock clock =
-      new StampClock(wall::get, monotonic::get, slept::get, TimeUnit.NANOSECONDS.toMillis(HOUR));
+      StampClock.alone(
+          new SteadyClock(
+              wall::get, monotonic::get, slept::get, TimeUnit.NANOSECONDS.toMillis(HOUR)));
 
   @Test
   void aForwardJumpPastTheBoundStopsStampingUntilTheClockIsRightAgain() {
@@ -52,10 +54,9 @@ class StampClockTest {
       assertThat(clock.now()).isEqualTo(before);
       pass(SETTLED - 1, SETTLED - 1);
       assertThat(clock.now()).isEqualTo(before + SETTLED - 1);
-      assertThat(clock.steppedNanos()).isEqualTo(step);
+
       pass(1, 1);
       assertThat(clock.now()).isEqualTo(wall.get());
-      assertThat(clock.steppedNanos()).isZero();
     }
   }
 
@@ -78,7 +79,7 @@ class StampClockTest {
     slept.addAndGet(9 * HOUR);
     pass(9 * HOUR, 1);
     assertThat(clock.now()).isCloseTo(wall.get(), within(1L));
-    assertThat(clock.trouble()).isNull();
+
     slept.addAndGet(HOUR / 4);
     pass(HOUR / 2, 1);
     assertThat(clock.now()).as("the rest is a step").isCloseTo(wall.get() - HOUR / 4, within(2L));
@@ -90,52 +91,6 @@ class StampClockTest {
     assertThat(clock.now()).isEqualTo(wall.get());
     pass(-SECOND / 10, 1);
     assertThat(clock.now()).isEqualTo(wall.get());
-  }
-
-  /** Otherwise a leader whose clock alone is wrong would expire holds before the others notice. */
-  @Test
-  void beforeStampsFollowAForwardStepAnotherMemberShouldLead() {
-    pass(HOUR / 2, 0);
-    assertThat(clock.trouble()).isNull();
-    pass(SETTLED - SECOND, SETTLED - SECOND);
-    assertThat(clock.trouble().code()).isEqualTo("clock_jumped");
-    pass(SECOND, SECOND);
-    assertThat(clock.trouble()).isNull();
-  }
-
-  @Test
-  void aSmallDifferenceFromTheOthersStopsItOnlyWhileTheLeadIsHandedOver() {
-    clock.compared(-HOUR / 2);
-    assertThat(clock.trouble().code()).isEqualTo("clock_differs");
-    assertThat(clock.now()).isEqualTo(wall.get());
-    clock.handsOver(true);
-    assertRefused("clock_differs");
-    clock.handsOver(false);
-    assertThat(clock.now()).isEqualTo(wall.get());
-    clock.compared(0);
-    assertThat(clock.trouble()).isNull();
-  }
-
-  @Test
-  void aClockThatIsFurtherAheadOfTheOthersThanAJumpMayBeIsNeverTaken() {
-    clock.compared(HOUR + 1);
-    assertRefused("clock_differs");
-    clock.compared(-3 * HOUR);
-    assertThat(clock.now()).as("behind: stamps go on from the newest").isEqualTo(wall.get());
-  }
-
-  @Test
-  void aJumpIsToldBeforeAnythingIsToBeStamped() {
-    pass(2 * HOUR, 1);
-    assertThat(clock.trouble().code()).isEqualTo("clock_jumped");
-    pass(-2 * HOUR, 1);
-    assertThat(clock.trouble()).isNull();
-  }
-
-  private void assertRefused(String code) {
-    assertThatThrownBy(clock::now)
-        .isInstanceOfSatisfying(
-            TallystickException.class, refused -> assertThat(refused.code()).isEqualTo(code));
   }
 
   private void pass(long wallNanos, long monotonicNanos) {

@@ -1,4 +1,4 @@
-package io.tallystick.cluster.lanes;
+package io.tallystick.cluster.internals;
 
 import akka.actor.ActorRef;
 import akka.actor.ActorRefWithCell;
@@ -22,16 +22,16 @@ import scala.jdk.javaapi.CollectionConverters;
  * ArteryTcpTransport} reconnects below the stage that resends system messages, so nothing is
  * quarantined. Other messages in transit are lost.
  */
-final class ArteryConnections {
+public final class ArteryConnections {
   /** Selects the actors of all connections. */
-  static final String ALL = "/system/IO-TCP/selectors/*/*";
+  public static final String ALL = "/system/IO-TCP/selectors/*/*";
 
   private static final Logger LOG = LoggerFactory.getLogger(ArteryConnections.class);
 
   private ArteryConnections() {}
 
   /** Aborts a connection if this node opened it to that peer. Its lane cannot be determined. */
-  static void abortIfTo(Address peer, ActorRef connection) {
+  public static void abortIfTo(Address peer, ActorRef connection) {
     InetSocketAddress target =
         InetSocketAddress.createUnresolved(
             peer.getHost().orElseThrow(), peer.getPort().orElseThrow());
@@ -43,7 +43,7 @@ final class ArteryConnections {
   }
 
   /** Artery never writes to an incoming connection, so only TCP's keepalive frees a dead one. */
-  static void keepAliveIfIncoming(ActorRef connection) {
+  public static void keepAliveIfIncoming(ActorRef connection) {
     for (Object argument : arguments(connection)) {
       if (argument instanceof SocketChannel socket) {
         try {
