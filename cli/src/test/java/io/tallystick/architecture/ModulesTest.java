@@ -139,6 +139,20 @@ class ModulesTest {
     rule.check(CLASSES);
   }
 
+  /** Scala's {@code private[akka]} is public to Java, and leaves no mark in a class file. */
+  @Test
+  void onlyOnePackageUsesAkkasInternalClasses() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("io.tallystick.cluster.internals")
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching(
+            "akka\\.(.*\\.(impl|internal|ssl)\\..*|.*(Internal|Impl|Cell|ReadView).*"
+                + "|cluster\\.Reachability.*|dispatch\\.DefaultDispatcherPrerequisites)")
+        .check(CLASSES);
+  }
+
   @Test
   void persistenceKnowsNothingOfMoney() {
     ArchRule rule =

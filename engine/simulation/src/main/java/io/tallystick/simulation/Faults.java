@@ -23,6 +23,8 @@ final class Faults {
   /** Maximum size of a normal clock jump; rare jumps exceed what nodes accept. */
   private static final long JUMP_MAX_NANOS = 4_000 * MS;
 
+  private static final long[] WRONG_NANOS = {15_000 * MS, 8 * HOUR_NANOS, 365 * 24 * HOUR_NANOS};
+
   /** One in this many crashes only kills the process; the others are power losses. */
   private static final int KILLED_SHARE = 4;
 
@@ -40,6 +42,11 @@ final class Faults {
   private final long pauseMaxNanos;
   private final Map<FaultKind, Integer> counts = new EnumMap<>(FaultKind.class);
   private boolean ended;
+
+  /**
+   * The one node whose clock can be off by any of {@link #WRONG_NANOS}; -1 until the first jump.
+   */
+  private int nodeWithBadClock = -1;
 
   Faults(
       Schedule schedule,
@@ -192,6 +199,13 @@ final class Faults {
   }
 
   private void jump(SimulatedNode node) {
+    if (nodeWithBadClock < 0 || nodeWithBadClock == node.number()) {
+      nodeWithBadClock = node.number();
+      long error = WRONG_NANOS[random.nextInt(WRONG_NANOS.length)];
+      node.clock().setRight();
+      node.clock().jump(random.nextBoolean() ? error : -error);
+      return;
+    }
     boolean far = random.nextInt(5) == 0;
     long nanos = far ? 2 * HOUR_NANOS : random.nextLong(-JUMP_MAX_NANOS, JUMP_MAX_NANOS);
     node.clock().jump(nanos);

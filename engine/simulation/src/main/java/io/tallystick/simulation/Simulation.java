@@ -14,6 +14,7 @@ import io.tallystick.simulation.check.AtRest;
 import io.tallystick.simulation.check.Members;
 import io.tallystick.simulation.check.Model;
 import io.tallystick.simulation.check.Order;
+import io.tallystick.simulation.check.Timestamps;
 import io.tallystick.simulation.client.SimulatedClient;
 import io.tallystick.simulation.client.Submission;
 import io.tallystick.simulation.node.NodeBuild;
@@ -163,6 +164,7 @@ public final class Simulation {
     public void sealed(int node, BatchHeader header, byte[] hash) {
       note(node, "sealed", header.height(), header.recordCount());
       model.sealed(node, header.height(), hash);
+      Timestamps.check(findings, header.stampNs(), nodes);
     }
 
     @Override

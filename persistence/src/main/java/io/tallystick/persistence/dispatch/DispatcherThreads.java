@@ -1,12 +1,18 @@
 package io.tallystick.persistence.dispatch;
 
-import akka.dispatch.DefaultDispatcherPrerequisites;
+import akka.actor.ActorSystem;
+import akka.actor.DynamicAccess;
+import akka.actor.Scheduler;
 import akka.dispatch.DispatcherPrerequisites;
+import akka.dispatch.Mailboxes;
 import akka.dispatch.MonitorableThreadFactory;
+import akka.event.EventStream;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicLong;
+import scala.Option;
+import scala.concurrent.ExecutionContext;
 
 /**
  * Creates a dispatcher's threads. Akka names them after the actor system and the dispatcher's id,
@@ -14,6 +20,16 @@ import java.util.concurrent.atomic.AtomicLong;
  * only if the factory is of Akka's own class, so this one wraps it.
  */
 final class DispatcherThreads implements ThreadFactory, ForkJoinPool.ForkJoinWorkerThreadFactory {
+  private record Prerequisites(
+      ThreadFactory threadFactory,
+      EventStream eventStream,
+      Scheduler scheduler,
+      DynamicAccess dynamicAccess,
+      ActorSystem.Settings settings,
+      Mailboxes mailboxes,
+      Option<ExecutionContext> defaultExecutionContext)
+      implements DispatcherPrerequisites {}
+
   private final MonitorableThreadFactory threads;
 
   private DispatcherThreads(MonitorableThreadFactory system, String id) {
@@ -29,7 +45,7 @@ final class DispatcherThreads implements ThreadFactory, ForkJoinPool.ForkJoinWor
 
   /** The same prerequisites, but with threads that are named for the dispatcher {@code id}. */
   static DispatcherPrerequisites in(DispatcherPrerequisites given, String id) {
-    return new DefaultDispatcherPrerequisites(
+    return new Prerequisites(
         new DispatcherThreads((MonitorableThreadFactory) given.threadFactory(), id),
         given.eventStream(),
         given.scheduler(),

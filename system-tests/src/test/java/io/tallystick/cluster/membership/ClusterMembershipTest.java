@@ -306,10 +306,17 @@ final class ClusterMembershipTest {
   }
 
   @Test
-  void aMemberThatIsCutOffFromTheLeaderRestarts() throws Exception {
+  void aMemberThatIsCutOffFromTheLeaderRestartsOnlyIfAPeerRunsAnEarlierRelease() throws Exception {
     joinBoth();
     led(Optional.empty());
     second.system.terminate();
+    Awaitility.await()
+        .atMost(PATIENCE)
+        .until(() -> !Cluster.get(first.system).state().getUnreachable().isEmpty());
+    first.awaitLooks();
+    assertThat(first.goesOn()).isTrue();
+
+    first.hasEarlierPeer = true;
     assertThat(first.givesItselfUp()).isTrue();
   }
 

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.node.launch.EmbeddedLauncher;
 import io.tallystick.pipeline.WallClock;
+import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.system.TestCluster;
+import io.tallystick.system.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -76,5 +78,37 @@ class LeaderClockTest {
   void aLeaderThatRefusesItsOwnClockHandsOver() throws Exception {
     anotherLeadsOnceTheLeadersClockGoesWrong(
         node -> aheadNanos.set(node, TimeUnit.HOURS.toNanos(2)));
+  }
+
+  @Test
+  void aNodeThatStartsEightHoursAheadRefusesSignedRequestsUntilItsClockIsCorrected()
+      throws Exception {
+    aheadNanos.set(3, TimeUnit.HOURS.toNanos(8));
+    SigningKey operator = SigningKey.generate();
+    try (TestCluster cluster =
+        TestCluster.embed(
+            folder,
+            NODES,
+            (number, node) ->
+                node.signed(operator).embeddedBy(new EmbeddedLauncher(() -> nowNanos(number))))) {
+      TestNode wrong = cluster.node(3);
+      awaitOther(cluster, 3);
+      Awaitility.await()
+          .atMost(PATIENCE)
+          .untilAsserted(
+              () ->
+                  assertThat(wrong.get("/health/ready").body())
+                      .contains("s ahead of the other nodes"));
+
+      var refusal = wrong.operator().post("/v1/ledgers", "{\"code\":\"EUR\"}");
+      assertThat(refusal.statusCode()).isEqualTo(503);
+      assertThat(refusal.body()).contains("clock_differs");
+      assertThat(wrong.operator().get("/metrics").body())
+          .contains("tallystick_clock_offset_seconds 2879", "tallystick_clock_agreed 1");
+
+      aheadNanos.set(3, 0);
+      assertThat(wrong.operator().post("/v1/ledgers", "{\"code\":\"EUR\"}").body())
+          .contains("\"created\"");
+    }
   }
 }

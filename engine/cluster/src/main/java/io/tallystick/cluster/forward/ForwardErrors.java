@@ -19,7 +19,7 @@ final class ForwardErrors {
   }
 
   static TallystickException noLeader(long electionMs) {
-    return SettlementError.NO_LEADER.retry("the leader is unknown", electionMs);
+    return SettlementError.NO_LEADER.retry("the leader is unknown or unreachable", electionMs);
   }
 
   static TallystickException notLeader(long electionMs) {

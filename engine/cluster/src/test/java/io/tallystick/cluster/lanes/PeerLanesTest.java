@@ -62,4 +62,23 @@ final class PeerLanesTest {
     Stream.of(Lane.values()).forEach(lanes::heard);
     assertThat(lanes.isConfirmed()).isTrue();
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # rounds of a late response | punctual rounds since | silent rounds until a reconnect
+          2                           | 1                     | 6
+          3                           | 1                     | 8
+          5                           | 1                     | 12
+          5                           | 30                    | 6
+          """)
+  void aPeerThatRespondsLateKeepsItsConnectionsLonger(int late, int punctual, int reconnect) {
+    reconnects(1, Set.of(), round -> {});
+    assertThat(reconnects(late - 1, Set.of(Lane.ORDINARY), round -> {})).isEmpty();
+    assertThat(reconnects(punctual, Set.of(), round -> {})).isEmpty();
+
+    assertThat(reconnects(20, Set.of(Lane.ORDINARY), round -> {})).startsWith(reconnect);
+  }
 }

@@ -3,6 +3,7 @@ package io.tallystick.cluster.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.remote.UniqueAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -78,5 +79,15 @@ final class RemovalsTest {
     assertThat(removed.update(Set.of(old), Views.cluster(1, "UU", null))).containsExactly(old);
     assertThat(removed.update(Set.of(), Views.cluster(1, "UU", null))).containsExactly(old);
     assertThat(removed.update(Set.of(), Views.cluster(1, "UUJ", null))).isEmpty();
+  }
+
+  @Test
+  void afterAnOutageOfTheWholeNetworkTheLastLinkHasTimeToReturn() {
+    RaftView leaderless = new RaftView(Optional.empty(), List.of());
+    assertThat(removedWithin(120, leaderless, Views.cluster(1, "UUU", "1>2 1>3"))).isEmpty();
+
+    ClusterView view = Views.cluster(1, "UUU", "1>3");
+    assertThat(removedWithin(Removals.RECOVERY_TICKS, Views.leading("Vv"), view)).isEmpty();
+    assertThat(removedWithin(Removals.GRACE_TICKS, Views.leading("Vv"), view)).hasValue(3);
   }
 }

@@ -8,10 +8,12 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.ordering.raft.LogStart;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
+import io.tallystick.pipeline.clock.ClockReport;
 import io.tallystick.storage.folder.GroupIdentity;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,9 @@ class MemberMessageCodecTest {
         new MemberMessage.Reads(2, 2),
         new MemberMessage.Built(2, "b8628f6"),
         new MemberMessage.Heap(2, 6L << 30),
+        new MemberMessage.WantTime(2, 7),
+        new MemberMessage.Time(2, 7, new ClockReport(11, 12, OptionalLong.of(13))),
+        new MemberMessage.Time(2, 7, new ClockReport(11, 12, OptionalLong.empty())),
         new MemberMessage.ReadsMessages(2, 1),
         new MemberMessage.Removed(1, REPLICA),
         new MemberMessage.Invited(2, 4, "10.0.0.4:25520"),

@@ -8,6 +8,7 @@ public final class SimulatedClock {
   private final Schedule schedule;
   private final long monotonicOrigin;
   private long wallOffset;
+  private long furthestAhead;
 
   /** {@code monotonicOrigin}: value of the monotonic clock at the start of the run. */
   public SimulatedClock(Schedule schedule, long monotonicOrigin) {
@@ -26,10 +27,16 @@ public final class SimulatedClock {
   /** Moves the wall clock; negative values move it back. */
   public void jump(long nanos) {
     wallOffset += nanos;
+    furthestAhead = Math.max(furthestAhead, wallOffset);
   }
 
   /** Corrects the wall clock. */
   public void setRight() {
     wallOffset = 0;
+  }
+
+  /** What the wall clock would show if it had stayed as far ahead as it ever was. */
+  public long latestNanos() {
+    return START_NANOS + schedule.now() + furthestAhead;
   }
 }

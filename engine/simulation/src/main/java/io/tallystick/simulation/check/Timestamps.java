@@ -1,0 +1,23 @@
+package io.tallystick.simulation.check;
+
+import io.tallystick.simulation.node.SimulatedNode;
+import io.tallystick.simulation.world.Findings;
+import java.util.List;
+
+/** Checks that no timestamp is later than the clocks of two machines have been. */
+public final class Timestamps {
+
+  /** Each row has a nanosecond of its own. */
+  private static final long ROWS_NANOS = 1_000_000;
+
+  private Timestamps() {}
+
+  public static void check(Findings findings, long timestamp, List<SimulatedNode> nodes) {
+    long[] clocks = nodes.stream().mapToLong(node -> node.clock().latestNanos()).sorted().toArray();
+    long ahead = timestamp - clocks[clocks.length - 2];
+    findings.require(
+        ahead <= ROWS_NANOS,
+        "no single clock moves the ledger's time",
+        () -> "a timestamp is " + ahead + " ns ahead of all clocks but one");
+  }
+}
