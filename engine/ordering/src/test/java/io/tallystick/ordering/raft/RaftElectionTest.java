@@ -187,7 +187,8 @@ class RaftElectionTest {
     TestReplica leader = TestReplica.leaderOfThree(1, 1);
     leader.passMs(ELECTION_MIN_MS);
     assertThat(leader.core.role()).isEqualTo(Role.LEADER);
-    leader.step(new RaftMessage.HeartbeatReply(C, A, 2, 1));
+    leader.step(
+        new RaftMessage.HeartbeatReply(C, A, 2, ELECTION_MIN_MS / TestReplica.HEARTBEAT_MS));
     leader.passMs(ELECTION_MIN_MS);
     assertThat(leader.core.role()).isEqualTo(Role.LEADER);
     leader.passMs(ELECTION_MIN_MS);

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * What a node shows while two of the three clocks are right.
  *
- * @param response status and error code of a signed request, such as {@code 503 clock_wrong}
+ * @param response status and error code of a signed request, such as {@code 503 clock_differs}
  */
 record ClockReport(boolean ready, String response, NodeMetrics metrics) {
   private static final String OFFSET = "tallystick_clock_offset_seconds";
@@ -24,7 +24,7 @@ record ClockReport(boolean ready, String response, NodeMetrics metrics) {
     if (ready != right) {
       findings.add(ready ? "is ready" : "is not ready");
     }
-    if (!response.equals(right ? "200" : "503 clock_wrong")) {
+    if (!response.equals(right ? "200" : "503 clock_differs")) {
       findings.add("answers a signed request with " + response);
     }
     double shown = Gauges.value(metrics.text(), OFFSET).orElse(Double.NaN);

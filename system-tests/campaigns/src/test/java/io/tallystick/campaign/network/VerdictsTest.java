@@ -124,9 +124,9 @@ class VerdictsTest {
           # offset | ready | response        | shown offset | agreed | findings
           0        | true  | 200             | 0.1          | 1      | 0
           0        | true  | 200             | 0.1          | 0      | 1
-          0        | false | 503 clock_wrong | 15           | 1      | 3
-          -15      | false | 503 clock_wrong | -14.9        | 1      | 0
-          -15      | false | 503 clock_wrong | 15           | 1      | 1
+          0        | false | 503 clock_differs | 15           | 1      | 3
+          -15      | false | 503 clock_differs | -14.9        | 1      | 0
+          -15      | false | 503 clock_differs | 15           | 1      | 1
           -15      | false | 503 no_leader   | -15          | 1      | 1
           -15      | true  | 401             | NaN          | 1      | 3
           """)
