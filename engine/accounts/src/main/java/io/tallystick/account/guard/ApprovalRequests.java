@@ -9,28 +9,22 @@ import io.tallystick.account.approval.ApproverKeys;
 import io.tallystick.account.chain.ChainDocument;
 import io.tallystick.account.error.AccountError;
 import io.tallystick.base.TallystickException;
-import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferResult;
 import io.tallystick.protocol.policy.Approval;
-import io.tallystick.protocol.policy.Policy;
-import io.tallystick.settlement.Annotations;
 import io.tallystick.settlement.Outcome;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /** Manages all requests of an account that wait for approvals. Confined to the actor's thread. */
 final class ApprovalRequests {
-  private static final long RETRY_AFTER_MS = 1_000;
-
   private final Id account;
   private final AccountEngine engine;
   private final GuardedAccount.Host host;
   private final GuardCommandHandler handler;
   private final ClaimFence newest;
   private final TransferApprovals transfers;
+  private final ApprovalRegistry registry;
   private final ChainApprovals chains;
   private final PolicyProposals policies;
   private final Declines declines;
@@ -48,8 +42,9 @@ final class ApprovalRequests {
     this.handler = handler;
     this.newest = newest;
     this.transfers = new TransferApprovals(account, engine, host, handler, newest);
-    this.chains = new ChainApprovals(account, engine, host, handler, this, approved);
-    this.policies = new PolicyProposals(account, engine, host, handler, newest, this);
+    this.registry = new ApprovalRegistry(account, engine, host, handler, transfers);
+    this.chains = new ChainApprovals(account, engine, host, handler, registry, approved);
+    this.policies = new PolicyProposals(account, engine, host, handler, newest, registry);
     this.declines = new Declines(account, engine, host, handler, chains);
   }
 
@@ -72,111 +67,8 @@ final class ApprovalRequests {
     return chains;
   }
 
-  /** Registers a transfer for approval. */
-  void open(AccountCommand.Submit submit, Id id, int needed) {
-    Submitter maker = submit.body().submitter();
-    Id key = maker.keyId() == null ? Id.ZERO : maker.keyId();
-    open(
-        id,
-        Approval.Kind.TRANSFER,
-        needed,
-        key,
-        maker.key(),
-        submit.body().records().clone(),
-        Annotations.of(submit.body()).bytes(),
-        submit.reply());
-  }
-
-  /**
-   * Registers a request for approval and responds with it. An earlier request with the same id
-   * stays until it expires.
-   */
-  void open(
-      Id what,
-      Approval.Kind kind,
-      int needed,
-      Id maker,
-      int makerKey,
-      byte[] subject,
-      byte[] annotations,
-      AccountReply reply) {
-    Optional<GuardEvent.Declined> declined = handler.state().declined().request(what);
-    if (declined.isPresent()) {
-      reply.failed(Declines.refusal(declined.get()));
-      return;
-    }
-    long now = engine.now();
-    Approval already = handler.state().waiting().get(what);
-    if (already != null && already.expired(now)) {
-      expire(
-          already,
-          ended -> open(what, kind, needed, maker, makerKey, subject, annotations, reply),
-          reply);
-      return;
-    }
-    if (already != null) {
-      reply.document(true, opened(already));
-      return;
-    }
-    Policy policy = handler.state().policy().orElseThrow();
-    long seconds = policy.approvalSeconds();
-    Approval approval =
-        new Approval(
-            what,
-            kind,
-            now,
-            now + TimeUnit.SECONDS.toNanos(seconds),
-            needed,
-            maker,
-            makerKey,
-            subject,
-            annotations,
-            List.of());
-    if (kind != Approval.Kind.POLICY) {
-      try {
-        ApprovalRules.requireEnoughLeft(policy, handler.approvers(), approval);
-      } catch (TallystickException gone) {
-        reply.failed(gone);
-        return;
-      }
-    }
-    if (handler.state().weight() + approval.weight() > handler.waitingMax()) {
-      reply.failed(tooMuch(approval.weight()));
-      return;
-    }
-    host.noteWaiting(
-        approval.expiresAt(),
-        () ->
-            host.persist(
-                new GuardEvent.Opened(approval),
-                () -> reply.document(true, opened(approval)),
-                reply::failed),
-        reply::failed);
-  }
-
-  /**
-   * Document about a newly registered request. The submitter of a chain learns at which accounts it
-   * waits, not the statement to be signed there.
-   */
-  private byte[] opened(Approval approval) {
-    return approval.kind() == Approval.Kind.CHAIN
-        ? chains.document(approval)
-        : GuardDocument.one(account, approval, handler.approvers());
-  }
-
-  private TallystickException tooMuch(int more) {
-    String of =
-        handler.state().weight()
-            + " of "
-            + handler.waitingMax()
-            + " transfers and changes are waiting";
-    return AccountError.APPROVALS_WAITING.retry(
-        "too many requests of this account are waiting for approvals: "
-            + of
-            + ", and "
-            + more
-            + " would be added",
-        RETRY_AFTER_MS);
+  ApprovalRegistry registry() {
+    return registry;
   }
 
   /** The error for an approval that comes too late. */
@@ -296,7 +188,7 @@ final class ApprovalRequests {
       return true;
     }
     if (expired) {
-      expire(waiting, ended -> {}, NOBODY);
+      registry.expire(waiting, ended -> {}, NOBODY);
       return true;
     }
     if (lacks(waiting) && !asksLedger(waiting)) {
@@ -319,21 +211,12 @@ final class ApprovalRequests {
     return handler.approvers().counted(waiting) < waiting.needed();
   }
 
-  private void expire(Approval waiting, Consumer<GuardEvent.Ended> then, AccountReply failures) {
-    if (waiting.kind() == Approval.Kind.TRANSFER) {
-      transfers.expire(waiting, then, failures);
-    } else {
-      GuardEvent.Ended ended = new GuardEvent.Ended(waiting.what(), GuardEvent.End.EXPIRED, 0);
-      host.persist(ended, () -> then.accept(ended), failures::failed);
-    }
-  }
-
   private void carryOut(Approval approval, AccountReply reply) {
     if (approval.kind() == Approval.Kind.CHAIN) {
       chains.approved(approval, reply);
     } else if (approval.expired(engine.now())) {
       // It expired while the last approval was being written.
-      expire(approval, ended -> TransferApprovals.tell(ended, reply), reply);
+      registry.expire(approval, ended -> TransferApprovals.tell(ended, reply), reply);
     } else if (asksLedger(approval)) {
       transfers.askLedger(
           approval,

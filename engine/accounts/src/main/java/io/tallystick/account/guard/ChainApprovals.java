@@ -61,7 +61,7 @@ final class ChainApprovals {
   private final AccountEngine engine;
   private final GuardedAccount.Host host;
   private final GuardCommandHandler handler;
-  private final ApprovalRequests approvals;
+  private final ApprovalRegistry registry;
   private final ApprovedChains chains;
   private final Set<Id> submitted = new HashSet<>();
   private final Map<Id, EndWait> heard = new HashMap<>();
@@ -74,13 +74,13 @@ final class ChainApprovals {
       AccountEngine engine,
       GuardedAccount.Host host,
       GuardCommandHandler handler,
-      ApprovalRequests approvals,
+      ApprovalRegistry registry,
       ApprovedChains chains) {
     this.account = account;
     this.engine = engine;
     this.host = host;
     this.handler = handler;
-    this.approvals = approvals;
+    this.registry = registry;
     this.chains = chains;
   }
 
@@ -89,7 +89,7 @@ final class ChainApprovals {
     byte[] digest = ChainSubject.digest(ask.rows());
     Optional<Approval> open = handler.state().chain(digest, engine.now());
     if (open.isPresent()) {
-      ask.reply().document(true, document(open.get()));
+      ask.reply().document(true, registry.document(open.get()));
       return;
     }
     Optional<GuardEvent.Declined> declined = handler.state().declined().anyOf(ask.rows());
@@ -114,7 +114,7 @@ final class ChainApprovals {
             body(ask.rows(), ask.annotations(), ask.maker(), ask.makerKey()), ask.deadlineNanos()),
         outcome -> {
           if (ChainEnd.lacksGrants(outcome)) {
-            approvals.open(
+            registry.open(
                 ChainSubject.id(digest),
                 Approval.Kind.CHAIN,
                 needed,
@@ -128,11 +128,6 @@ final class ChainApprovals {
           }
         },
         problem -> GuardCommandHandler.answer(ask.reply(), null, problem));
-  }
-
-  /** The state of this account's approvals for a chain. */
-  byte[] document(Approval waiting) {
-    return ChainDocument.account(account, waiting, handler.approvers().counted(waiting));
   }
 
   private Body body(byte[] rows, byte[] annotations, Id maker, int makerKey) {

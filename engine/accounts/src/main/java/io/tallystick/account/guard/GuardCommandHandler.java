@@ -356,7 +356,7 @@ final class GuardCommandHandler {
     if (verdict instanceof Verdict.Refused refused) {
       submit.reply().failed(refused(refused, 0));
     } else if (verdict instanceof Verdict.Waits waits) {
-      approvals.open(submit, id, waits.approvals());
+      approvals.registry().open(submit, id, waits.approvals());
     } else {
       grant(submit);
     }

@@ -34,7 +34,7 @@ final class PolicyProposals {
   private final GuardedAccount.Host host;
   private final GuardCommandHandler handler;
   private final ClaimFence newest;
-  private final ApprovalRequests approvals;
+  private final ApprovalRegistry registry;
 
   PolicyProposals(
       Id account,
@@ -42,13 +42,13 @@ final class PolicyProposals {
       GuardedAccount.Host host,
       GuardCommandHandler handler,
       ClaimFence newest,
-      ApprovalRequests approvals) {
+      ApprovalRegistry registry) {
     this.account = account;
     this.engine = engine;
     this.host = host;
     this.handler = handler;
     this.newest = newest;
-    this.approvals = approvals;
+    this.registry = registry;
   }
 
   /** Sets a policy, or registers it for approval. */
@@ -111,7 +111,7 @@ final class PolicyProposals {
     System.arraycopy(policy, 0, subject, Long.BYTES, policy.length);
     newest.then(
         () ->
-            approvals.open(
+            registry.open(
                 id(set.policy()),
                 Approval.Kind.POLICY,
                 needed,
