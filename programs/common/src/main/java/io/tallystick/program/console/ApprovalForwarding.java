@@ -4,7 +4,6 @@ import com.sun.net.httpserver.Headers;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.Reply;
 import io.tallystick.program.ledger.Ops;
-import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
@@ -42,7 +41,7 @@ final class ApprovalForwarding {
    *
    * @param body of a POST; empty for a GET
    */
-  Reply send(URI target, Headers fields, Optional<byte[]> body) throws IOException {
+  Reply send(URI target, Headers fields, Optional<byte[]> body) {
     if (!(body.isEmpty() ? READS : DECISIONS).matcher(target.getRawPath()).matches()) {
       throw ConsolePage.notFound("such page");
     }
@@ -52,6 +51,6 @@ final class ApprovalForwarding {
         .filter(fields::containsKey)
         .forEach(name -> passed.put(name, fields.getFirst(name)));
     body.ifPresent(bytes -> passed.put("Content-Type", "application/json"));
-    return ledger.forward(target.getRawPath() + query, passed, body, TIMEOUT);
+    return LedgerRequests.forward(ledger, target.getRawPath() + query, passed, body, TIMEOUT);
   }
 }

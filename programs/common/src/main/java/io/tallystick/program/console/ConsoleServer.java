@@ -143,31 +143,31 @@ public final class ConsoleServer implements Closeable {
     return address.url(server.port());
   }
 
+  /**
+   * Once a response has begun, a refusal throws, and the server drops the connection. Closing the
+   * exchange instead would make a truncated download look complete.
+   */
   private void handle(HttpExchange exchange) throws IOException {
-    try (exchange) {
-      try {
-        address.checkHost(exchange.getRequestHeaders(), server.port(), access.isSigned());
-        switch (exchange.getRequestMethod()) {
-          case "GET", "HEAD" -> get(exchange);
-          case "POST" -> post(exchange);
-          default ->
-              refuse(
-                  exchange,
-                  METHOD_NOT_ALLOWED,
-                  ProgramError.METHOD_NOT_ALLOWED.code(),
-                  "Use GET or POST.");
-        }
-      } catch (TallystickException e) {
-        refuse(exchange, e);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      } catch (IOException ledgerAway) {
-        refuse(
-            exchange, 503, ProgramError.LEDGER_UNREACHABLE.code(), "The ledger does not respond.");
-      } catch (RuntimeException e) {
-        refuse(exchange, 500, ProgramError.INTERNAL_ERROR.code(), e.toString());
+    try {
+      address.checkHost(exchange.getRequestHeaders(), server.port(), access.isSigned());
+      switch (exchange.getRequestMethod()) {
+        case "GET", "HEAD" -> get(exchange);
+        case "POST" -> post(exchange);
+        default ->
+            refuse(
+                exchange,
+                METHOD_NOT_ALLOWED,
+                ProgramError.METHOD_NOT_ALLOWED.code(),
+                "Use GET or POST.");
       }
+    } catch (TallystickException e) {
+      refuse(exchange, e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (IOException | RuntimeException e) {
+      refuse(exchange, 500, ProgramError.INTERNAL_ERROR.code(), e.toString());
     }
+    exchange.close();
   }
 
   private void get(HttpExchange exchange) throws IOException, InterruptedException {
@@ -175,7 +175,7 @@ public final class ConsoleServer implements Closeable {
     if (path.equals("/") || path.equals(FILES)) {
       file(exchange, INDEX);
     } else if (path.equals(LedgerBand.PATH)) {
-      String json = band.json().orElseThrow(() -> new IOException("no response"));
+      String json = band.json().orElseThrow(LedgerRequests::unreachable);
       send(exchange, OK, JSON, json.getBytes(StandardCharsets.UTF_8));
     } else if (path.startsWith(FILES)) {
       file(exchange, path.substring(FILES.length()));

@@ -34,12 +34,17 @@ final class Exchanges {
 
   private Exchanges() {}
 
-  static byte[] body(HttpExchange exchange) throws IOException {
+  static byte[] body(HttpExchange exchange) {
     return body(exchange, BODY_BYTES_MAX);
   }
 
-  private static byte[] body(HttpExchange exchange, int bytesMax) throws IOException {
-    byte[] body = exchange.getRequestBody().readNBytes(bytesMax + 1);
+  private static byte[] body(HttpExchange exchange, int bytesMax) {
+    byte[] body;
+    try {
+      body = exchange.getRequestBody().readNBytes(bytesMax + 1);
+    } catch (IOException e) {
+      throw ProgramError.JSON_MALFORMED.error("The request's body is incomplete.", e);
+    }
     if (body.length > bytesMax) {
       throw ProgramError.BODY_TOO_LARGE.error("A request has at most " + bytesMax + " bytes.");
     }

@@ -72,7 +72,7 @@ final class PageReader {
     }
     // The program's client retries for minutes, while the browser would show old figures as new.
     if (!ledgerResponds.getAsBoolean()) {
-      throw ProgramError.LEDGER_UNREACHABLE.error("The ledger does not respond.");
+      throw LedgerRequests.unreachable();
     }
     return await(content, WAIT_MS)
         .orElseThrow(() -> ProgramError.READ_TIMED_OUT.error("The ledger is still being read."));

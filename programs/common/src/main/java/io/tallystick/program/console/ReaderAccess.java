@@ -121,7 +121,7 @@ final class ReaderAccess {
    * @return the id of the reader's key; empty if none is required
    * @throws TallystickException UNAUTHENTICATED or FORBIDDEN
    */
-  Optional<String> check(UnaryOperator<String> field) throws IOException {
+  Optional<String> check(UnaryOperator<String> field) {
     if (participant.isEmpty()) {
       return Optional.empty();
     }
@@ -131,12 +131,13 @@ final class ReaderAccess {
       throw keyMissing();
     }
     Reply answer =
-        ledger.forward(
+        LedgerRequests.forward(
+            ledger,
             signedPath().orElseThrow(),
             Map.of("Signature-Input", input, "Signature", signature),
             Optional.empty(),
             ApiClient.CONNECT_TIMEOUT);
-    JsonNode shown = JSON.readTree(answer.body());
+    JsonNode shown = json(answer);
     if (answer.status() == NOT_FOUND) {
       // The ledger shows participants only to themselves and to operators.
       throw notYours();
@@ -152,6 +153,15 @@ final class ReaderAccess {
       throw notYours();
     }
     return Optional.of(admit(shown, keyId(input)));
+  }
+
+  private static JsonNode json(Reply answer) {
+    try {
+      return JSON.readTree(answer.body());
+    } catch (IOException notJson) {
+      // A proxy has responded in place of the ledger.
+      throw LedgerRequests.unreachable();
+    }
   }
 
   /** The pages are read with the program's key, so the ledger cannot check the reader's roles. */
