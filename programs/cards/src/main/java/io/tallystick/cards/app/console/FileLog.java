@@ -31,9 +31,6 @@ final class FileLog {
   /** Rejects in memory. Their numbers by reason are always complete. */
   static final int REJECTS_MAX = 50_000;
 
-  /** The reason of rejects whose result file is not in this server's folder. */
-  private static final String UNKNOWN = CardError.RESULT_FILE_MISSING.code();
-
   private final Ledger ledger;
   private final KeptTransfers records;
   private final ResultFiles results;
@@ -125,7 +122,8 @@ final class FileLog {
           read(file, 0);
         }
         reasons
-            .getOrDefault(file.name(), Map.of(UNKNOWN, file.rejected()))
+            .getOrDefault(
+                file.name(), Map.of(CardError.RESULT_FILE_MISSING.code(), file.rejected()))
             .forEach((code, count) -> all.merge(code, count, Long::sum));
       }
     }

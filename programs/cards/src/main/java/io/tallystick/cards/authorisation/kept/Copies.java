@@ -73,7 +73,9 @@ final class Copies {
       return releaseEmpty(found.accounts()).thenApply(any -> response);
     }
     Approval approval = found.approval(id).orElseThrow();
-    if (!response.code().isApproval() || !found.isOpen() || approval.isKeptFor(request.copy())) {
+    if (!response.code().isApproval()
+        || !found.isOpen()
+        || approval.copies().isKeptFor(request.copy())) {
       return completedFuture(response);
     }
     return sender
@@ -133,7 +135,7 @@ final class Copies {
 
   private CompletableFuture<Void> withdraw(Settled stored, Authorisation found) {
     Approval approval = found.approval(id).orElseThrow();
-    if (!found.isOpen() || !approval.awaitsWithdrawalOf(request.copy())) {
+    if (!found.isOpen() || !approval.copies().awaitsWithdrawalOf(request.copy())) {
       return completedFuture(null);
     }
     CopyRows.Withdrawal plan = new CopyRows().late(request, found, approval, sender.nowNs());

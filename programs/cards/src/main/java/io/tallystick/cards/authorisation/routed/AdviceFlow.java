@@ -111,7 +111,7 @@ final class AdviceFlow {
     }
     if (!found.isReversible()
         || found.presented() > 0
-        || request.isKeptFor(CardRequest.NEVER_WITHDRAWN)) {
+        || request.copies().isKeptFor(CardRequest.NEVER_WITHDRAWN)) {
       return acknowledge(found.key());
     }
     if (request.isIncrement()

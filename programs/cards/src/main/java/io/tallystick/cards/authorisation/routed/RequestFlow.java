@@ -1,10 +1,25 @@
 package io.tallystick.cards.authorisation.routed;
 
+import static io.tallystick.cards.authorisation.routed.RequestState.CHECK_LIMIT;
+import static io.tallystick.cards.authorisation.routed.RequestState.DONE;
+import static io.tallystick.cards.authorisation.routed.RequestState.FORWARD;
+import static io.tallystick.cards.authorisation.routed.RequestState.INCREMENT;
+import static io.tallystick.cards.authorisation.routed.RequestState.NEW;
+import static io.tallystick.cards.authorisation.routed.RequestState.READ;
+import static io.tallystick.cards.authorisation.routed.RequestState.RECORD;
+import static io.tallystick.cards.authorisation.routed.RequestState.REFUSE;
+import static io.tallystick.cards.authorisation.routed.RequestState.REPEAT;
+import static io.tallystick.cards.authorisation.routed.RequestState.RESERVE;
+import static io.tallystick.cards.authorisation.routed.RequestState.RESPOND;
+import static io.tallystick.cards.authorisation.routed.RequestState.UNROUTED;
+import static io.tallystick.cards.authorisation.routed.RequestState.WAIT;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.tallystick.base.Checks;
 import io.tallystick.cards.authorisation.routed.log.RoutedAuthorisation;
 import io.tallystick.cards.authorisation.routed.log.RoutedRequest;
 import io.tallystick.cards.authorisation.routed.log.StepPlan;
+import io.tallystick.cards.scheme.card.ApprovedCopies;
 import io.tallystick.cards.scheme.card.CardRequest;
 import io.tallystick.cards.scheme.card.CardResponse;
 import io.tallystick.cards.scheme.event.cardholder.CopyRecorded;
@@ -14,22 +29,47 @@ import io.tallystick.cards.scheme.event.route.Change;
 import io.tallystick.cards.scheme.event.route.OwedEnded;
 import io.tallystick.cards.scheme.event.route.RouteStep;
 import io.tallystick.protocol.Id;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Decides a request or an increment. Far below {@code stop_at}, a first request costs two chains
- * and no read.
+ * Decides one copy of a request or an increment, as a state machine: see {@link #TABLE}.
+ *
+ * <p>Far below {@code stop_at}, a first request passes NEW, RESERVE, FORWARD, RECORD and RESPOND,
+ * which costs two chains and no read. A write that another writer has overtaken leads to a new
+ * read, and {@link StepWriter} limits the reads. One action runs at a time, on any thread.
  */
 final class RequestFlow {
   private static final int INCREMENT_WAITS = 10;
 
   /** Beyond it an approval is kept for good, so that repeats cannot make a log grow. */
   private static final int COPIES_MAX = 16;
+
+  private record Row(
+      Function<RequestFlow, CompletableFuture<RequestState>> action, Set<RequestState> next) {}
+
+  /** Each state, its action, and the states that may follow. */
+  private static final Map<RequestState, Row> TABLE =
+      Map.ofEntries(
+          row(READ, RequestFlow::read, NEW, REPEAT),
+          row(NEW, RequestFlow::route, RESERVE, INCREMENT, UNROUTED),
+          row(REPEAT, RequestFlow::findFirstCopy, CHECK_LIMIT, RESPOND, DONE),
+          row(INCREMENT, RequestFlow::raise, RESERVE, WAIT, REFUSE),
+          row(WAIT, RequestFlow::pause, READ, REFUSE),
+          row(UNROUTED, RequestFlow::handOver, DONE),
+          row(REFUSE, RequestFlow::refuse, DONE, READ),
+          row(RESERVE, RequestFlow::reserve, FORWARD, CHECK_LIMIT, REFUSE, READ),
+          row(CHECK_LIMIT, RequestFlow::checkLimit, FORWARD, RECORD),
+          row(FORWARD, RequestFlow::forward, RECORD, DONE),
+          row(RECORD, RequestFlow::record, RESPOND, RECORD),
+          row(RESPOND, RequestFlow::respond, DONE, READ));
 
   private final Router router;
   private final RouterHost host;
@@ -38,6 +78,33 @@ final class RequestFlow {
   private final CardRequest request;
   private final BooleanSupplier isLate;
   private int waits;
+
+  /** The authorisation as last read or written. */
+  private RoutedAuthorisation found;
+
+  /** Set by NEW. */
+  private String issuer;
+
+  /** Set by RESERVE or REPEAT. */
+  private Recorded recorded;
+
+  /** Set on entering RECORD. */
+  private Optional<ProposedDecision> proposal = Optional.empty();
+
+  /** Set on entering REFUSE or DONE. */
+  private CardResponse response;
+
+  /**
+   * The request on the ledger.
+   *
+   * @param atNs the time of its step, which precedes its hold
+   * @param isRepeat whether this copy found it there
+   */
+  private record Recorded(RoutedRequest request, long atNs, boolean isRepeat) {
+    int step() {
+      return request.step();
+    }
+  }
 
   RequestFlow(Router router, StepWriter steps, Arrival arrival, BooleanSupplier isLate) {
     this.router = router;
@@ -48,59 +115,105 @@ final class RequestFlow {
     this.isLate = isLate;
   }
 
-  CompletableFuture<CardResponse> decide() {
-    // A repeat fails to take the first step of its key, and is then read.
-    return host.routedIssuer(request).isPresent() && request.type() != MessageType.INCREMENT
-        ? asNew()
-        : judge();
+  private static Map.Entry<RequestState, Row> row(
+      RequestState state,
+      Function<RequestFlow, CompletableFuture<RequestState>> action,
+      RequestState... next) {
+    return Map.entry(state, new Row(action, Set.of(next)));
   }
 
-  private CompletableFuture<CardResponse> judge() {
+  CompletableFuture<CardResponse> decide() {
+    // A repeat fails to take the first step of its key, and is then read.
+    boolean skipsRead =
+        host.routedIssuer(request).isPresent() && request.type() != MessageType.INCREMENT;
+    return run(skipsRead ? NEW : READ);
+  }
+
+  private CompletableFuture<CardResponse> run(RequestState state) {
+    Row row = TABLE.get(state);
+    return row.action()
+        .apply(this)
+        .thenCompose(
+            next -> {
+              Checks.that(row.next().contains(next), "a request's transition is in the table");
+              return next == DONE ? completedFuture(response) : run(next);
+            });
+  }
+
+  private RequestState enter(RequestState next, RoutedAuthorisation newer) {
+    found = newer;
+    return next;
+  }
+
+  private CompletableFuture<RequestState> decline(RequestState next, ResponseCode code) {
+    response = CardResponse.of(code);
+    return completedFuture(next);
+  }
+
+  private RequestState propose(Change.Decided decision, Optional<IssuerAnswer> answer) {
+    proposal = Optional.of(new ProposedDecision(decision, answer));
+    return RECORD;
+  }
+
+  private CompletableFuture<RequestState> read() {
     return steps
         .read(arrival.key())
         .thenCompose(
             own -> {
               if (own.isEmpty()) {
-                return asNew();
+                return completedFuture(NEW);
               }
-              return own.hasMessage()
-                  ? asRepeat(own)
-                  : steps.follow(own).thenCompose(this::asRepeat);
+              return (own.hasMessage() ? completedFuture(own) : steps.follow(own))
+                  .thenApply(first -> enter(REPEAT, first));
             });
   }
 
-  private RoutedAuthorisation unused() {
-    return new RoutedAuthorisation(arrival.key());
+  private CompletableFuture<RequestState> route() {
+    if (request.type() != MessageType.INCREMENT) {
+      return completedFuture(chooseIssuer(RESERVE, unused()));
+    }
+    return steps
+        .read(arrival.key().with(request.original().networkId()))
+        .thenApply(original -> chooseIssuer(INCREMENT, original));
   }
 
-  private CompletableFuture<CardResponse> asNew() {
-    if (request.type() == MessageType.INCREMENT) {
-      return steps
-          .read(arrival.key().with(request.original().networkId()))
-          .thenCompose(this::raise);
+  /** An authorisation keeps its issuer, even if its range has moved since. */
+  private RequestState chooseIssuer(RequestState next, RoutedAuthorisation target) {
+    Optional<String> routed =
+        target.hasMessage() ? Optional.of(target.issuer()) : host.routedIssuer(request);
+    if (routed.isEmpty()) {
+      return UNROUTED;
     }
-    return host.routedIssuer(request)
-        .map(issuer -> reserve(unused(), issuer))
-        .orElseGet(arrival::decideUnrouted);
+    issuer = routed.get();
+    return enter(next, target);
   }
 
-  private CompletableFuture<CardResponse> raise(RoutedAuthorisation found) {
-    if (!found.hasMessage()) {
-      return host.routedIssuer(request)
-          .map(issuer -> refuse(issuer, ResponseCode.NO_ORIGINAL))
-          .orElseGet(arrival::decideUnrouted);
+  private CompletableFuture<RequestState> findFirstCopy() {
+    Optional<RoutedRequest> first =
+        found.request(arrival.id()).filter(one -> RoutingRules.repeats(request, one.message()));
+    if (first.isEmpty()) {
+      return decline(
+          DONE, found.hasMessage() ? ResponseCode.DUPLICATE_KEY : ResponseCode.ALREADY_ENDED);
     }
-    ResponseCode code = RoutingRules.increment(request, found);
-    if (code != ResponseCode.APPROVED) {
-      return refuse(found.issuer(), code);
+    recorded = new Recorded(first.get(), found.timestampNs(first.get().step()), true);
+    if (first.get().decision().isPresent()) {
+      return completedFuture(RESPOND);
     }
-    return isQuiet(found)
-        .thenCompose(
-            isQuiet -> isQuiet ? reserve(found, found.issuer()) : judgeLater(found.issuer()));
+    return arrival.payload().hasPin()
+        ? decline(DONE, ResponseCode.UNVERIFIED_DATA)
+        : completedFuture(CHECK_LIMIT);
+  }
+
+  private CompletableFuture<RequestState> raise() {
+    ResponseCode code =
+        found.hasMessage() ? RoutingRules.increment(request, found) : ResponseCode.NO_ORIGINAL;
+    return code == ResponseCode.APPROVED
+        ? isQuiet().thenApply(isQuiet -> isQuiet ? RESERVE : WAIT)
+        : decline(REFUSE, code);
   }
 
   /** An owed message states a total, which would undo an increment that had overtaken it. */
-  private CompletableFuture<Boolean> isQuiet(RoutedAuthorisation found) {
+  private CompletableFuture<Boolean> isQuiet() {
     if (found.undecided().isPresent()) {
       return completedFuture(false);
     }
@@ -120,23 +233,31 @@ final class RequestFlow {
                     .allMatch(Optional::isPresent));
   }
 
-  private CompletableFuture<CardResponse> judgeLater(String issuer) {
+  private CompletableFuture<RequestState> pause() {
     if (waits++ >= INCREMENT_WAITS) {
-      return refuse(issuer, ResponseCode.LEDGER_UNAVAILABLE);
+      return decline(REFUSE, ResponseCode.LEDGER_UNAVAILABLE);
     }
-    CompletableFuture<Void> pause = new CompletableFuture<>();
-    host.after(
-        router.settings().incrementWait().dividedBy(INCREMENT_WAITS), () -> pause.complete(null));
-    return pause.thenCompose(done -> judge());
+    CompletableFuture<RequestState> next = new CompletableFuture<>();
+    Duration delay = router.settings().incrementWait().dividedBy(INCREMENT_WAITS);
+    host.after(delay, () -> next.complete(READ));
+    return next;
   }
 
-  private CompletableFuture<CardResponse> reserve(RoutedAuthorisation found, String issuer) {
+  private CompletableFuture<RequestState> handOver() {
+    return arrival.decideUnrouted().thenAccept(kept -> response = kept).thenApply(any -> DONE);
+  }
+
+  private CompletableFuture<RequestState> refuse() {
+    return writeLast(unused(), received(response.digits()));
+  }
+
+  private CompletableFuture<RequestState> reserve() {
     if (arrival.payload().hasPin()) {
-      return refuse(issuer, ResponseCode.UNVERIFIED_DATA);
+      return decline(REFUSE, ResponseCode.UNVERIFIED_DATA);
     }
     RouterHost.Admission admission = host.admit(request, issuer);
     if (!admission.isGranted()) {
-      return refuse(issuer, admission.code());
+      return decline(REFUSE, admission.code());
     }
     Optional<IssuerFailure.Cause> obstacle =
         router.deliveries().stops(request, issuer)
@@ -145,9 +266,9 @@ final class RequestFlow {
     if (isLate.getAsBoolean() || obstacle.isPresent()) {
       obstacle.ifPresent(cause -> router.issuers().failed(issuer, cause));
       admission.ended().accept(false);
-      return refuse(issuer, ResponseCode.LEDGER_UNAVAILABLE);
+      return decline(REFUSE, ResponseCode.LEDGER_UNAVAILABLE);
     }
-    StepPlan plan = steps.plan(found, received(issuer, ""));
+    StepPlan plan = steps.plan(found, received(""));
     List<StepPlan> plans =
         found.isEmpty()
             ? List.of(plan)
@@ -155,150 +276,117 @@ final class RequestFlow {
     return arrival
         .withNumberStored(() -> steps.write(plans))
         .whenComplete((isCreated, thrown) -> admission.ended().accept(thrown == null && isCreated))
-        .thenCompose(
+        .thenApply(
             isCreated -> {
               if (!isCreated) {
-                return judge();
+                return READ;
               }
-              return admission.isNearLimit()
-                  ? forwardWithinLimit(plan.after(), steps.settledNs(), false)
-                  : forward(plan.after(), false);
+              found = plan.after();
+              recorded = new Recorded(found.undecided().orElseThrow(), steps.settledNs(), false);
+              return admission.isNearLimit() ? CHECK_LIMIT : FORWARD;
             });
   }
 
-  private Change received(String issuer, String refusal) {
-    return arrival.received(issuer, refusal, host.terms(request.acceptance()));
-  }
-
-  private CompletableFuture<CardResponse> refuse(String issuer, ResponseCode code) {
-    return steps
-        .write(unused(), received(issuer, code.digits()))
-        .thenCompose(isCreated -> isCreated ? completedFuture(CardResponse.of(code)) : judge());
-  }
-
-  private CompletableFuture<CardResponse> asRepeat(RoutedAuthorisation found) {
-    Optional<RoutedRequest> first =
-        found.request(arrival.id()).filter(one -> RoutingRules.repeats(request, one.message()));
-    if (first.isEmpty()) {
-      return completedFuture(
-          CardResponse.of(
-              found.hasMessage() ? ResponseCode.DUPLICATE_KEY : ResponseCode.ALREADY_ENDED));
-    }
-    if (first.get().decision().isPresent()) {
-      return recorded(found, first.get());
-    }
-    return arrival.payload().hasPin()
-        ? completedFuture(CardResponse.of(ResponseCode.UNVERIFIED_DATA))
-        : forwardWithinLimit(found, found.timestampNs(first.get().step()), true);
-  }
-
-  /**
-   * Only earlier reservations count, so the ledger's order decides among concurrent requests.
-   *
-   * @param recordedNs the time of the request's step, which precedes its hold
-   */
-  private CompletableFuture<CardResponse> forwardWithinLimit(
-      RoutedAuthorisation found, long recordedNs, boolean isRepeat) {
+  /** Only earlier reservations count, so the ledger's order decides among concurrent requests. */
+  private CompletableFuture<RequestState> checkLimit() {
     if (request.holdsNothing()) {
-      return forward(found, isRepeat);
+      return completedFuture(FORWARD);
     }
-    int step = found.undecided().orElseThrow().step();
-    return host.isWithinLimit(found.issuer(), found.currency(), request.amount(), recordedNs)
-        .thenCompose(
-            isWithin ->
-                isWithin
-                    ? forward(found, isRepeat)
-                    : compete(found, Change.Decided.overLimit(step))
-                        .thenCompose(after -> recorded(after, after.request(step).orElseThrow())));
+    Change.Decided overLimit = Change.Decided.overLimit(recorded.step());
+    return host.isWithinLimit(found.issuer(), found.currency(), request.amount(), recorded.atNs())
+        .thenApply(isWithin -> isWithin ? FORWARD : propose(overLimit, Optional.empty()));
   }
 
-  private CompletableFuture<CardResponse> forward(RoutedAuthorisation found, boolean isRepeat) {
-    RoutedRequest asked = found.undecided().orElseThrow();
+  private CompletableFuture<RequestState> forward() {
     if (isLate.getAsBoolean()) {
       // The first copy of a late repeat may still be answered in time.
-      return isRepeat
-          ? completedFuture(CardResponse.of(ResponseCode.LEDGER_UNAVAILABLE))
-          : record(found, asked.step(), Optional.empty());
+      return recorded.isRepeat()
+          ? decline(DONE, ResponseCode.LEDGER_UNAVAILABLE)
+          : completedFuture(answered(Optional.empty()));
     }
     return router
         .issuers()
         .ask(
-            Trace.of(found.key(), asked.step(), asked.message()),
-            IssuerMessages.request(found, asked, arrival.payload(), isRepeat))
-        .thenCompose(answer -> record(found, asked.step(), answer));
+            trace(),
+            IssuerMessages.request(
+                found, recorded.request(), arrival.payload(), recorded.isRepeat()))
+        .thenApply(this::answered);
   }
 
-  /** Records the answer, or else the time-out, unless the request has been decided meanwhile. */
-  private CompletableFuture<CardResponse> record(
-      RoutedAuthorisation found, int step, Optional<IssuerAnswer> answer) {
-    RoutedRequest asked = found.request(step).orElseThrow();
+  private RequestState answered(Optional<IssuerAnswer> answer) {
+    RoutedRequest asked = recorded.request();
     answer
         .flatMap(one -> one.failure(asked.message()))
         .ifPresent(cause -> router.issuers().failed(found.issuer(), cause));
-    Change.Decided own =
-        answer
-            .map(one -> one.decision(asked, request.copy()))
-            .orElseGet(() -> Change.Decided.failed(step, Change.Outcome.TIMED_OUT));
-    Predicate<RoutedAuthorisation> hasWon =
-        after -> after.request(step).flatMap(RoutedRequest::decision).equals(Optional.of(own));
-    return compete(found, own)
-        .whenComplete(
-            (after, thrown) -> {
-              if (answer.isPresent()
-                  && !answer.get().isDecline()
-                  && (thrown != null || !hasWon.test(after))) {
-                router.lateApprovals().add(Trace.of(found.key(), step, asked.message()));
-              }
-            })
-        .thenCompose(
-            after ->
-                recorded(after, after.request(step).orElseThrow())
-                    .thenApply(
-                        response -> {
-                          boolean isPassedOn =
-                              answer.isPresent()
-                                  && hasWon.test(after)
-                                  && own.outcome() != Change.Outcome.INVALID
-                                  && response.digits().equals(own.response());
-                          return isPassedOn
-                              ? response.withChipData(answer.get().chipData())
-                              : response;
-                        }));
+    return propose(
+        answer.map(one -> one.decision(asked, request.copy())).orElseGet(this::timedOut), answer);
   }
 
-  /** Returns the authorisation with a decision on the request, whoever has written it. */
-  private CompletableFuture<RoutedAuthorisation> compete(
-      RoutedAuthorisation found, Change.Decided own) {
+  /** An approval that has lost, or whose outcome is unknown, may have to be reversed. */
+  private CompletableFuture<RequestState> record() {
+    ProposedDecision own = proposal.orElseThrow();
+    return completedFuture(own.decision())
+        .thenCompose(this::compete)
+        .whenComplete(
+            (next, thrown) -> {
+              boolean hasLost = next == RESPOND && !own.hasWon(found);
+              if (own.mayHoldAtIssuer() && (thrown != null || hasLost)) {
+                router.lateApprovals().add(trace());
+              }
+            });
+  }
+
+  private CompletableFuture<RequestState> compete(Change.Decided own) {
     Optional<RoutedRequest> asked = found.request(own.request());
-    Supplier<CompletableFuture<RoutedAuthorisation>> again =
-        () -> steps.read(found.key()).thenCompose(newer -> compete(newer, own));
+    Supplier<CompletableFuture<RequestState>> again =
+        () -> steps.read(found.key()).thenApply(newer -> enter(RECORD, newer));
     if (asked.isEmpty()) {
       // A node that is behind has answered the read.
       return again.get();
     }
     if (asked.get().decision().isPresent()) {
-      return completedFuture(found);
+      return completedFuture(RESPOND);
     }
     boolean isOvertaken = own.outcome() == Change.Outcome.APPROVED && !found.takesApproval();
-    StepPlan plan =
-        steps.plan(
-            found,
-            isOvertaken ? Change.Decided.failed(own.request(), Change.Outcome.TIMED_OUT) : own);
+    StepPlan plan = steps.plan(found, isOvertaken ? timedOut() : own);
     return steps
         .write(List.of(plan))
-        .thenCompose(isCreated -> isCreated ? completedFuture(plan.after()) : again.get());
+        .thenCompose(
+            isCreated -> isCreated ? completedFuture(enter(RESPOND, plan.after())) : again.get());
   }
 
   /** Before a further copy gets an approval, the ledger lists it, so that no other withdraws it. */
-  private CompletableFuture<CardResponse> recorded(
-      RoutedAuthorisation found, RoutedRequest decided) {
-    CardResponse response = RoutingRules.response(found, decided, request.copy());
-    if (!response.code().isApproval() || !found.isOpen() || decided.isKeptFor(request.copy())) {
-      return completedFuture(response);
+  private CompletableFuture<RequestState> respond() {
+    RoutedRequest decided = found.request(recorded.step()).orElseThrow();
+    response = RoutingRules.response(found, decided, request.copy());
+    if (proposal.isPresent() && proposal.get().hasWon(found)) {
+      response = proposal.get().withChipData(response);
     }
-    int copy = decided.copies() < COPIES_MAX ? request.copy() : CardRequest.NEVER_WITHDRAWN;
-    return steps
-        .write(found, new Change.Copied(decided.step(), CopyRecorded.Step.REPEATED, copy))
-        .thenCompose(isCreated -> isCreated ? completedFuture(response) : judge());
+    ApprovedCopies copies = decided.copies();
+    if (!response.code().isApproval() || !found.isOpen() || copies.isKeptFor(request.copy())) {
+      return completedFuture(DONE);
+    }
+    int copy = copies.count() < COPIES_MAX ? request.copy() : CardRequest.NEVER_WITHDRAWN;
+    return writeLast(found, new Change.Copied(decided.step(), CopyRecorded.Step.REPEATED, copy));
+  }
+
+  private CompletableFuture<RequestState> writeLast(RoutedAuthorisation before, Change change) {
+    return steps.write(before, change).thenApply(isCreated -> isCreated ? DONE : READ);
+  }
+
+  private RoutedAuthorisation unused() {
+    return new RoutedAuthorisation(arrival.key());
+  }
+
+  private Change received(String refusal) {
+    return arrival.received(issuer, refusal, host.terms(request.acceptance()));
+  }
+
+  private Change.Decided timedOut() {
+    return Change.Decided.failed(recorded.step(), Change.Outcome.TIMED_OUT);
+  }
+
+  private Trace trace() {
+    return Trace.of(found.key(), recorded.step(), recorded.request().message());
   }
 }

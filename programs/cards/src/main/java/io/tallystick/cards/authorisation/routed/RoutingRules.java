@@ -56,7 +56,7 @@ final class RoutingRules {
           ResponseCode.of(digits).orElse(ResponseCode.ISSUER_OVER_LIMIT), 0, "", 0, digits, "");
     }
     boolean isExpired = found.status() == RoutedAuthorisation.Status.EXPIRED;
-    if (!stands(found, request) || (isExpired && !request.lists(copy))) {
+    if (!stands(found, request) || (isExpired && !request.copies().lists(copy))) {
       return CardResponse.of(ResponseCode.ALREADY_ENDED);
     }
     return new CardResponse(
@@ -89,7 +89,10 @@ final class RoutingRules {
     if (request.decision().isEmpty()) {
       return Optional.of(Change.Decided.failed(request.step(), Change.Outcome.TIMED_OUT));
     }
-    if (!found.isReversible() || request.isReversed() || !request.awaitsWithdrawalOf(copy)) {
+    if (!found.isReversible()
+        || request.isReversed()
+        || !request.isApproved()
+        || !request.copies().awaitsWithdrawalOf(copy)) {
       return Optional.empty();
     }
     // An acquirer that has continued an authorisation relies on it.
@@ -98,7 +101,7 @@ final class RoutingRules {
             || found.presented() > 0
             || found.changes(Change.Reversed.class).findAny().isPresent();
     boolean stays =
-        request.hasOtherCopyThan(copy)
+        request.copies().hasOtherThan(copy)
             || (request.isIncrement() ? request.remains() == 0 : isContinued);
     return Optional.of(
         new Change.Copied(

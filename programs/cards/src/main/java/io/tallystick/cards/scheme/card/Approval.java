@@ -5,8 +5,6 @@ import io.tallystick.cards.scheme.event.cardholder.MessageAnswered;
 import io.tallystick.cards.scheme.event.cardholder.MessageType;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
-import java.util.HashSet;
-import java.util.Set;
 
 /**
  * An approved message of an authorisation: its request, an increment or a completion.
@@ -19,10 +17,8 @@ import java.util.Set;
 public final class Approval {
   private final Id id;
   private final MessageAnswered event;
-  private final Set<Integer> approvedCopies = new HashSet<>();
-  private final Set<Integer> lateCopies = new HashSet<>();
+  private final ApprovedCopies copies = new ApprovedCopies();
   private int steps;
-  private boolean isWithdrawn;
   private boolean isReversed;
 
   /** Minor units of an increment that no reversal of it, and no completion, has removed. */
@@ -35,19 +31,13 @@ public final class Approval {
     this.id = row.data().data128();
     this.event = event;
     this.remains = isIncrement() ? event.change() : 0;
-    approvedCopies.add(row.data().data32());
+    copies.add(row.data().data32());
   }
 
   void apply(int copy, CopyRecorded step) {
     steps++;
-    if (step.step() == CopyRecorded.Step.REPEATED) {
-      approvedCopies.add(copy);
-      return;
-    }
-    approvedCopies.remove(copy);
-    lateCopies.add(copy);
+    copies.apply(step.step(), copy);
     if (step.step() == CopyRecorded.Step.WITHDRAWN) {
-      isWithdrawn = true;
       remains = 0;
     }
   }
@@ -78,20 +68,8 @@ public final class Approval {
     return event.type() == MessageType.INCREMENT;
   }
 
-  /** Whether no other copy can withdraw it while this copy is approved. */
-  public boolean isKeptFor(int copy) {
-    return approvedCopies.contains(copy) || approvedCopies.contains(CardRequest.NEVER_WITHDRAWN);
-  }
-
-  /** Whether a late copy has yet to record that. */
-  public boolean awaitsWithdrawalOf(int copy) {
-    return !isWithdrawn
-        && !lateCopies.contains(copy)
-        && !approvedCopies.contains(CardRequest.NEVER_WITHDRAWN);
-  }
-
-  boolean hasOtherCopyThan(int copy) {
-    return approvedCopies.stream().anyMatch(other -> other != copy);
+  public ApprovedCopies copies() {
+    return copies;
   }
 
   int steps() {
@@ -100,7 +78,7 @@ public final class Approval {
 
   /** Whether it ended because no copy was approved in time. */
   public boolean isWithdrawn() {
-    return isWithdrawn;
+    return copies.isWithdrawn();
   }
 
   /** Whether the acquirer has sent a full reversal of it. */

@@ -34,7 +34,8 @@ public final class CopyRows {
   /** Removes a copy that was not approved. The last one releases what the request holds. */
   public Withdrawal late(CardRequest copy, Authorisation open, Approval approval, long nowNs) {
     // An acquirer that has continued an authorisation relies on its hold.
-    if (approval.hasOtherCopyThan(copy.copy()) || (!approval.isIncrement() && open.isContinued())) {
+    if (approval.copies().hasOtherThan(copy.copy())
+        || (!approval.isIncrement() && open.isContinued())) {
       return new Withdrawal(
           List.of(step(copy, open, approval, new CopyRecorded(CopyRecorded.Step.LATE, 0))), 0);
     }

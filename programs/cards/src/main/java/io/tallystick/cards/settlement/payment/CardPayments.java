@@ -84,11 +84,7 @@ public final class CardPayments {
 
     /** Minor units in its currency, such as {@code 1,200.00 EUR}. */
     String text(long minorUnits) {
-      return text(minorUnits, currency);
-    }
-
-    static String text(long minorUnits, String currency) {
-      return Money.format(minorUnits, currency) + ' ' + currency;
+      return Money.named(minorUnits, currency);
     }
   }
 

@@ -46,7 +46,7 @@ public final class CollateralReturns {
     public String text(String currency) {
       return "of %s, debts need %s, unsettled windows %s, open holds %s and open disputes %s"
           .formatted(
-              Payment.text(collateral, currency),
+              Money.named(collateral, currency),
               Money.format(debt, currency),
               Money.format(windows, currency),
               Money.format(holds, currency),

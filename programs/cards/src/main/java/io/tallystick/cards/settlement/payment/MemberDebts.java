@@ -14,6 +14,7 @@ import io.tallystick.cards.scheme.window.FourEyes;
 import io.tallystick.cards.settlement.payment.CardPayments.Payment;
 import io.tallystick.client.Balances;
 import io.tallystick.nostro.event.DebtRepaid;
+import io.tallystick.program.cli.Money;
 import io.tallystick.program.event.Evidence;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.ChainAttempts;
@@ -59,9 +60,9 @@ public final class MemberDebts {
     long collateral = ledger.balance(Accounts.collateral(member, currency)).available();
     if (collateral < drawn.amount()) {
       throw CardError.NOTHING_TO_DRAW.error(
-          member + " has collateral of " + Payment.text(collateral, currency));
+          member + " has collateral of " + Money.named(collateral, currency));
     }
-    Evidence evidence = debt.and("Its collateral is " + Payment.text(collateral, currency) + '.');
+    Evidence evidence = debt.and("Its collateral is " + Money.named(collateral, currency) + '.');
     // Exact, so that the approval fails if the member has repaid the debt meanwhile.
     Movement repaid =
         new Movement(funds, Accounts.debt(member, currency), drawn.amount(), currency);
@@ -86,7 +87,7 @@ public final class MemberDebts {
     if (collateral > 0) {
       throw CardError.COLLATERAL_NOT_DRAWN.error(
           "%s has collateral of %s: use it first, with cards member draw"
-              .formatted(member, Payment.text(collateral, currency)));
+              .formatted(member, Money.named(collateral, currency)));
     }
     ledger.open(List.of(MemberAccounts.debt(MemberName.NETWORK, currency)));
     return FourEyes.request(ledger, booking, evidence, row -> List.of());
@@ -104,7 +105,7 @@ public final class MemberDebts {
       long worth =
           ledger.balances(accounts, Ledger.NOW).values().stream().mapToLong(Balances::net).sum();
       if (worth > 0) {
-        amounts.add(Payment.text(worth, currency));
+        amounts.add(Money.named(worth, currency));
       }
     }
     return "It keeps " + (amounts.isEmpty() ? "nothing" : String.join(", ", amounts)) + '.';

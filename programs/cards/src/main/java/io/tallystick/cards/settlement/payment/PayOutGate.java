@@ -10,6 +10,7 @@ import io.tallystick.cards.scheme.window.OpenWindows;
 import io.tallystick.cards.scheme.window.Suspensions;
 import io.tallystick.cards.settlement.payment.CardPayments.Payment;
 import io.tallystick.client.Balances;
+import io.tallystick.program.cli.Money;
 import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ledger;
 import java.util.Collection;
@@ -98,12 +99,12 @@ public final class PayOutGate {
       for (String currency : byCurrency.keySet()) {
         Dues dues = in(currency);
         if (dues.debt() > 0) {
-          return unpaid(ProgramError.MEMBER_OWES, " owes " + Payment.text(dues.debt(), currency));
+          return unpaid(ProgramError.MEMBER_OWES, " owes " + Money.named(dues.debt(), currency));
         }
         long missing = dues.windows().overdue() - Math.max(0, dues.funds().available());
         if (missing > 0) {
           return unpaid(
-              CardError.MEMBER_OVERDUE, " is overdue with " + Payment.text(missing, currency));
+              CardError.MEMBER_OVERDUE, " is overdue with " + Money.named(missing, currency));
         }
       }
       String text = member + " is suspended: nothing is paid out until it is reinstated";

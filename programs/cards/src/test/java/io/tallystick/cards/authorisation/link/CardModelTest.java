@@ -207,7 +207,7 @@ class CardModelTest {
 
     String reverse(String name, Hold hold, long total) {
       Optional<String> increment =
-          hold.increments.keySet().stream().sorted().findFirst().filter(any -> total == 0);
+          total == 0 ? hold.increments.keySet().stream().sorted().findFirst() : Optional.empty();
       String nextDay =
           random.nextBoolean() ? " sent=1221180000 7=1221230010 12=000010 13=1222" : "";
       String line =

@@ -1,13 +1,10 @@
 package io.tallystick.cards.authorisation.routed.log;
 
-import io.tallystick.cards.scheme.card.CardRequest;
-import io.tallystick.cards.scheme.event.cardholder.CopyRecorded;
+import io.tallystick.cards.scheme.card.ApprovedCopies;
 import io.tallystick.cards.scheme.event.cardholder.MessageType;
 import io.tallystick.cards.scheme.event.route.Change;
 import io.tallystick.cards.scheme.event.route.RoutedMessage;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * A request, increment or advice of a routed authorisation, and what became of it. As with a kept
@@ -16,10 +13,8 @@ import java.util.Set;
 public final class RoutedRequest {
   private final int step;
   private final Change.Received received;
-  private final Set<Integer> approvedCopies = new HashSet<>();
-  private final Set<Integer> lateCopies = new HashSet<>();
+  private final ApprovedCopies copies = new ApprovedCopies();
   private Optional<Change.Decided> decision = Optional.empty();
-  private boolean isWithdrawn;
   private boolean isReversed;
   private int lateApprovals;
 
@@ -36,18 +31,12 @@ public final class RoutedRequest {
 
   void decide(Change.Decided decided) {
     decision = Optional.of(decided);
-    approvedCopies.add(decided.copy());
+    copies.add(decided.copy());
     remains = isIncrement() ? decided.amount() : 0;
   }
 
   void apply(Change.Copied copied) {
-    if (copied.step() == CopyRecorded.Step.REPEATED) {
-      approvedCopies.add(copied.copy());
-    } else {
-      approvedCopies.remove(copied.copy());
-      lateCopies.add(copied.copy());
-      isWithdrawn |= copied.step() == CopyRecorded.Step.WITHDRAWN;
-    }
+    copies.apply(copied.step(), copied.copy());
   }
 
   /** Lowers an increment, and returns the minor units removed. */
@@ -103,12 +92,12 @@ public final class RoutedRequest {
 
   /** Whether it was approved or advised, and not withdrawn. It may have been reversed since. */
   public boolean isApproved() {
-    return !isWithdrawn
+    return !isWithdrawn()
         && decision.filter(one -> one.outcome() == Change.Outcome.APPROVED).isPresent();
   }
 
   public boolean isWithdrawn() {
-    return isWithdrawn;
+    return copies.isWithdrawn();
   }
 
   /** Whether the acquirer has reversed all of it. */
@@ -129,29 +118,7 @@ public final class RoutedRequest {
     return lateApprovals;
   }
 
-  /** The number of copies that have been recorded. */
-  public int copies() {
-    return approvedCopies.size() + lateCopies.size();
-  }
-
-  /** Whether the ledger lists this very copy as one that may have got the approval. */
-  public boolean lists(int copy) {
-    return approvedCopies.contains(copy);
-  }
-
-  /** Whether no other copy can withdraw the approval while this copy has it. */
-  public boolean isKeptFor(int copy) {
-    return lists(copy) || lists(CardRequest.NEVER_WITHDRAWN);
-  }
-
-  /** Whether a copy that did not get the approval has yet to record that. */
-  public boolean awaitsWithdrawalOf(int copy) {
-    return isApproved()
-        && !lateCopies.contains(copy)
-        && !approvedCopies.contains(CardRequest.NEVER_WITHDRAWN);
-  }
-
-  public boolean hasOtherCopyThan(int copy) {
-    return approvedCopies.stream().anyMatch(other -> other != copy);
+  public ApprovedCopies copies() {
+    return copies;
   }
 }
