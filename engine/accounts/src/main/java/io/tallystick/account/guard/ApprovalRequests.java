@@ -43,7 +43,7 @@ final class ApprovalRequests {
     this.newest = newest;
     this.transfers = new TransferApprovals(account, engine, host, handler, newest);
     this.registry = new ApprovalRegistry(account, engine, host, handler, transfers);
-    this.chains = new ChainApprovals(account, engine, host, handler, registry, approved);
+    this.chains = new ChainApprovals(engine, host, handler, registry, approved);
     this.policies = new PolicyProposals(account, engine, host, handler, newest, registry);
     this.declines = new Declines(account, engine, host, handler, chains);
   }

@@ -57,7 +57,6 @@ final class ChainApprovals {
   /** Retry interval for a chain that has all approvals here but lacks others. */
   private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-  private final Id account;
   private final AccountEngine engine;
   private final GuardedAccount.Host host;
   private final GuardCommandHandler handler;
@@ -70,13 +69,11 @@ final class ChainApprovals {
   private final Map<Id, List<AccountReply>> approvers = new HashMap<>();
 
   ChainApprovals(
-      Id account,
       AccountEngine engine,
       GuardedAccount.Host host,
       GuardCommandHandler handler,
       ApprovalRegistry registry,
       ApprovedChains chains) {
-    this.account = account;
     this.engine = engine;
     this.host = host;
     this.handler = handler;

@@ -12,17 +12,13 @@ import java.util.Optional;
  * @param detail the text of the bank's entry, or the operators' decision on it; may be empty
  */
 public record PayInReported(int code, String detail) implements PayIn {
-  private static final String PREFIX = "bank:";
+  private static final DetailNote NOTE = new DetailNote("bank:");
 
   /** Empty for other transfers. */
   public static Optional<PayInReported> read(TransferRow row) {
-    String note = row.note();
-    if (!CODES.contains(row.code()) || !note.startsWith(PREFIX)) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        new PayInReported(
-            row.code(), note.equals(PREFIX) ? "" : note.substring(PREFIX.length() + 1)));
+    return CODES.contains(row.code())
+        ? NOTE.parse(row.note()).map(detail -> new PayInReported(row.code(), detail))
+        : Optional.empty();
   }
 
   public Posting posting(Id id, Movement movement) {
@@ -31,12 +27,12 @@ public record PayInReported(int code, String detail) implements PayIn {
 
   @Override
   public String note() {
-    return (PREFIX + ' ' + detail).strip();
+    return NOTE.print(detail);
   }
 
   @Override
   public String text() {
-    return "Credits the member with a payment that the bank has reported"
-        + (detail.isEmpty() ? "." : " (" + detail + ").");
+    return DetailNote.sentence(
+        "Credits the member with a payment that the bank has reported", detail);
   }
 }

@@ -12,17 +12,13 @@ import java.util.Optional;
  * @param detail the text of the bank's entry, or the operators' decision on it; may be empty
  */
 public record PayInTakenBack(int code, String detail) implements Event {
-  private static final String PREFIX = "taken back by the bank:";
+  private static final DetailNote NOTE = new DetailNote("taken back by the bank:");
 
   /** Empty for other transfers. */
   public static Optional<PayInTakenBack> read(TransferRow row) {
-    String note = row.note();
-    if (!PayOutBooked.CODES.contains(row.code()) || !note.startsWith(PREFIX)) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        new PayInTakenBack(
-            row.code(), note.equals(PREFIX) ? "" : note.substring(PREFIX.length() + 1)));
+    return PayOutBooked.CODES.contains(row.code())
+        ? NOTE.parse(row.note()).map(detail -> new PayInTakenBack(row.code(), detail))
+        : Optional.empty();
   }
 
   public Posting posting(Id id, Movement movement) {
@@ -31,12 +27,11 @@ public record PayInTakenBack(int code, String detail) implements Event {
 
   @Override
   public String note() {
-    return (PREFIX + ' ' + detail).strip();
+    return NOTE.print(detail);
   }
 
   @Override
   public String text() {
-    return "Reverses a pay-in and debits the member"
-        + (detail.isEmpty() ? "." : " (" + detail + ").");
+    return DetailNote.sentence("Reverses a pay-in and debits the member", detail);
   }
 }

@@ -262,6 +262,9 @@ public final class Codes {
   /** The file of a booked pay-out is due, or has been written; moves no money. */
   public static final int PAY_OUT_FILE = 927;
 
+  /** Begins the note of a {@link #PAY_OUT_FILE} that records the file as written. */
+  public static final String FILE_WRITTEN_PREFIX = "file written ";
+
   /** A fact or a decision about a pay-out after a recovery; moves no money. */
   public static final int FORGOTTEN_PAY_OUT = 928;
 

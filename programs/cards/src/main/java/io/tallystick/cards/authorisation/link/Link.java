@@ -191,15 +191,8 @@ final class Link extends ChannelInboundHandlerAdapter {
 
   private void signOnIssuers(ChannelHandlerContext context, ReceivedMessage signOn) {
     signOnBin = RequestRules.acquirerDigits(signOn);
-    Tables tables = directory.tables();
-    hasNamedIssuer = namedIssuer(tables).isPresent();
-    List<IssuerLink> next = issuersToServe(context, tables);
-    for (IssuerLink link : next) {
-      router.issuers().signOn(link.issuer(), link);
-      if (issuers.isEmpty()) {
-        events.link(peer, "serves the issuer " + link.issuer());
-      }
-    }
+    List<IssuerLink> next = findIssuers(context);
+    next.forEach(this::serve);
     signOffIssuers();
     issuers = next;
   }
@@ -209,27 +202,34 @@ final class Link extends ChannelInboundHandlerAdapter {
     if (!isSignedOn || hasNamedIssuer || !context.channel().isActive()) {
       return;
     }
-    Tables tables = directory.tables();
-    hasNamedIssuer = namedIssuer(tables).isPresent();
-    for (IssuerLink link : issuersToServe(context, tables)) {
-      if (issuers.stream().noneMatch(served -> served.issuer().equals(link.issuer()))) {
+    for (IssuerLink link : findIssuers(context)) {
+      if (isNew(link)) {
+        serve(link);
         issuers = Stream.concat(issuers.stream(), Stream.of(link)).toList();
-        router.issuers().signOn(link.issuer(), link);
-        events.link(peer, "serves the issuer " + link.issuer());
       }
     }
   }
 
-  /** All plain links share one certificate, so there only element 32 shows who is an issuer. */
-  private List<IssuerLink> issuersToServe(ChannelHandlerContext context, Tables tables) {
-    List<LinkRow> unnamed = certificate.isEmpty() ? List.of() : issuerRows(tables);
-    return namedIssuer(tables).map(List::of).orElse(unnamed).stream()
-        .map(row -> new IssuerLink(context.channel(), dialect, row, directory))
-        .toList();
+  private void serve(IssuerLink link) {
+    router.issuers().signOn(link.issuer(), link);
+    if (isNew(link)) {
+      events.link(peer, "serves the issuer " + link.issuer());
+    }
   }
 
-  private Optional<LinkRow> namedIssuer(Tables tables) {
-    return RequestReader.named(signOnBin, issuerRows(tables), tables.bins());
+  private boolean isNew(IssuerLink link) {
+    return issuers.stream().noneMatch(served -> served.issuer().equals(link.issuer()));
+  }
+
+  /** All plain links share one certificate, so there only element 32 shows who is an issuer. */
+  private List<IssuerLink> findIssuers(ChannelHandlerContext context) {
+    Tables tables = directory.tables();
+    List<LinkRow> rows = issuerRows(tables);
+    Optional<LinkRow> named = RequestReader.named(signOnBin, rows, tables.bins());
+    hasNamedIssuer = named.isPresent();
+    return named.map(List::of).orElse(certificate.isEmpty() ? List.of() : rows).stream()
+        .map(row -> new IssuerLink(context.channel(), dialect, row, directory))
+        .toList();
   }
 
   private List<LinkRow> issuerRows(Tables tables) {

@@ -50,7 +50,8 @@ public final class Action {
     this.effect = effect;
     then(words);
     books(
-        Term.routine(Codes.SNAPSHOT_ANCHOR), Term.routine(Codes.PAY_OUT_FILE, "file written ", ""));
+        Term.routine(Codes.SNAPSHOT_ANCHOR),
+        Term.routine(Codes.PAY_OUT_FILE, Codes.FILE_WRITTEN_PREFIX, ""));
   }
 
   /** Appends fixed arguments. */

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** Takes a pay-out off the list of unwritten files. */
 public record PayOutFileWritten(PayOut payOut) implements Event {
-  private static final String PREFIX = "file written ";
+  private static final String PREFIX = Codes.FILE_WRITTEN_PREFIX;
 
   public static Optional<PayOutFileWritten> read(TransferRow row) {
     if (row.code() != Codes.PAY_OUT_FILE || !row.note().startsWith(PREFIX)) {
