@@ -84,9 +84,20 @@ class ChangesOnASlowDiskTest {
         .withMessageContaining("lost leadership");
   }
 
+  @Test
+  void aLeadersOwnPausesAreNoSilenceOfItsFollowers() {
+    lead();
+    replica.tick(14_000_000_000L);
+    replica.tick(26_000_000_000L);
+
+    assertThat(replica.status().role()).isEqualTo(Role.LEADER);
+  }
+
   private void lead() {
     replica.start(1);
-    replica.tick(2_000_000_000L);
+    for (long ms = 50; ms <= 2_000; ms += 50) {
+      replica.tick(ms * 1_000_000);
+    }
     replica.received(new RaftMessage.PreVoteReply(TWO, SELF, 1, true));
     force();
     replica.received(new RaftMessage.VoteReply(TWO, SELF, 1, true));
