@@ -177,7 +177,8 @@ final class RoutedCluster implements AutoCloseable {
     for (RoutedNode node : nodes) {
       String journal =
           node.number() == 1 ? "--cassandra=" + cassandra.address() : "--without-cassandra";
-      check.verify(launcher(Map.of()), node.data(), List.of(head, journal));
+      // With the optimizing compiler, which a long history needs.
+      check.verify(Launcher.of(script), node.data(), List.of(head, journal));
     }
   }
 
