@@ -17,7 +17,6 @@ import io.tallystick.cards.scheme.table.BinRange;
 import io.tallystick.cards.scheme.table.HoldTerms;
 import io.tallystick.cards.scheme.table.Tables;
 import io.tallystick.client.RowResult;
-import io.tallystick.fx.trade.booking.Admission;
 import io.tallystick.program.ledger.CardholderAccounts;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;

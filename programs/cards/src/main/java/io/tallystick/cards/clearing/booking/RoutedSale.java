@@ -14,7 +14,6 @@ import io.tallystick.program.ledger.Phase;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.protocol.Id;
-import io.tallystick.queue.Mode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -20,7 +20,6 @@ import io.tallystick.program.projection.Feed;
 import io.tallystick.program.projection.KryoFormat;
 import io.tallystick.program.projection.Projection;
 import io.tallystick.protocol.Id;
-import io.tallystick.toolkit.format.Progress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
