@@ -135,6 +135,10 @@
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cards</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-queue</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-fx</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-fx-trades</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-fx-formats</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-fx-club</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-fx-bilateral</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-programs</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-transparency</artifactId><version>${project.version}</version></dependency>
@@ -166,7 +170,8 @@
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-api</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-node</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cli</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-fx</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-fx-club</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-fx-formats</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-nostro</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-cards</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-simulation</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

@@ -83,9 +83,9 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
-                <java classname="io.tallystick.fx.fix.FixDictionary" fork="true" failonerror="true">
+                <java classname="io.tallystick.fx.formats.fix.FixDictionary" fork="true" failonerror="true">
                   <classpath>
-                    <fileset dir="${root}/programs/fx/target" includes="tallystick-fx-${project.version}.jar,lib/*.jar"/>
+                    <fileset dir="${root}/programs/fx/app/target" includes="tallystick-fx-${project.version}.jar,lib/*.jar"/>
                   </classpath>
                   <arg value="${project.build.directory}/fix"/>
                 </java>

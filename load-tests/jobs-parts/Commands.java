@@ -1,5 +1,5 @@
 import io.tallystick.cards.app.cli.CardsCommandLine;
-import io.tallystick.fx.cli.FxCommandLine;
+import io.tallystick.fx.app.cli.FxCommandLine;
 import io.tallystick.program.cli.ProgramContext;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -42,7 +42,7 @@ final class Commands {
             at.ledger(
                 BODIES_IN_FLIGHT,
                 isDesk
-                    ? io.tallystick.fx.ledger.Code::isOurs
+                    ? io.tallystick.fx.trades.ledger.Code::isOurs
                     : io.tallystick.cards.scheme.ledger.Code::isOurs),
         Clock.systemUTC(),
         System.getenv());

@@ -55,8 +55,9 @@ class Commands:
 
     def __init__(self, bench: Bench) -> None:
         home = bench.version.launcher.parent
+        fx = 'fx/app' if (home / 'programs/fx/app/pom.xml').exists() else 'fx'
         folders = ([home.parent / 'lib' / name for name in ['cards', 'fx']] if home.name == 'bin'
-                   else [home / 'programs' / name / part for name in ['cards', 'fx'] for part in BUILT])
+                   else [home / 'programs' / name / part for name in ['cards', fx] for part in BUILT])
         java = pathlib.Path(os.environ['JAVA_HOME'], 'bin/java') if 'JAVA_HOME' in os.environ else 'java'
         source = bench.folder / 'logs/Commands.java'
         source.write_text(commands_source(folders))

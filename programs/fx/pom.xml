@@ -2,25 +2,25 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.tallystick</groupId><artifactId>tallystick-programs-parent</artifactId><version>0.7.0</version></parent>
-  <artifactId>tallystick-fx</artifactId>
-  <name>Tallystick: payment versus payment</name>
+  <artifactId>tallystick-fx-parent</artifactId>
+  <packaging>pom</packaging>
+  <name>Tallystick: currency trades</name>
+  <modules>
+    <module>trades</module>
+    <module>club</module>
+    <module>formats</module>
+    <module>bilateral</module>
+    <module>app</module>
+  </modules>
+  <!-- Those of all five modules. -->
   <dependencies>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-base</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-tables</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-programs</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-nostro</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-client</artifactId></dependency>
-    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-charts</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-protocol</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-queue</artifactId></dependency>
-    <dependency><groupId>com.prowidesoftware</groupId><artifactId>pw-swift-core</artifactId></dependency>
-    <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-core</artifactId></dependency>
-    <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-messages-fix44</artifactId></dependency>
-    <dependency><groupId>org.apache.mina</groupId><artifactId>mina-core</artifactId></dependency>
-    <!-- The desk logs FIX sessions itself. Optional, since modules above have Logback. -->
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><scope>runtime</scope><optional>true</optional></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-programs</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-settlement</artifactId><scope>test</scope></dependency>
     <dependency>
@@ -28,23 +28,10 @@
       <groupId>io.tallystick</groupId><artifactId>tallystick-accounts</artifactId><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-base</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <plugin><groupId>io.github.git-commit-id</groupId><artifactId>git-commit-id-maven-plugin</artifactId></plugin>
-      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
-      <plugin>
-        <!-- Tests of modules above use some of this module's test classes. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions><execution><id>test-classes</id><goals><goal>test-jar</goal></goals></execution></executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

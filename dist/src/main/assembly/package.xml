@@ -45,12 +45,12 @@
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
-      <directory>${root}/programs/fx/target/lib</directory>
+      <directory>${root}/programs/fx/app/target/lib</directory>
       <outputDirectory>lib/fx</outputDirectory>
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
-      <directory>${root}/programs/fx/target</directory>
+      <directory>${root}/programs/fx/app/target</directory>
       <includes><include>tallystick-fx-${project.version}.jar</include></includes>
       <outputDirectory>lib/fx</outputDirectory>
       <fileMode>0644</fileMode>
@@ -108,7 +108,7 @@
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
-      <directory>${root}/programs/fx/src/main/resources/io/tallystick/fx/fix</directory>
+      <directory>${root}/programs/fx/formats/src/main/resources/io/tallystick/fx/formats/fix</directory>
       <outputDirectory>conf/fix</outputDirectory>
       <fileMode>0644</fileMode>
     </fileSet>

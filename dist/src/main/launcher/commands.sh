@@ -311,7 +311,7 @@ run_command() {
         -* | "trade -"* | "value-date -"*) ;;
         *) program_options="$brief_options $(archive_option "$fx_archive")" ;;
       esac
-      run_program fx io.tallystick.fx.cli.FxMain "$@"
+      run_program fx io.tallystick.fx.app.cli.FxMain "$@"
       ;;
     load-test | load)
       shift

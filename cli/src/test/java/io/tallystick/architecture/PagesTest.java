@@ -24,7 +24,7 @@ class PagesTest {
   private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```");
   private static final Pattern LINK = Pattern.compile("]\\(([^)#\\s]*)#?([^)\\s]*)\\)");
   private static final Pattern MODULE_OR_TEST =
-      Pattern.compile("`((?:engine|programs|support)/[a-z-]+|[A-Z]\\w+Test)`");
+      Pattern.compile("`((?:engine|programs|support)/(?:fx/)?[a-z-]+|[A-Z]\\w+Test)`");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
 
   private static final Path DOCS = ROOT.resolve("docs");
@@ -127,11 +127,18 @@ class PagesTest {
 
   /** An example has a pom of its own, but is no module. */
   static List<Path> modules() throws IOException {
-    try (Stream<Path> poms = Files.find(ROOT, 3, (file, kind) -> file.endsWith("pom.xml"))) {
-      return poms.map(Path::getParent)
-          .filter(one -> !one.startsWith(ROOT.resolve("examples")))
-          .toList();
+    return modules(ROOT);
+  }
+
+  private static List<Path> modules(Path folder) throws IOException {
+    List<Path> all = new ArrayList<>(List.of(folder.normalize()));
+    Matcher listed =
+        Pattern.compile("<module>(.+?)</module>")
+            .matcher(Files.readString(folder.resolve("pom.xml")));
+    while (listed.find()) {
+      all.addAll(modules(folder.resolve(listed.group(1))));
     }
+    return all;
   }
 
   private static boolean leads(Path page, String file, String heading) throws IOException {

@@ -152,7 +152,7 @@ final class LauncherTest {
     assertThat(run("cards", "--help").output()).contains("building the programs", "CardsMain");
     assertThat(arguments)
         .content()
-        .contains("programs/cards,programs/fx")
+        .contains("programs/cards,programs/fx/app")
         .doesNotContain("engine/");
     run("fx", "--help");
     run("status");
@@ -166,7 +166,7 @@ final class LauncherTest {
     Files.writeString(source, "class A {  }");
     run("fx", "--help");
     run("cards", "--help");
-    assertThat(arguments).content().contains("-pl cli,", "programs/fx");
+    assertThat(arguments).content().contains("-pl cli,", "programs/fx/app");
     assertThat(builds()).isEqualTo(5);
   }
 
@@ -366,11 +366,11 @@ final class LauncherTest {
   void programsBesideTheEngineStartWithTheirOwnJarsAlone() throws Exception {
     Run run = run("lsm", "solve", "two  words");
     assertThat(run.output())
-        .contains("-Xmx512m", "/fx/target/lib/*", "QueueMain solve two  words")
+        .contains("-Xmx512m", "/fx/app/target/lib/*", "QueueMain solve two  words")
         .doesNotContain("cli/target/lib");
     assertThat(run("cards", "--help").output()).contains("/cards/target/lib/*", "CardsMain --help");
     assertThat(run("fx", "--help").output())
-        .contains("/fx/target/lib/*", "FxMain --help", "-Dtallystick.home=" + project);
+        .contains("/fx/app/target/lib/*", "FxMain --help", "-Dtallystick.home=" + project);
   }
 
   @Test

@@ -2,7 +2,7 @@ package io.tallystick.commands;
 
 import io.tallystick.cards.app.cli.CardsCommandLine;
 import io.tallystick.cli.command.CommandTree;
-import io.tallystick.fx.cli.FxCommandLine;
+import io.tallystick.fx.app.cli.FxCommandLine;
 import io.tallystick.load.driver.DriverCommand;
 import io.tallystick.options.grammar.CommandRunner;
 import io.tallystick.program.cli.ProgramContext;

@@ -3,6 +3,7 @@ package io.tallystick.dist;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.system.Launcher;
+import io.tallystick.system.SkippedTests;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,7 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,12 +47,12 @@ final class ReleaseScriptTest {
 
   @BeforeEach
   void makeProject() throws Exception {
-    try (Stream<Path> poms =
-        Files.find(Launcher.ROOT, 3, (file, kind) -> file.endsWith("pom.xml"))) {
-      poms.map(pom -> Launcher.ROOT.relativize(pom).toString())
-          .filter(pom -> !pom.contains("target/"))
-          .forEach(versioned::add);
-    }
+    SkippedTests.moduleFolders(Launcher.ROOT).stream()
+        .map(folder -> folder.resolve("pom.xml"))
+        .filter(Files::exists)
+        .map(pom -> Launcher.ROOT.relativize(pom).toString())
+        .filter(pom -> !pom.contains("target/"))
+        .forEach(versioned::add);
     List<String> files = new ArrayList<>(versioned);
     files.addAll(
         List.of(

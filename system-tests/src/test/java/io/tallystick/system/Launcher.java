@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.cards.app.cli.CardsMain;
 import io.tallystick.cli.Main;
-import io.tallystick.fx.cli.FxMain;
+import io.tallystick.fx.app.cli.FxMain;
 import io.tallystick.options.Invocation;
 import io.tallystick.queue.cli.QueueMain;
 import java.io.File;

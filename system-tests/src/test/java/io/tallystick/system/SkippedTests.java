@@ -54,17 +54,24 @@ public final class SkippedTests {
     return lines;
   }
 
+  /** The folders that may be modules. Only those of FX are three levels deep. */
+  public static List<Path> moduleFolders(Path root) throws IOException {
+    try (Stream<Path> upper = Files.walk(root, 2);
+        Stream<Path> ofFx = Files.list(root.resolve("programs/fx"))) {
+      return Stream.concat(upper, ofFx).toList();
+    }
+  }
+
   /** Does not walk through {@code target}, where an ending Cassandra removes its files. */
   private static List<Path> reports(Path root, Instant since) throws IOException {
     List<Path> reports = new ArrayList<>();
-    try (Stream<Path> modules = Files.walk(root, 2)) {
-      for (Path folder : modules.map(one -> one.resolve("target/surefire-reports")).toList()) {
-        if (Files.isDirectory(folder)) {
-          try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "TEST-*.xml")) {
-            for (Path file : files) {
-              if (!Files.getLastModifiedTime(file).toInstant().isBefore(since)) {
-                reports.add(file);
-              }
+    for (Path module : moduleFolders(root)) {
+      Path folder = module.resolve("target/surefire-reports");
+      if (Files.isDirectory(folder)) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "TEST-*.xml")) {
+          for (Path file : files) {
+            if (!Files.getLastModifiedTime(file).toInstant().isBefore(since)) {
+              reports.add(file);
             }
           }
         }

@@ -119,12 +119,11 @@ class TiersTest {
   /** Does not walk through {@code target}, where other tests create and remove files. */
   private static List<Path> testSources() throws IOException {
     List<Path> sources = new ArrayList<>();
-    try (Stream<Path> modules = Files.walk(Launcher.ROOT, 2)) {
-      for (Path tests : modules.map(module -> module.resolve("src/test/java")).toList()) {
-        if (Files.isDirectory(tests)) {
-          try (Stream<Path> files = Files.walk(tests)) {
-            files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
-          }
+    for (Path module : SkippedTests.moduleFolders(Launcher.ROOT)) {
+      Path tests = module.resolve("src/test/java");
+      if (Files.isDirectory(tests)) {
+        try (Stream<Path> files = Files.walk(tests)) {
+          files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
         }
       }
     }

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 /** The programs that share the ledger. */
 enum Program {
   CARDS(io.tallystick.cards.scheme.ledger.Code::isOurs, List.of("EUR", "GBP")),
-  FX(io.tallystick.fx.ledger.Code::isOurs, List.of("HKD", "SGD")),
+  FX(io.tallystick.fx.trades.ledger.Code::isOurs, List.of("HKD", "SGD")),
   /** It has a currency of its own, so that each external account belongs to one program. */
   QUEUE(QueueCode::isOurs, List.of("CHF"));
 

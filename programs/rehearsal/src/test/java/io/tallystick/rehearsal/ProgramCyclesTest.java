@@ -33,7 +33,7 @@ final class ProgramCyclesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"cards", "nostro", "program", "queue", "traffic"})
+  @ValueSource(strings = {"cards", "fx", "nostro", "program", "queue", "traffic"})
   void topLevelPackagesHaveNoCycles(String program) {
     JavaClasses classes =
         new ClassFileImporter()

@@ -6,8 +6,8 @@ import io.tallystick.base.ErrorCode;
 import io.tallystick.base.ErrorPage;
 import io.tallystick.cards.scheme.error.CardError;
 import io.tallystick.cards.scheme.error.ClearingError;
-import io.tallystick.fx.error.DeskError;
-import io.tallystick.fx.error.TradeError;
+import io.tallystick.fx.trades.error.DeskError;
+import io.tallystick.fx.trades.error.TradeError;
 import io.tallystick.iso8583.MessageError;
 import io.tallystick.nostro.error.BankError;
 import io.tallystick.program.error.ProgramError;
@@ -58,7 +58,7 @@ final class ProgramErrorsTest {
   @Test
   void theTablesOfFieldsNameDeclaredCodes() throws IOException {
     List<Path> tables;
-    try (Stream<Path> files = Files.walk(Path.of("../fx/src/main/resources"))) {
+    try (Stream<Path> files = Files.walk(Path.of("../fx/formats/src/main/resources"))) {
       tables = files.filter(file -> file.endsWith("fields.txt")).toList();
     }
 

@@ -1,7 +1,7 @@
 package io.tallystick.rehearsal;
 
 import io.tallystick.cards.scheme.event.CardEvents;
-import io.tallystick.fx.event.FxEvents;
+import io.tallystick.fx.app.event.FxEvents;
 import io.tallystick.nostro.event.BankEvents;
 import io.tallystick.program.event.Event;
 import io.tallystick.program.event.EventReader;

@@ -1,6 +1,6 @@
 package io.tallystick.rehearsal;
 
-import io.tallystick.fx.event.Turn;
+import io.tallystick.fx.trades.event.Turn;
 import io.tallystick.program.ledger.Settled;
 import java.time.LocalDate;
 import java.util.HashMap;

@@ -8,7 +8,7 @@ import io.tallystick.client.LedgerClient;
 import io.tallystick.client.SettledTransfer;
 import io.tallystick.client.Transfer;
 import io.tallystick.client.TransferQuery;
-import io.tallystick.fx.event.FxEvents;
+import io.tallystick.fx.app.event.FxEvents;
 import io.tallystick.nostro.event.BankEvents;
 import io.tallystick.program.event.Event;
 import io.tallystick.program.event.EventReader;

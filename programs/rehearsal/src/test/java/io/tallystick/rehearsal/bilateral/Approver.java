@@ -1,10 +1,10 @@
 package io.tallystick.rehearsal.bilateral;
 
-import io.tallystick.fx.event.bilateral.Amount;
-import io.tallystick.fx.event.bilateral.BilateralEvent;
-import io.tallystick.fx.event.bilateral.BilateralEvents;
-import io.tallystick.fx.event.bilateral.PaymentEvent;
-import io.tallystick.fx.event.bilateral.ReceiptEvent;
+import io.tallystick.fx.bilateral.event.Amount;
+import io.tallystick.fx.bilateral.event.BilateralEvent;
+import io.tallystick.fx.bilateral.event.BilateralEvents;
+import io.tallystick.fx.bilateral.event.PaymentEvent;
+import io.tallystick.fx.bilateral.event.ReceiptEvent;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.rehearsal.Dice;

@@ -1,13 +1,13 @@
 package io.tallystick.rehearsal.bilateral;
 
-import io.tallystick.fx.bilateral.BilateralDesk;
-import io.tallystick.fx.bilateral.Decisions;
 import io.tallystick.fx.bilateral.book.Fixing;
+import io.tallystick.fx.bilateral.desk.BilateralDesk;
+import io.tallystick.fx.bilateral.desk.Decisions;
+import io.tallystick.fx.bilateral.event.Amount;
+import io.tallystick.fx.bilateral.event.FixingName;
 import io.tallystick.fx.bilateral.tasks.BilateralTask;
-import io.tallystick.fx.event.bilateral.Amount;
-import io.tallystick.fx.event.bilateral.FixingName;
-import io.tallystick.fx.trade.Trade;
-import io.tallystick.fx.trade.TradeId;
+import io.tallystick.fx.trades.book.Trade;
+import io.tallystick.fx.trades.book.TradeId;
 import io.tallystick.nostro.item.ItemDecisions;
 import io.tallystick.nostro.item.OpenItems;
 import io.tallystick.nostro.match.ItemKind;

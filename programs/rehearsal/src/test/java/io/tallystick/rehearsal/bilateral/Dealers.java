@@ -1,7 +1,7 @@
 package io.tallystick.rehearsal.bilateral;
 
-import io.tallystick.fx.trade.TradeState;
-import io.tallystick.fx.trade.TradeView;
+import io.tallystick.fx.trades.book.TradeState;
+import io.tallystick.fx.trades.book.TradeView;
 import io.tallystick.rehearsal.Dice;
 import io.tallystick.rehearsal.bilateral.Market.Currency;
 import java.time.LocalDate;

@@ -2,7 +2,7 @@ package io.tallystick.rehearsal.bilateral;
 
 import io.tallystick.client.Balances;
 import io.tallystick.client.RowResult;
-import io.tallystick.fx.ledger.Code;
+import io.tallystick.fx.trades.ledger.Code;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;

@@ -1,13 +1,13 @@
 package io.tallystick.rehearsal.bilateral;
 
-import io.tallystick.fx.desk.Desk;
-import io.tallystick.fx.file.CapturedFile;
-import io.tallystick.fx.kind.DeskKind;
-import io.tallystick.fx.ledger.Code;
-import io.tallystick.fx.trade.ChangeState;
-import io.tallystick.fx.trade.TradeId;
-import io.tallystick.fx.trade.TradeState;
-import io.tallystick.fx.trade.TradeView;
+import io.tallystick.fx.app.kind.DeskKind;
+import io.tallystick.fx.formats.file.CapturedFile;
+import io.tallystick.fx.trades.book.ChangeState;
+import io.tallystick.fx.trades.book.TradeId;
+import io.tallystick.fx.trades.book.TradeState;
+import io.tallystick.fx.trades.book.TradeView;
+import io.tallystick.fx.trades.desk.Desk;
+import io.tallystick.fx.trades.ledger.Code;
 import io.tallystick.nostro.load.LoadedFile;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.RequestingLedger.Requester;

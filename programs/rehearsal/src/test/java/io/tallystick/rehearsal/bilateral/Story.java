@@ -1,6 +1,6 @@
 package io.tallystick.rehearsal.bilateral;
 
-import io.tallystick.fx.bilateral.BilateralDesk;
+import io.tallystick.fx.bilateral.desk.BilateralDesk;
 import io.tallystick.fx.bilateral.tasks.BilateralTask;
 import io.tallystick.fx.bilateral.tasks.BilateralTasks;
 import io.tallystick.fx.bilateral.tasks.PayableWaits;

@@ -1,11 +1,11 @@
 package io.tallystick.rehearsal.bilateral;
 
-import io.tallystick.fx.event.bilateral.Amount;
-import io.tallystick.fx.event.bilateral.BilateralEvent;
-import io.tallystick.fx.event.bilateral.FixingEvent;
-import io.tallystick.fx.event.bilateral.FixingName;
-import io.tallystick.fx.event.bilateral.PaymentEvent;
-import io.tallystick.fx.event.bilateral.ReceiptEvent;
+import io.tallystick.fx.bilateral.event.Amount;
+import io.tallystick.fx.bilateral.event.BilateralEvent;
+import io.tallystick.fx.bilateral.event.FixingEvent;
+import io.tallystick.fx.bilateral.event.FixingName;
+import io.tallystick.fx.bilateral.event.PaymentEvent;
+import io.tallystick.fx.bilateral.event.ReceiptEvent;
 import io.tallystick.rehearsal.bilateral.Market.Currency;
 import java.time.Instant;
 import java.util.ArrayList;

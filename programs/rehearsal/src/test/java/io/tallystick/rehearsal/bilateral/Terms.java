@@ -1,6 +1,6 @@
 package io.tallystick.rehearsal.bilateral;
 
-import io.tallystick.fx.trade.Trade;
+import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.rehearsal.bilateral.Market.Currency;
 import java.time.LocalDate;
 

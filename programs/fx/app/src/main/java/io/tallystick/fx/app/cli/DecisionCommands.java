@@ -1,0 +1,212 @@
+package io.tallystick.fx.app.cli;
+
+import io.tallystick.fx.app.kind.Desks;
+import io.tallystick.fx.bilateral.desk.Decisions;
+import io.tallystick.fx.bilateral.event.FixingName;
+import io.tallystick.fx.trades.desk.Desk;
+import io.tallystick.fx.trades.load.DeskRules;
+import io.tallystick.program.cli.ProgramJson;
+import io.tallystick.program.cli.RequestOptions;
+import io.tallystick.program.ledger.PaymentOutcome;
+import java.util.List;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** The commands of a bank's own desk that a second person approves. */
+final class DecisionCommands {
+  private static final String APPROVED = "A second person approves it.";
+  private static final String FIXING = "Such as B/N260107-1.";
+
+  private DecisionCommands() {}
+
+  private abstract static class Decision extends DeskCommand {
+    @Mixin final RequestOptions waiting = new RequestOptions();
+
+    private record Answer(String outcome) {}
+
+    abstract PaymentOutcome decide(Desk desk, Decisions decisions);
+
+    /** The state after the step, as a sentence without a full stop. */
+    abstract String done();
+
+    @Override
+    final int run(Desk desk, DeskRules rules) {
+      PaymentOutcome outcome = decide(desk, Desks.own(desk).decisions());
+      printJson(new Answer(ProgramJson.code(outcome)));
+      print(outcome.isWaiting() ? WAITS : done());
+      return waiting.exitCode(outcome.isWaiting());
+    }
+  }
+
+  private abstract static class OnFixing extends Decision {
+    @Parameters(index = "0", paramLabel = "FIXING", description = FIXING)
+    String fixing;
+
+    final FixingName name() {
+      return FixingName.parse(fixing);
+    }
+  }
+
+  private abstract static class OnReceipt extends Decision {
+    @Parameters(index = "0", paramLabel = "ITEM", description = "As fx bank item list shows it.")
+    String item;
+  }
+
+  @Command(
+      description = {
+        "At a bank's own desk: state that the counterparty has confirmed our latest version of a trade by telephone.",
+        "That version may be an amendment or a cancellation. " + APPROVED
+      },
+      footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} A/17"})
+  static final class Affirm extends Decision {
+    @Parameters(paramLabel = "ID", description = "Our side, such as A/17.")
+    String id;
+
+    @Override
+    PaymentOutcome decide(Desk desk, Decisions decisions) {
+      return Desks.own(desk).affirmations().affirm(find(desk, id));
+    }
+
+    @Override
+    String done() {
+      return "the latest version of " + id + " is confirmed";
+    }
+  }
+
+  @Command(
+      description = {
+        "State that the counterparty has agreed a net, in place of its MT370, or a gross fixing that another one offsets.",
+        APPROVED
+      },
+      footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} B/N260107-1"})
+  static final class Agree extends OnFixing {
+    @Override
+    PaymentOutcome decide(Desk desk, Decisions decisions) {
+      return decisions.agree(name());
+    }
+
+    @Override
+    String done() {
+      return fixing + " is agreed";
+    }
+  }
+
+  @Command(
+      description = {
+        "Void fixings that have no order yet. Their trades are fixed again, and their receipts count for the new fixing.",
+        APPROVED
+      },
+      footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} B/N260107-1 B/N260107-2"})
+  static final class VoidFixings extends Decision {
+    @Parameters(
+        paramLabel = "FIXING",
+        arity = "1..*",
+        description = FIXING + " Name a date's nets together to make them one.")
+    List<String> fixings;
+
+    @Override
+    PaymentOutcome decide(Desk desk, Decisions decisions) {
+      return decisions.voidFixings(fixings.stream().map(FixingName::parse).toList());
+    }
+
+    @Override
+    String done() {
+      return "void: " + String.join(", ", fixings);
+    }
+  }
+
+  @Command(
+      description = {
+        "Let a fixing's orders exceed the counterparty's limit, or go to an overdue counterparty.",
+        APPROVED + " The approval covers only the exposure that it states."
+      },
+      footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} B/N260107-1"})
+  static final class Release extends OnFixing {
+    @Override
+    PaymentOutcome decide(Desk desk, Decisions decisions) {
+      return decisions.release(name());
+    }
+
+    @Override
+    String done() {
+      return "no limit holds the orders of " + fixing;
+    }
+  }
+
+  @Command(
+      description = {"Write off the open rest of a receivable or a payable.", APPROVED},
+      footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} B/N260107-1 EUR"})
+  static final class WriteOff extends OnFixing {
+    @Parameters(index = "1", paramLabel = "CURRENCY", description = "Of the receivable or payable.")
+    String currency;
+
+    @Override
+    PaymentOutcome decide(Desk desk, Decisions decisions) {
+      return decisions.writeOff(name(), currency.toUpperCase(Locale.ROOT));
+    }
+
+    @Override
+    String done() {
+      return "the %s of %s is written off".formatted(currency.toUpperCase(Locale.ROOT), fixing);
+    }
+  }
+
+  @Command(
+      description = {
+        "Settle fixings with a counterparty's entry, as far as it goes. A rest stays open.",
+        APPROVED
+      },
+      footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} ITEM B/N260107-1"})
+  static final class Apply extends OnReceipt {
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "FIXING", description = FIXING)
+    List<String> fixings;
+
+    @Override
+    PaymentOutcome decide(Desk desk, Decisions decisions) {
+      return decisions.apply(item, fixings.stream().map(FixingName::parse).toList());
+    }
+
+    @Override
+    String done() {
+      return item + " is applied to " + String.join(", ", fixings);
+    }
+  }
+
+  @Command(
+      description = {
+        "Pay the rest of a counterparty's credit back, by a payable of its own. A debit becomes a receivable.",
+        APPROVED
+      },
+      footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} ITEM"})
+  static final class Repay extends OnReceipt {
+    @Override
+    PaymentOutcome decide(Desk desk, Decisions decisions) {
+      return decisions.repay(item);
+    }
+
+    @Override
+    String done() {
+      return item + " is to be repaid: see fx fixing list";
+    }
+  }
+
+  @Command(
+      description = {
+        "Keep the rest of a counterparty's credit, or bear that of a debit.",
+        APPROVED
+      },
+      footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} ITEM"})
+  static final class WriteOffReceipt extends OnReceipt {
+    @Override
+    PaymentOutcome decide(Desk desk, Decisions decisions) {
+      return decisions.writeOff(item);
+    }
+
+    @Override
+    String done() {
+      return item + " is written off";
+    }
+  }
+}

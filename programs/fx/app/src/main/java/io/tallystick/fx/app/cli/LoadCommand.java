@@ -1,0 +1,238 @@
+package io.tallystick.fx.app.cli;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.tallystick.fx.app.cli.DeskFolder.Loaded;
+import io.tallystick.fx.app.kind.DeskKind;
+import io.tallystick.fx.app.kind.Desks;
+import io.tallystick.fx.trades.calendar.ValueDates;
+import io.tallystick.fx.trades.desk.Desk;
+import io.tallystick.fx.trades.load.BankTableFiles;
+import io.tallystick.fx.trades.load.DeskRules;
+import io.tallystick.fx.trades.load.DeskTables;
+import io.tallystick.fx.trades.load.FixSessionTable;
+import io.tallystick.fx.trades.load.LoadRules;
+import io.tallystick.fx.trades.load.TableFiles;
+import io.tallystick.fx.trades.rates.Rates;
+import io.tallystick.fx.trades.report.Amounts;
+import io.tallystick.fx.trades.report.HolidayTrades;
+import io.tallystick.fx.trades.tables.LimitChange;
+import io.tallystick.fx.trades.tables.LimitResult;
+import io.tallystick.fx.trades.tables.SharedTables;
+import io.tallystick.nostro.desk.NostroChanges;
+import io.tallystick.nostro.money.AccountClaims;
+import io.tallystick.nostro.money.BankBooks;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.options.ReadingOption;
+import io.tallystick.program.approval.GuardedChange;
+import io.tallystick.program.approval.TableWait;
+import io.tallystick.program.cli.LedgerCommand;
+import io.tallystick.program.cli.Minor;
+import io.tallystick.program.cli.RequestOptions;
+import io.tallystick.program.ledger.Ledger;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code table import}. */
+@Command(
+    description = {
+      "Load reference data: members, limits, rates, currencies, matching, holidays, nostros,"
+          + " settlement-instructions, day, fix-sessions, own-bank, netting (.csv or .xlsx).",
+      "Tables missing from the folder stay unchanged. If the policy of control asks for approval of"
+          + " new limits, nostros or settlement instructions, load again once they are approved. With import approval on, every change needs approval. The tables apply to every desk on"
+          + " this ledger."
+    },
+    footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} tables"})
+final class LoadCommand extends LedgerCommand {
+  @Parameters(paramLabel = "DIR", description = "The folder with the tables.")
+  Path folder;
+
+  @Mixin final DeskFolder place = new DeskFolder();
+  @Mixin final ReadingOption form = new ReadingOption();
+  @Mixin final RequestOptions waiting = new RequestOptions();
+
+  @Option(
+      names = "--rates-checked",
+      description =
+          "Accept rates more than twice, or less than half, the previous one, and first rates"
+              + " outside the currency's customary range.")
+  boolean ratesChecked;
+
+  private record Answer(
+      Collection<String> loaded,
+      boolean inForce,
+      List<Limit> limitsChanged,
+      List<Limit> limitsWaiting,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean nostrosWaiting,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OnHoliday> tradesOnHolidays,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean waiting) {}
+
+  private record Limit(String member, String currency, @Minor long from, @Minor long to) {
+    static List<Limit> of(List<LimitChange> changes) {
+      return changes.stream()
+          .map(one -> new Limit(one.member(), one.currency(), one.from(), one.to()))
+          .toList();
+    }
+  }
+
+  private record OnHoliday(String trade, LocalDate valueDate) {}
+
+  @Override
+  protected int run(Ledger ledger) throws IOException {
+    require(Files.isDirectory(folder), "there is no folder " + folder);
+    if (Files.isDirectory(place.tables()) && Files.isSameFile(folder, place.tables())) {
+      throw usage(folder + " holds copies of the loaded tables: import another folder");
+    }
+    Loaded loaded = place.read(ledger, folder, form.get());
+    if (loaded.names().isEmpty()) {
+      throw usage(folder + " contains none of " + String.join(", ", TableFiles.NAMES));
+    }
+    DeskTables tables = loaded.rules().tables();
+    Rates before = loaded.tables().inForce().map(DeskTables::rates).orElse(Rates.NONE);
+    new LoadRules(loaded.files(), loaded.names())
+        .check(tables, before, ratesChecked, context.clock().instant());
+    Desk desk = Desks.open(ledger, loaded.rules(), place.snapshot(), context.clock());
+    if (loaded.names().contains(TableFiles.NOSTROS)) {
+      BankTableFiles.warnings(loaded.files(), loaded.rules().scales())
+          .forEach(context.err()::println);
+    }
+    if (loaded.names().contains(TableFiles.FIX_SESSIONS)) {
+      FixSessionTable.warnings(loaded.rules().fixSessions()).forEach(context.err()::println);
+    }
+    MemberMoney money =
+        DeskKind.of(loaded.rules()).bank(loaded.rules(), () -> desk, new BankBooks()).money(ledger);
+    BankTables former =
+        loaded.tables().before().isEmpty()
+            ? new BankTables(List.of(), List.of(), List.of())
+            : place.rules(ledger).banks();
+    BankTables banks = loaded.rules().banks();
+    GuardedChange ofBanks =
+        new NostroChanges(money, loaded.rules().scales()::of)
+            .check(former, banks, banksVersion(ledger));
+    LimitResult limits = desk.load(loaded.tables().with(ofBanks));
+    if (limits.tablesWait() != TableWait.NONE) {
+      return limits.tablesWait() == TableWait.GUARDED_PART
+          ? nostrosWait(loaded.names())
+          : tablesWait(loaded.names());
+    }
+    if (desk.isUpToDate()) {
+      new AccountClaims(money).update(former.nostros(), banks.nostros());
+      // Updates the folder's copies, which fx calendar show reads without a server.
+      place.rules(ledger);
+    }
+    HolidayTrades onHolidays =
+        loaded.names().contains(TableFiles.HOLIDAYS)
+            ? HolidayTrades.of(desk.book(), new ValueDates(loaded.rules().calendars()))
+            : HolidayTrades.NONE;
+    report(loaded, desk.isUpToDate(), limits, before, onHolidays);
+    return waiting.exitCode(!limits.waiting().isEmpty());
+  }
+
+  private static String banksVersion(Ledger ledger) {
+    Map<String, Instant> since = new SharedTables(ledger).since();
+    return since.getOrDefault(TableFiles.NOSTROS, Instant.EPOCH)
+        + "/"
+        + since.getOrDefault(TableFiles.INSTRUCTIONS, Instant.EPOCH);
+  }
+
+  private int tablesWait(Collection<String> names) {
+    printJson(new Answer(names, false, List.of(), List.of(), false, List.of(), true));
+    printImportWaits("the change of tables");
+    return waiting.exitCode(true);
+  }
+
+  private int nostrosWait(Collection<String> names) {
+    printJson(new Answer(names, false, List.of(), List.of(), true, List.of(), false));
+    print(
+        "a change of settlement-instructions or nostros waits for a second person, and the other tables with it: "
+            + APPROVALS);
+    print("once it is approved, run this command again");
+    return waiting.exitCode(true);
+  }
+
+  private void report(
+      Loaded loaded, boolean inForce, LimitResult limits, Rates before, HolidayTrades onHolidays)
+      throws IOException {
+    List<OnHoliday> moved =
+        onHolidays.trades().stream()
+            .map(trade -> new OnHoliday(trade.label(), trade.terms().valueDate()))
+            .toList();
+    List<Limit> changed = Limit.of(limits.changed());
+    printJson(
+        new Answer(
+            loaded.names(), inForce, changed, Limit.of(limits.waiting()), false, moved, false));
+    tell(loaded.names(), inForce, limits, loaded.rules());
+    DeskKind kind = DeskKind.of(loaded.rules());
+    loaded
+        .rules()
+        .tables()
+        .rates()
+        .changes(before)
+        .forEach(change -> print("  " + text(change, kind)));
+    onHolidays.warnings().forEach(this::print);
+    if (!loaded.unusedRates().isEmpty()) {
+      String unused = String.join(", ", loaded.unusedRates());
+      print("unused rates, since " + loaded.files().fileName("currencies") + " lacks " + unused);
+    }
+    List<String> others = TableFiles.passedOver(folder);
+    if (!others.isEmpty()) {
+      print("ignored, since no table has this name: " + String.join(", ", others));
+    }
+  }
+
+  private void tell(
+      Collection<String> names, boolean inForce, LimitResult limits, DeskRules rules) {
+    if (inForce) {
+      print("loaded now: " + String.join(", ", names));
+    }
+    limits.changed().forEach(change -> print("  " + text(change, rules)));
+    if (!limits.waiting().isEmpty()) {
+      print(
+          limits.waiting().size()
+              + " limits wait for a second person"
+              + (inForce ? ": " : ", and the tables with them: ")
+              + APPROVALS);
+      limits.waiting().forEach(change -> print("  " + text(change, rules)));
+      print("once they are approved, run this command again");
+    }
+  }
+
+  private static String text(Rates.Change change, DeskKind kind) {
+    Rates.Rate rate = change.rate();
+    String percent = BigDecimal.valueOf(rate.haircutPpm(), 4).stripTrailingZeros().toPlainString();
+    return "rate of %s from %s: USD %s%s%s"
+        .formatted(
+            rate.currency(),
+            rate.validFrom(),
+            rate.usdRate().toPlainString(),
+            kind.appliesHaircuts() ? ", haircut " + percent + " %" : "",
+            change.before().map(old -> ", was " + old.usdRate().toPlainString()).orElse(""));
+  }
+
+  private static String text(LimitChange change, DeskRules rules) {
+    Amounts amounts = new Amounts(rules.scales());
+    return change.isAggregate()
+        ? "%s limit of %s: USD %s, was %s"
+            .formatted(
+                DeskKind.of(rules).aggregateLimit(),
+                change.member(),
+                Amounts.dollars(change.to()),
+                Amounts.dollars(change.from()))
+        : "short limit of %s: %s, was %s"
+            .formatted(
+                change.member(),
+                amounts.named(change.to(), change.currency()),
+                amounts.of(change.from(), change.currency()));
+  }
+}

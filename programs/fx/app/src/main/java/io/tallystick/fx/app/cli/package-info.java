@@ -1,0 +1,2 @@
+/** The commands of {@code ./tallystick fx}. */
+package io.tallystick.fx.app.cli;

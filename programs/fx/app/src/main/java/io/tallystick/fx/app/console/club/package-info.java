@@ -1,0 +1,2 @@
+/** The pages of a club. */
+package io.tallystick.fx.app.console.club;

@@ -1,0 +1,62 @@
+package io.tallystick.fx.app.console.own;
+
+import io.tallystick.base.Lazy;
+import io.tallystick.fx.app.console.DeskDay;
+import io.tallystick.fx.bilateral.desk.BilateralDesk;
+import io.tallystick.fx.bilateral.event.Amount;
+import io.tallystick.fx.bilateral.tasks.BilateralTask;
+import io.tallystick.fx.bilateral.tasks.BilateralTasks;
+import io.tallystick.fx.bilateral.tasks.PayableWaits;
+import io.tallystick.fx.trades.load.Member;
+import io.tallystick.program.console.Cell;
+import java.util.List;
+
+/** A bank's own desk at one reading of a page. The costly figures are computed on first use. */
+public final class OwnDay extends DeskDay {
+  private final BilateralDesk desk;
+  private final Lazy<PayableWaits> waits;
+  private final Lazy<List<BilateralTask>> tasks;
+
+  public OwnDay(BilateralDesk desk, Reading reading) {
+    super(reading);
+    this.desk = desk;
+    this.waits = new Lazy<>(() -> new PayableWaits(desk, nostros().memberMoney()));
+    this.tasks = new Lazy<>(() -> BilateralTasks.of(desk, waits()));
+  }
+
+  @Override
+  protected String matchedWord() {
+    return "confirmed";
+  }
+
+  @Override
+  public BilateralDesk desk() {
+    return desk;
+  }
+
+  PayableWaits waits() {
+    return waits.get();
+  }
+
+  /** Earliest cut-off first. */
+  List<BilateralTask> tasks() {
+    return tasks.get();
+  }
+
+  Member bank() {
+    return rules().tables().members().get(desk.timetable().ownBank().member());
+  }
+
+  List<Member> counterparties() {
+    return banks().stream().filter(one -> !one.id().equals(bank().id())).toList();
+  }
+
+  /** Without the sign. */
+  static Cell money(Amount amount) {
+    return Cell.money(amount.size(), amount.currency(), amount.scale());
+  }
+
+  static Cell unlessZero(Amount amount) {
+    return amount.minor() == 0 ? Cell.EMPTY : money(amount);
+  }
+}

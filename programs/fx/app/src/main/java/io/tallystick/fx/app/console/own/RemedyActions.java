@@ -1,0 +1,112 @@
+package io.tallystick.fx.app.console.own;
+
+import io.tallystick.fx.bilateral.tasks.BilateralTask;
+import io.tallystick.fx.trades.error.DeskError;
+import io.tallystick.program.console.action.Action;
+import java.util.List;
+
+/** Turns the remedies of a bank's own desk into buttons. */
+final class RemedyActions {
+  private RemedyActions() {}
+
+  /** The command works out the transfers, so the dialog shows them before the tab signs. */
+  static Action of(BilateralTask task, BilateralTask.Remedy remedy) {
+    List<String> words = remedy.words();
+    String command = words.get(1) + ' ' + words.get(2);
+    Action action = words.get(1).equals("trade") ? ofTrade(task, words) : ofMoney(task, words);
+    if (List.of("trade cancel", "fixing void", "fixing release").contains(command)
+        || command.endsWith("write-off")) {
+      action.drastic();
+    }
+    return action.concerns(words.get(3)).previewed();
+  }
+
+  private static Action ofTrade(BilateralTask task, List<String> words) {
+    String trade = words.get(3);
+    String bank = task.counterparty();
+    return switch (words.get(2)) {
+      case "affirm" ->
+          new Action(
+              "Affirm " + trade,
+              "States that %s agrees with our latest version of %s. That version then settles, or the trade ends if we have cancelled it."
+                  .formatted(bank, trade),
+              words);
+      case "amend" ->
+          new Action(
+              "Amend " + trade,
+              "Replaces %s by a trade with the terms of %s. %s gets our amendment."
+                  .formatted(trade, words.get(5), bank),
+              words);
+      case "cancel" ->
+          trade.startsWith(bank + '/')
+              ? new Action(
+                  "Drop " + trade,
+                  "Drops the confirmation %s. No message is sent, so tell %s yourself."
+                      .formatted(trade, bank),
+                  words)
+              : new Action(
+                  "Cancel " + trade,
+                  "Cancels our unconfirmed trade %s. %s gets our cancellation."
+                      .formatted(trade, bank),
+                  words);
+      default -> throw new IllegalArgumentException("no button for " + words);
+    };
+  }
+
+  private static Action ofMoney(BilateralTask task, List<String> words) {
+    String subject = words.get(3);
+    String bank = task.counterparty();
+    String cause = " " + OwnTasks.sentence(task.text());
+    return switch (words.get(1) + ' ' + words.get(2)) {
+      case "fixing agree" ->
+          new Action(
+              "Agree " + subject,
+              "States that %s has agreed our fixing, so that it can be paid.".formatted(bank)
+                  + cause,
+              words);
+      case "fixing void" ->
+          new Action(
+              "Void " + subject,
+              "Voids %s, and cancels our advices. The trades are netted again, and the new net needs a new agreement."
+                  .formatted(String.join(", ", words.subList(3, words.size()))),
+              words);
+      case "fixing release" ->
+          new Action(
+              "Release " + subject,
+              "Lets us pay before %s has paid. If it then fails to pay, that money is lost."
+                      .formatted(bank)
+                  + cause,
+              words);
+      case "fixing pay" ->
+          new Action(
+              "Pay %s of %s".formatted(words.get(4), subject),
+              "Requests the payment order to %s again.".formatted(bank) + cause,
+              words);
+      case "fixing write-off" ->
+          new Action(
+              "Write off %s of %s".formatted(words.get(4), subject),
+              (task.code().equals(DeskError.RECEIPT_OVERDUE.code())
+                          ? "Gives up the open %s that %s owes us, and books it as a loss."
+                          : "Ends the open %s that we owe %s without paying it.")
+                      .formatted(words.get(4), bank)
+                  + " This is final.",
+              words);
+      case "receipt apply" ->
+          new Action(
+              "Apply to " + words.get(4),
+              "Settles %s with this entry, as far as it goes. Any rest stays open."
+                      .formatted(words.get(4))
+                  + cause,
+              words);
+      case "receipt repay" ->
+          new Action(
+              "Repay",
+              "Makes this entry a fixing of its own, by which the money is paid back." + cause,
+              words);
+      case "receipt write-off" ->
+          new Action(
+              "Write off", "Books this entry as our gain or loss. This is final." + cause, words);
+      default -> throw new IllegalArgumentException("no button for " + words);
+    };
+  }
+}

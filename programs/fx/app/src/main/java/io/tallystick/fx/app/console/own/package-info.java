@@ -1,0 +1,2 @@
+/** The pages of a bank's own desk. */
+package io.tallystick.fx.app.console.own;

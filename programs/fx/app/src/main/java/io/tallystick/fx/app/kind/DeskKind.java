@@ -1,0 +1,63 @@
+package io.tallystick.fx.app.kind;
+
+import io.tallystick.fx.app.console.DeskDay;
+import io.tallystick.fx.formats.file.FileCapture;
+import io.tallystick.fx.trades.book.Trade;
+import io.tallystick.fx.trades.book.TradeId;
+import io.tallystick.fx.trades.book.TradeView;
+import io.tallystick.fx.trades.desk.Desk;
+import io.tallystick.fx.trades.history.HistorySource;
+import io.tallystick.fx.trades.load.DeskRules;
+import io.tallystick.nostro.console.ProgramTerms;
+import io.tallystick.nostro.desk.BankProgram;
+import io.tallystick.nostro.money.BankBooks;
+import io.tallystick.program.console.ConsolePage;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.tables.TextTable;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** What commands and pages do differently for a club and for a bank's own desk. */
+public sealed interface DeskKind permits ClubKind, OwnKind {
+  DeskKind CLUB = new ClubKind();
+  DeskKind OWN = new OwnKind();
+
+  static DeskKind of(DeskRules rules) {
+    return rules.tables().isClub() ? CLUB : OWN;
+  }
+
+  /** Creates missing accounts and reads the ledger. */
+  Desk open(Ledger ledger, DeskRules rules, HistorySource source, InstantSource clock);
+
+  BankProgram bank(DeskRules rules, Supplier<Desk> desk, BankBooks books);
+
+  FileCapture files(Desk desk);
+
+  /** Follows a command's capture of a file. */
+  void afterCapture(Desk desk);
+
+  /** The menu. The suppliers are called only when a page is read. */
+  List<ConsolePage> pages(
+      Supplier<Desk> desk, Supplier<DeskDay.Reading> reading, ConsolePage queue);
+
+  ProgramTerms treasuryTerms(List<String> folderOption);
+
+  /** By member, the states other than {@code active}. */
+  Map<String, String> memberStates(Desk desk);
+
+  /** Adds how a trade settles to its terms. */
+  void addSettlement(Desk desk, TradeId trade, TextTable terms);
+
+  /** Whether a trade's match is only affirmed, so that an operator may still amend it. */
+  boolean isAffirmed(Desk desk, Trade trade);
+
+  /** Whether an operator's cancellation waits for the other bank. */
+  boolean awaitsConsent(TradeView cancelled);
+
+  /** What a member's limit in dollars limits, in words. */
+  String aggregateLimit();
+
+  boolean appliesHaircuts();
+}

@@ -1,0 +1,389 @@
+package io.tallystick.fx.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tallystick.program.ledger.WaitingRow;
+import io.tallystick.program.memory.InMemoryLedger;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Steps 1 and 2 at a bank's own desk: confirm and net. */
+class BilateralConfirmationTest extends OwnDesk {
+  @Test
+  void aPurchaseFromOneBankAndASaleToAnotherAreFourPayments() throws IOException {
+    confirmed("B", "T1", 1_000_000);
+    confirmed("C", "T2", -1_000_000);
+    assertThat(
+            rows(
+                json("schedule show").get("payments"),
+                "counterparty",
+                "currency",
+                "amount",
+                "method"))
+        .containsExactly(
+            "B EUR 100000000 net",
+            "B USD -125000000 net",
+            "C EUR -100000000 gross",
+            "C USD 125000000 gross");
+    assertThat(rows(json("schedule show").get("cash"), "nostro", "to_pay", "needed"))
+        .containsExactly("EUR-1 100000000 0", "USD-1 125000000 25000000");
+  }
+
+  @Test
+  void netsListTheirConfirmedTrades() throws IOException {
+    confirmed("B", "T1", 1000);
+    confirmed("B", "T2", -400);
+    ours("B", "T3", 80, ",");
+    assertThat(ok("net show --csv"))
+        .contains(
+            "B,2027-01-13,EUR,600.00,net,,2027-01-13T10:00:00Z,A/T1,1000.00",
+            "B,2027-01-13,USD,-750.00,net,,2027-01-13T10:00:00Z,A/T2,500.00")
+        .doesNotContain("T3");
+  }
+
+  @Test
+  void aTradeSettlesGrossUnlessBothItsCurrenciesNet() throws IOException {
+    table("netting", "member,currency,cut_off,zone", "B,EUR,10:00,UTC");
+    importTables();
+    confirmed("B", "T1", 1000);
+    ok("fixing run");
+    assertThat(legs())
+        .containsExactly("B/T1-1 EUR 1000 expected", "B/T1-1 USD -1250 awaiting_approval");
+  }
+
+  @Test
+  void weConfirmEachMessageOfOursOnce() throws IOException {
+    ours("B", "T1", 1000, ",");
+    ok("fixing run");
+    ours("B", "T2", 2000, "amend,T1");
+    ours("B", "T3", 2000, "cancel,T2");
+    theirs("B", "T9", 40, ",");
+    ok("fixing run");
+    ok("fixing run");
+    assertThat(messages("B").split("\\{1:", -1)).hasSize(4);
+    assertThat(messages("B"))
+        .containsSubsequence(
+            ":20:T1 :22A:NEWT",
+            ":32B:EUR1000,",
+            "/NETS",
+            ":20:T2 :21:T1 :22A:AMND",
+            ":32B:EUR2000,",
+            ":20:T3 :21:T2 :22A:CANC")
+        .doesNotContain("PDE");
+  }
+
+  @Test
+  void messagesThatWereNotWrittenFollowAsPossibleDuplicates() throws IOException {
+    ours("B", "T1", 1000, ",");
+    Files.writeString(place().messages(), "no folder");
+    assertThat(run("fixing run")).isNotZero();
+    Files.delete(place().messages());
+    ledger.pass(Duration.ofMinutes(2));
+    ok("fixing run");
+    assertThat(messages("B")).containsOnlyOnce(":20:T1").contains("PDE");
+  }
+
+  @Test
+  void oneSideAloneIsATaskAndIsNeitherPaidNorExpired() throws IOException {
+    ours("C", "T1", 1000, ",");
+    theirs("B", "T9", -400, ",");
+    at(DAY.plusDays(20), "12:00");
+    assertThat(tasks()).containsExactly("trade_unconfirmed A/T1", "confirmation_unmatched B/XT9");
+    assertThat(legs()).isEmpty();
+    theirs("C", "T1", 1000, ",");
+    ok("trade cancel B/XT9");
+    assertThat(tasks())
+        .containsExactlyInAnyOrder("awaiting_approval C/T1-1 USD", "exposure_limit C/T1-1 USD");
+  }
+
+  @Test
+  void aDifferenceNamesItsField() throws IOException {
+    ours("B", "T1", 1000, ",");
+    ok(
+        "trade import "
+            + file(
+                "trade_id,party,counterparty,side,base,quote,base_amount,quote_amount,rate,trade_date,value_date\n"
+                    + "9,B,A,sell,EUR,USD,1000,1250.01,1.25,2027-01-11,"
+                    + DAY));
+    assertThat(tasks()).containsExactly("confirmation_differs A/T1");
+    assertThat(text).contains("quote_amount: ours USD 1,250.00, theirs USD 1,250.01");
+  }
+
+  @Test
+  void aLateConfirmationOfAnAffirmedTradeIsNoFurtherTrade() throws IOException {
+    ours("C", "T1", 1000, ",");
+    ours("C", "T2", 1000, ",");
+    InMemoryLedger.Request first = request("trade affirm A/T1");
+    assertThat(tasks()).containsExactly("trade_unconfirmed A/T1", "trade_unconfirmed A/T2");
+    ledger.approve(first);
+    theirs("C", "T1", 1000, ",");
+    theirs("C", "T1", 1000, ",");
+    assertThat(tasks())
+        .filteredOn(task -> !task.endsWith("USD"))
+        .containsExactly("trade_unconfirmed A/T2");
+    confirmed("C", "T3", 1000, "cancel,T1");
+    assertThat(ok("trade show A/T1")).contains("CANCELLED");
+  }
+
+  /**
+   * We have two equal trades with C of USD 1,250, and C has one. A step is our command, or C's
+   * messages of one file, each as its reference, its dollars and the change that it makes.
+   */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          affirm; 1 1250                                                    |
+          1 1257; affirm                                                    | confirmation_differs
+          affirm; 1 1257                                                    | confirmation_differs
+          1 1257; affirm; 2 1250 amend 1                                    |
+          affirm; 1 1257 + 2 1258 amend 1 + 3 1250 amend 2                  |
+          1 1257; affirm; 2 1257 cancel 1 + 3 1250                          |
+          1 1257; affirm; 3 1250; 2 1257 cancel 1                           |
+          affirm; 1 1250 + 2 1250 cancel 1 + 3 1250                         |
+          affirm; 1 1250; 2 1250 cancel 1; affirm; 3 1250                   |
+          1 1257; affirm; 2 1250 amend 1; 3 1250 cancel 1                   | change_requested
+          1 1257; affirm; 2 1250 amend 1; 3 1260 amend 2                    | change_requested
+          1 1257; affirm; cancel C/1                                        |
+          1 1257; affirm; cancel C/1; 2 1250 amend 1                        |
+          1 1257; affirm; cancel C/1; 2 1257 cancel 1                       | change_requested
+          1 1257; affirm; cancel C/1; 2 1257 cancel 1; 3 1250               |
+          affirm; 1 1257; amend A/T1 --like C/1                             | change_unconfirmed
+          affirm; 1 1257; amend A/T1 --like C/1; affirm                     |
+          affirm; 1 1257; amend A/T1 --like C/1; 2 1257 cancel 1; 3 1257    |
+          """)
+  void theirOneTradeConfirmsOnlyTheAffirmedOne(String steps, String task) throws IOException {
+    ours("C", "T1", 1000, ",");
+    List<String> sent = new ArrayList<>();
+    for (String step : steps.split("; ", -1)) {
+      if (step.equals("affirm")) {
+        approved("trade affirm A/T1");
+        ours("C", "T2", 1000, ",");
+      } else if (Character.isDigit(step.charAt(0))) {
+        sent.add(step);
+        fromC(step);
+      } else {
+        ok("trade " + step);
+      }
+    }
+    List<String> expected = new ArrayList<>(List.of("trade_unconfirmed A/T2"));
+    if (task != null) {
+      expected.add(task + " A/T1");
+    }
+    assertThat(tradeTasks()).containsExactlyInAnyOrderElementsOf(expected);
+    assertThat(text).doesNotContain("capture");
+    for (String repeat : sent) {
+      fromC(repeat);
+      assertThat(tradeTasks()).containsExactlyInAnyOrderElementsOf(expected);
+    }
+  }
+
+  @Test
+  void aCopyOfALateConfirmationChangesNothingAfterBothBanksHaveAmendedDifferently()
+      throws IOException {
+    ours("C", "T1", 1000, ",");
+    approved("trade affirm A/T1");
+    fromC("1 1250");
+    ours("C", "T2", 2000, "amend,T1");
+    fromC("2 1260 amend 1");
+    List<String> before = tradeTasks();
+
+    fromC("1 1250");
+
+    assertThat(tradeTasks()).isEqualTo(before).contains("confirmation_unmatched C/2");
+  }
+
+  @Test
+  void theirSecondTradeConfirmsOurSecond() throws IOException {
+    ours("C", "T1", 1000, ",");
+    fromC("1 1257");
+    approved("trade affirm A/T1");
+    tasks();
+    assertThat(text)
+        .contains(
+            "C/1 differs from the affirmed trade A/T1 in quote_amount: ours USD 1,250.00, theirs USD 1,257.00");
+    ours("C", "T2", 1000, ",");
+    fromC("2 1250 amend 1 + 3 1250");
+    assertThat(tradeTasks()).isEmpty();
+  }
+
+  @Test
+  void theApproverOfAnAffirmationSeesTheDifferingConfirmation() throws IOException {
+    ours("C", "T1", 1000, ",");
+    fromC("1 1257");
+
+    request("trade affirm A/T1");
+
+    assertThat(ledger.awaitingApproval())
+        .map(WaitingRow::note)
+        .anyMatch(
+            note ->
+                note.contains(
+                    "Warning: the confirmation C/1 differs from A/T1 in quote_amount: ours USD 1,250.00, theirs USD 1,257.00."));
+  }
+
+  @Test
+  void anAffirmationThatIsRepeatedAfterADifferingConfirmationTakesEffectOnce() throws IOException {
+    ours("C", "T1", 1000, ",");
+    request("trade affirm A/T1");
+    fromC("1 1257");
+
+    assertThat(ok("trade affirm A/T1")).contains("waits for a second person");
+
+    assertThat(ledger.approveAll()).containsOnlyOnce("created");
+    assertThat(ok("trade affirm A/T1")).doesNotContain("waits for a second");
+    assertThat(tradeTasks()).containsExactly("confirmation_differs A/T1");
+  }
+
+  @Test
+  void aConfirmationThatDiffersInSeveralFieldsNamesTheAffirmedTrades() throws IOException {
+    ours("C", "T1", 1000, ",");
+    approved("trade affirm A/T1");
+    theirs("C", "T1", 2000, ",");
+    assertThat(tradeTasks()).containsExactly("confirmation_unmatched C/XT1");
+    assertThat(text).contains("a trade that we have affirmed (A/T1)").doesNotContain("capture");
+  }
+
+  @Test
+  void anAdviceWhoseCancellationCameFirstSaysSo() throws IOException {
+    confirmed("B", "T1", 1000);
+    at(DAY, "10:01");
+    ok("fixing run");
+    advice("ADV2", "ADV1", 1000, -1250);
+    advice("ADV1", "", 1000, -1250);
+    assertThat(text).contains("already cancelled");
+    assertThat(legs()).contains(NET + " USD -1250 fixing_unagreed");
+  }
+
+  private List<String> tradeTasks() throws IOException {
+    return tasks().stream().filter(task -> !task.matches(".* (USD|EUR)")).toList();
+  }
+
+  private void fromC(String messages) throws IOException {
+    StringBuilder rows =
+        new StringBuilder(
+            "trade_id,party,counterparty,side,base,quote,base_amount,quote_amount,rate,trade_date,value_date,action,replaces");
+    for (String message : messages.split(" \\+ ", -1)) {
+      String[] words = message.split(" ", 3);
+      rows.append(
+          "\n%s,C,A,sell,EUR,USD,1000,%s,%s,2027-01-11,%s,%s"
+              .formatted(
+                  words[0],
+                  words[1],
+                  new BigDecimal(words[1]).movePointLeft(3),
+                  DAY,
+                  words.length > 2 ? words[2].replace(' ', ',') : ","));
+    }
+    ok("trade import " + file(rows.toString()));
+  }
+
+  @Test
+  void equalTradesCanBeAffirmedTogether() throws IOException {
+    ours("C", "T1", 1000, ",");
+    ours("C", "T2", 1000, ",");
+    request("trade affirm A/T1");
+    request("trade affirm A/T2");
+    assertThat(ledger.approveAll()).containsExactly("created", "created");
+  }
+
+  @Test
+  void anAffirmationFailsIfTheTradeHasChanged() throws IOException {
+    ours("C", "T1", 1000, ",");
+    InMemoryLedger.Request request = request("trade affirm A/T1");
+    ours("C", "T2", 2000, "amend,T1");
+    assertThat(ledger.approve(request)).isNotEqualTo("created");
+    assertThat(tasks()).containsExactly("trade_unconfirmed A/T2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "amend, 2000, 'C/T1-2 EUR 1000 expected', C/USD/T1-1-C 1250",
+    "cancel, 1000, 'C/T1-1 USD -1250 fixing_offset', ''"
+  })
+  void ourChangeHoldsTheOrdersUntilItIsAffirmed(
+      String action, long euros, String difference, String paid) throws IOException {
+    confirmed("C", "T1", 1000);
+    ok("fixing run");
+    ours("C", "T2", euros, action + ",T1");
+    receive("C", "EUR", 1000, "");
+    assertThat(pay()).isEmpty();
+    assertThat(tasks()).containsExactly("change_unconfirmed A/T1", "fixing_held C/T1-1 USD");
+    approved("trade affirm A/T1");
+    assertThat(String.join(", ", pay())).isEqualTo(paid);
+    assertThat(legs()).contains(difference);
+  }
+
+  @Test
+  void theirChangeHoldsNothingAndTwoPeopleEndIt() throws IOException {
+    confirmed("C", "T1", 1000);
+    theirs("C", "T2", 1000, "cancel,T1");
+    ok("fixing run");
+    receive("C", "EUR", 1000, "");
+    assertThat(pay()).containsExactly("C/USD/T1-1-C 1250");
+    assertThat(tasks()).containsExactly("change_requested A/T1");
+    approved("trade affirm A/T1");
+    assertThat(tasks()).isEmpty();
+  }
+
+  @Test
+  void oneOperatorCannotEndAConfirmedTrade() throws IOException {
+    confirmed("C", "T1", 1000);
+    assertThat(refused("trade cancel C/XT1")).contains("trade_not_ours");
+    assertThat(ok("trade cancel A/T1")).contains("stands until C confirms");
+    ok("trade cancel A/T1");
+    assertThat(tasks()).contains("change_unconfirmed A/T1");
+    assertThat(messages("C")).containsOnlyOnce(":22A:CANC");
+  }
+
+  @Test
+  void everyTradeHasOurBankAndKeepsItsCounterparty() throws IOException {
+    assertThat(side("B", "C", "T1", 1000, ",")).isEqualTo(1);
+    assertThat(text).contains("trade_not_ours");
+    ours("B", "T1", 1000, ",");
+    assertThat(side("A", "C", "T2", 1000, "amend,T1")).isEqualTo(1);
+    assertThat(text).contains("counterparty_changed");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "value-date open 2027-01-13",
+        "value-date settle",
+        "member pay-in B EUR 1 --reference r",
+        "member pay-out B EUR 1 --reference r",
+        "default suspend B"
+      })
+  void aClubsCommandIsRefused(String command) {
+    assertThat(refused(command)).contains("desk_is_bilateral");
+  }
+
+  @Test
+  void theKindOfDeskIsFixedByItsFirstTrade() throws IOException {
+    ours("B", "T1", 1000, ",");
+    table("own-bank", "member", "C");
+    assertThat(refused("table import " + folder.resolve("tables"))).contains("desk_kind_fixed");
+  }
+
+  @Test
+  void tradesBeforeTheNostrosFirstDayAreShownButNeverFixed() throws IOException {
+    table(
+        "nostros",
+        "nostro,currency,use,bic,account,own_bic,from",
+        "EUR-1,EUR,fx,NOSTDEFF,111111,AAAADEFF,2027-01-14\nUSD-1,USD,fx,NOSTDEFF,222222,AAAADEFF,2027-01-14");
+    importTables();
+    confirmed("C", "T1", 1000);
+    assertThat(tasks()).isEmpty();
+    assertThat(legs()).isEmpty();
+    assertThat(rows(json("net show"), "net", "settled_here"))
+        .containsExactly("100000 false", "-125000 false");
+  }
+}

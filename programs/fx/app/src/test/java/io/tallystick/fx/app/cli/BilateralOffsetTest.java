@@ -1,0 +1,102 @@
+package io.tallystick.fx.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A gross trade changes after its fixing. A has bought 1,000 euros from C, and may pay first. */
+class BilateralOffsetTest extends OwnDesk {
+  @BeforeEach
+  void fixTheTrade() throws IOException {
+    table(
+        "members",
+        "member,name,aggregate_limit_usd,bic",
+        "A,Bank A,,AAAADEFF\nB,Bank B,,BBBBDEFF\nC,Bank C,1000000,CCCCDEFF");
+    importTables();
+    confirmed("C", "T1", 1000);
+    ok("fixing run");
+  }
+
+  @Test
+  void aTradeThatBothCancelIsNotPaidInEitherDirection() throws IOException {
+    confirmed("C", "T2", 1000, "cancel,T1");
+
+    assertThat(pay()).isEmpty();
+    assertThat(tasks())
+        .containsExactlyInAnyOrder("fixing_offset C/T1-1 USD", "fixing_offset C/T1-2 EUR");
+    assertThat(ok("fixing run")).contains("fx fixing void C/T1-1 C/T1-2");
+    approved("fixing void C/T1-1 C/T1-2");
+    assertThat(pay()).isEmpty();
+    assertThat(tasks()).isEmpty();
+  }
+
+  @Test
+  void aReducedTradeIsPaidAtItsNewAmountAfterAVoid() throws IOException {
+    confirmed("C", "T2", 800, "amend,T1");
+    assertThat(pay()).isEmpty();
+
+    approved("fixing void C/T1-1 C/T1-2");
+
+    assertThat(pay()).containsExactly("C/USD/T1-3-C 1000");
+  }
+
+  @Test
+  void anIncreaseOffsetsNothing() throws IOException {
+    confirmed("C", "T2", 1200, "amend,T1");
+
+    assertThat(pay()).containsExactly("C/USD/T1-1-C 1250", "C/USD/T1-2-C 250");
+  }
+
+  @Test
+  void moneyIsPaidBackOnlyOnceItHasArrived() throws IOException {
+    pay();
+    confirmed("C", "T2", 1000, "cancel,T1");
+    assertThat(pay()).containsExactly("C/USD/T1-1-C 1250");
+    assertThat(ok("risk show C")).contains("USD 1,250.00");
+
+    receive("C", "EUR", 1000, "XT1");
+
+    assertThat(pay()).containsExactlyInAnyOrder("C/USD/T1-1-C 1250", "C/EUR/T1-2-C 1000");
+  }
+
+  @Test
+  void oppositeAmountsThatNeitherBankPaysAreWrittenOffInAnyOrder() throws IOException {
+    pay();
+    confirmed("C", "T2", 1000, "cancel,T1");
+    assertThat(ok("fixing run")).contains("fx fixing write-off C/T1-2 EUR");
+
+    approved("fixing write-off C/T1-1 EUR");
+    assertThat(pay()).containsExactly("C/USD/T1-1-C 1250");
+    approved("fixing write-off C/T1-2 EUR");
+    receive("C", "USD", 1250, "T1");
+
+    assertThat(tasks()).isEmpty();
+    assertThat(ledger.balance("fx-written-off:EUR").net()).isZero();
+  }
+
+  @Test
+  void twoPeopleCanAgreeThatEachFixingIsPaid() throws IOException {
+    confirmed("C", "T2", 800, "amend,T1");
+    ok("fixing run");
+
+    approved("fixing agree C/T1-1");
+
+    assertThat(pay()).containsExactly("C/USD/T1-1-C 1250");
+    assertThat(tasks()).containsExactly("fixing_offset C/T1-2 EUR");
+  }
+
+  @Test
+  void noVoidIsOfferedForOppositeAmountsOfDifferentValueDates() throws IOException {
+    pay();
+    String terms = "EUR,USD,1000,1250,1.25,2027-01-11," + DAY.plusDays(1);
+    ok("trade import " + file(TRADE_COLUMNS + "T2,A,C,buy," + terms + ",amend,T1"));
+    ok("trade import " + file(TRADE_COLUMNS + "XT2,C,A,sell," + terms + ",amend,XT1"));
+
+    assertThat(tasks()).contains("fixing_offset C/T1-2 EUR", "fixing_offset C/T1-3 USD");
+    assertThat(ok("fixing run"))
+        .contains("fx fixing write-off C/T1-3 USD")
+        .doesNotContain("fixing void");
+  }
+}

@@ -1,0 +1,154 @@
+package io.tallystick.fx.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tallystick.fx.app.event.FxEvents;
+import io.tallystick.fx.app.kind.DeskBank;
+import io.tallystick.fx.app.kind.DeskKind;
+import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.console.ConsolePage;
+import io.tallystick.program.console.PressedButton;
+import io.tallystick.program.console.ShownPage;
+import io.tallystick.program.event.Event;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The pages of a bank's own desk, and their buttons. They show Central European Time. */
+class BilateralPagesTest extends OwnDesk {
+  private FxPages all() {
+    DeskBank bank = new DeskBank(new DeskOfFolder(place(), this::now));
+    return new FxPages(ledger, () -> ledger, bank, place(), this::now);
+  }
+
+  private List<ConsolePage> pages() {
+    return all().all(DeskKind.OWN);
+  }
+
+  private String page(String link) {
+    return ShownPage.text(pages(), link);
+  }
+
+  private void press(String button) {
+    PressedButton.now(pages(), button)
+        .run(
+            ledger,
+            (watched, out, words) ->
+                FxCommandLine.inside(
+                        new ProgramContext(out, out, options -> watched, this::now, Map.of()),
+                        place())
+                    .run(watched, out, words));
+  }
+
+  private void pressAndApprove(String button, String title) {
+    press(button);
+    assertThat(
+            ledger.awaitingApproval().stream()
+                .flatMap(row -> FxEvents.read(row).stream())
+                .map(Event::text))
+        .anyMatch(one -> one.contains(title));
+    ledger.approveAll();
+  }
+
+  @Test
+  void onePageShowsTheDayWithoutAClubsWords() throws IOException {
+    agreedNet();
+    ours("C", "T2", 400, ",");
+    assertThat(page("now"))
+        .contains(
+            "Trade unconfirmed: A/T2",
+            "A/T2|C|500.00 USD|400.00 EUR|17:00|Trade unconfirmed",
+            "B|" + NET + "|2027-01-13||1,000.00 EUR|17:00|Expected",
+            "B|" + NET + "|2027-01-13|1,250.00 USD||17:00|Exposure limit",
+            "USD-1|2027-01-13|0.00 USD|1,000,000.00 USD|1,250.00 USD|||Covered",
+            "B: 0.00 of 0.00");
+    assertThat(ShownPage.followLinks(pages()))
+        .contains("banks/B", "treasury/USD-1")
+        .allSatisfy(
+            link ->
+                assertThat(page(link))
+                    .doesNotContain("pay-in", "Funding", "Default", "Unmatched", "expires"));
+    assertThat(page("trades/A%2FT1")).contains("[Confirmed]", "Fixing: " + NET);
+    assertThat(page("search?q=Bank")).contains("B|1|0.00 USD|0.00 USD||Within limit");
+    assertThat(page("banks/A")).contains("Our own bank");
+  }
+
+  @Test
+  void aMenuFromBeforeTheChangeOfKindShowsNoPageOfAClub() {
+    assertThat(ShownPage.text(all().all(DeskKind.CLUB), "now")).contains("Nets and gross payments");
+    assertThatThrownBy(() -> ShownPage.text(all().all(DeskKind.CLUB), "defaults"))
+        .hasMessageContaining("own desk");
+  }
+
+  @Test
+  void buttonsEndTheTasksOfConfirmations() throws IOException {
+    ours("B", "T1", 100, ",");
+    pressAndApprove("Affirm A/T1", "A/T1");
+    ours("B", "T2", 200, ",");
+    press("Cancel A/T2");
+    theirs("B", "T3", 300, ",");
+    press("Drop B/XT3");
+    ours("B", "T4", 400, ",");
+    side("B", "A", "XT4", -400, ",");
+    press("Amend A/T4");
+    assertThat(tasks()).isEmpty();
+  }
+
+  @Test
+  void buttonsLeadFromAnUnagreedNetToItsWriteOff() throws IOException {
+    confirmed("B", "T1", 1000);
+    at(DAY, "10:01");
+    ok("fixing run");
+    pressAndApprove("Void " + NET, NET);
+    ok("fixing run");
+    String net = "B/N270113-2";
+    pressAndApprove("Agree " + net, net);
+    pressAndApprove("Release " + net, "1,250.00");
+    ok("fixing run");
+    ledger.declineAll();
+    assertThat(page("now")).containsOnlyOnce("declined, or");
+    assertThat(page("treasury"))
+        .contains("fx fixing pay " + net + " USD")
+        .doesNotContain("member pay-out", "close");
+    press("Pay USD of " + net);
+    assertThat(pay()).hasSize(1);
+
+    receive("B", "EUR", 900, "");
+    at(DAY, "16:01");
+    pressAndApprove("Apply to " + net, net);
+    assertThat(page("now")).contains("B: 125.00 of 0.00", "B|" + net + "|17:00|100.00 EUR");
+    assertThat(ok("member list")).contains("AAAADEFF own", "BBBBDEFF overdue");
+    pressAndApprove("Write off EUR of " + net, "100.00");
+    assertThat(tasks()).isEmpty();
+  }
+
+  @Test
+  void buttonsEndUnexpectedCredits() throws IOException {
+    receive("B", "EUR", 7, "");
+    pressAndApprove("Write off", "7.00");
+    receive("B", "EUR", 8, "");
+    pressAndApprove("Repay", "8.00");
+    assertThat(items()).isEmpty();
+  }
+
+  @Test
+  void manyTasksOfOneKindShareOne() throws IOException {
+    for (int number = 1; number <= 12; number++) {
+      ours("B", "T" + number, 100L * number, ",");
+    }
+    assertThat(ShownPage.json(pages(), "now").path("tasks")).hasSize(4);
+    assertThat(page("now")).contains("Trade unconfirmed: 9 further tasks");
+    assertThat(ShownPage.json(pages(), "banks/B").path("tasks")).hasSize(12);
+  }
+
+  @Test
+  void theLimitOfACounterpartyIsItsExposureLimit() throws IOException {
+    limitOfB("1500");
+    assertThat(ok("table import " + folder.resolve("tables")))
+        .contains("exposure limit of B: USD 1,500.00");
+    assertThat(FxEvents.read(ledger.awaitingApproval().get(0)).orElseThrow().text())
+        .contains("The exposure limit of B changes from USD 0.00 to 1500.00.");
+  }
+}

@@ -1,0 +1,196 @@
+package io.tallystick.fx.bilateral.book;
+
+import io.tallystick.base.Checks;
+import io.tallystick.fx.bilateral.event.Amount;
+import io.tallystick.fx.bilateral.event.FixingEvent;
+import io.tallystick.fx.bilateral.event.FixingName;
+import io.tallystick.fx.bilateral.event.OrderReference;
+import io.tallystick.fx.bilateral.event.PaymentEvent;
+import io.tallystick.fx.trades.ledger.Ids;
+import io.tallystick.program.ledger.KeyedIds;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** The fixings, advices and receipts of one counterparty, each oldest first. */
+public final class CounterpartyBook {
+  /** One fewer than the name of a bank's entry has. */
+  private static final int DERIVED_NAME_DIGITS = 11;
+
+  private final String counterparty;
+  private final Map<FixingName, Fixing> fixings = new LinkedHashMap<>();
+  final Advices advices = new Advices(fixings);
+  final Receipts receipts;
+
+  CounterpartyBook(String counterparty) {
+    this.counterparty = counterparty;
+    this.receipts = new Receipts(counterparty, fixings);
+  }
+
+  public String counterparty() {
+    return counterparty;
+  }
+
+  public Collection<Fixing> fixings() {
+    return Collections.unmodifiableCollection(fixings.values());
+  }
+
+  public Optional<Fixing> fixing(FixingName name) {
+    return Optional.ofNullable(fixings.get(name));
+  }
+
+  /** The fixings of a series that are not void, by number. Their numbers have no gaps. */
+  public List<Fixing> series(FixingName any) {
+    FixingName name = any;
+    while (name.number() > 1 && fixings.containsKey(before(name))) {
+      name = before(name);
+    }
+    return Stream.iterate(name, fixings::containsKey, FixingName::next)
+        .map(fixings::get)
+        .filter(one -> !one.has(Fixing.Mark.VOID))
+        .toList();
+  }
+
+  private static FixingName before(FixingName name) {
+    return new FixingName(name.counterparty(), name.series(), name.number() - 1);
+  }
+
+  public Collection<Advice> advices() {
+    return advices.all();
+  }
+
+  public Collection<Receipt> receipts() {
+    return receipts.all();
+  }
+
+  /**
+   * The balance that its account must have in a currency: positive if we owe it, in minor units.
+   */
+  public long balance(String currency) {
+    Stream<Amount> open =
+        fixings.values().stream().flatMap(one -> one.legs().stream()).map(Leg::open);
+    return Stream.concat(
+            open.map(one -> one.with(-one.minor())), receipts().stream().map(Receipt::rest))
+        .filter(one -> one.currency().equals(currency))
+        .mapToLong(Amount::minor)
+        .sum();
+  }
+
+  void put(Fixing fixing) {
+    fixings.put(fixing.name(), fixing);
+  }
+
+  void add(FixingEvent.Made terms, long atNs) {
+    put(Fixing.of(terms, atNs));
+    if (terms.basis() == FixingEvent.Basis.NET) {
+      advices.pair(terms.valueDate());
+    }
+  }
+
+  void voidFixing(Fixing fixing, long atNs) {
+    Checks.that(!fixing.has(Fixing.Mark.BEGUN), "a void competes with the first order for one id");
+    advices.voiding(fixing);
+    receipts.change(fixing.name(), receipt -> receipt.carriedFrom(fixing.name(), atNs));
+    put(fixing.marked(Fixing.Mark.VOID, atNs));
+    advices.pair(fixing.valueDate());
+  }
+
+  /** Removes a series unless it has changed after a time. Returns the fixings that it removed. */
+  List<Fixing> retire(String series, long changedNs, long atNs) {
+    List<Fixing> all =
+        fixings.values().stream().filter(one -> one.name().series().equals(series)).toList();
+    if (all.stream().anyMatch(one -> one.isOpen() || one.changedNs() > changedNs)) {
+      // The chain has taken the id that a void, a first order or a write-off would claim.
+      all.forEach(one -> put(one.marked(Fixing.Mark.BEGUN, atNs)));
+      return List.of();
+    }
+    for (Fixing fixing : all) {
+      receipts.change(fixing.name(), receipt -> receipt.retiring(fixing.name()));
+      fixings.remove(fixing.name());
+    }
+    receipts.forget(atNs);
+    return all;
+  }
+
+  void apply(PaymentEvent event, long atNs) {
+    if (event instanceof PaymentEvent.Ordered ordered) {
+      settle(
+          event.fixing(),
+          ordered.amount(),
+          atNs,
+          (leg, size) -> leg.with(leg.orders().spent(ordered.attempt(), size), atNs));
+    } else if (event instanceof PaymentEvent.WrittenOff off) {
+      settle(event.fixing(), off.amount(), atNs, (leg, size) -> leg.writingOff(size, atNs));
+    } else if (event instanceof PaymentEvent.Refunded refunded) {
+      refund(refunded, atNs);
+    } else if (event instanceof PaymentEvent.Stopped stopped) {
+      changeOrders(
+          event.fixing(),
+          stopped.currency(),
+          atNs,
+          orders -> orders.spent(stopped.attempt(), orders.paidBy(stopped.attempt())));
+    } else if (event instanceof PaymentEvent.Renewed renewed) {
+      changeOrders(
+          event.fixing(),
+          renewed.currency(),
+          atNs,
+          orders ->
+              renewed.attempt() > orders.attempt()
+                  ? new Leg.Orders(renewed.attempt(), false, orders.standing())
+                  : orders);
+    } else if (event instanceof PaymentEvent.Released released) {
+      fixing(event.fixing()).ifPresent(fixing -> put(fixing.released(released, atNs)));
+    }
+  }
+
+  private Optional<Leg> leg(FixingName name, String currency) {
+    return fixing(name).flatMap(fixing -> fixing.leg(currency));
+  }
+
+  /** Settles a leg with money that has moved. A surplus becomes a receipt. */
+  private void settle(
+      FixingName name, Amount amount, long atNs, BiFunction<Leg, Long, Leg> effect) {
+    Optional<Leg> leg = leg(name, amount.currency());
+    long size = Math.min(amount.size(), leg.map(one -> one.open().size()).orElse(0L));
+    leg.ifPresent(
+        one ->
+            put(fixings.get(name).with(effect.apply(one, size)).marked(Fixing.Mark.BEGUN, atNs)));
+    receipts.derive(amount.sized(amount.size() - size), "more than was open of " + name, atNs);
+  }
+
+  private void changeOrders(
+      FixingName name, String currency, long atNs, UnaryOperator<Leg.Orders> change) {
+    leg(name, currency)
+        .ifPresent(leg -> put(fixings.get(name).with(leg.with(change.apply(leg.orders()), atNs))));
+  }
+
+  /** The whole payable is open again. Charges that the banks have kept become a debit. */
+  private void refund(PaymentEvent.Refunded event, long atNs) {
+    Amount refund = event.refund();
+    String order = new OrderReference(event.fixing(), event.attempt()).toString();
+    String paidAfterAll =
+        KeyedIds.hex(new Ids().digest(order + '/' + refund.currency()))
+            .substring(0, DERIVED_NAME_DIGITS);
+    if (refund.minor() < 0) {
+      receipts.book(paidAfterAll, refund, order + " was paid after all", atNs);
+      return;
+    }
+    long paid =
+        leg(event.fixing(), refund.currency())
+            .map(leg -> leg.orders().paidBy(event.attempt()))
+            .orElse(0L);
+    changeOrders(
+        event.fixing(), refund.currency(), atNs, orders -> orders.spent(event.attempt(), 0));
+    long difference = refund.minor() - paid + receipts.undo(paidAfterAll, atNs);
+    receipts.derive(
+        refund.with(difference),
+        (difference < 0 ? "charges on the return of " : "return of ") + order,
+        atNs);
+  }
+}

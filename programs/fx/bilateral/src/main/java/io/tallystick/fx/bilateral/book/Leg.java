@@ -1,0 +1,108 @@
+package io.tallystick.fx.bilateral.book;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.tallystick.base.Checks;
+import io.tallystick.fx.bilateral.event.Amount;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * A fixing's payable or receivable in one currency. The parts are minor units without a sign.
+ *
+ * @param applied settled by receipts
+ * @param advice the reference of the counterparty's advice that agrees it; empty for none
+ * @param changedNs the time of its last change, in nanoseconds since 1970
+ */
+public record Leg(
+    @JsonProperty("amount") Amount amount,
+    @JsonProperty("orders") Orders orders,
+    @JsonProperty("applied") long applied,
+    @JsonProperty("writtenOff") long writtenOff,
+    @JsonProperty("advice") String advice,
+    @JsonProperty("changedNs") long changedNs) {
+  /**
+   * The orders of a payable.
+   *
+   * @param attempt the number of the current order, from 1
+   * @param isSpent whether the current order is booked or has ended, so that another needs a person
+   * @param standing the amounts of the orders that have not come back, by attempt
+   */
+  public record Orders(
+      @JsonProperty("attempt") int attempt,
+      @JsonProperty("isSpent") boolean isSpent,
+      @JsonProperty("standing") Map<Integer, Long> standing) {
+    static final Orders NONE = new Orders(1, false, Map.of());
+
+    /** Ends an attempt, with the amount that it has paid by now. */
+    Orders spent(int number, long paid) {
+      Map<Integer, Long> next = new TreeMap<>(standing);
+      next.put(number, paid);
+      next.remove(number, 0L);
+      return new Orders(attempt, isSpent || number == attempt, next);
+    }
+
+    public long paidBy(int number) {
+      return standing.getOrDefault(number, 0L);
+    }
+
+    public long total() {
+      return standing.values().stream().mapToLong(Long::longValue).sum();
+    }
+  }
+
+  public Leg {
+    Checks.inRange(
+        orders.total() + applied + writtenOff,
+        0,
+        amount.size(),
+        "the settled part of a payable or receivable");
+  }
+
+  static Leg of(Amount amount, long atNs) {
+    return new Leg(amount, Orders.NONE, 0, 0, "", atNs);
+  }
+
+  public String currency() {
+    return amount.currency();
+  }
+
+  public boolean isPayable() {
+    return amount.minor() < 0;
+  }
+
+  /** The part that is still to be paid or received. */
+  public Amount open() {
+    return amount.sized(amount.size() - orders.total() - applied - writtenOff);
+  }
+
+  /** The part of a receivable that has not arrived, even if it is written off. */
+  public Amount unreceived() {
+    return amount.sized(isPayable() ? 0 : amount.size() - applied);
+  }
+
+  public boolean isOpen() {
+    return open().minor() != 0;
+  }
+
+  /** Whether our money has left for it. */
+  boolean isPaidOut() {
+    return isPayable() && orders.total() + applied > 0;
+  }
+
+  Leg with(Orders next, long atNs) {
+    return new Leg(amount, next, applied, writtenOff, advice, atNs);
+  }
+
+  Leg applying(long change, long atNs) {
+    return new Leg(amount, orders, applied + change, writtenOff, advice, atNs);
+  }
+
+  Leg writingOff(long part, long atNs) {
+    return new Leg(amount, orders, applied, writtenOff + part, advice, atNs);
+  }
+
+  /** An advice changes no amount, so a waiting decision on the leg stays valid. */
+  Leg advisedBy(String reference) {
+    return new Leg(amount, orders, applied, writtenOff, reference, changedNs);
+  }
+}

@@ -1,0 +1,193 @@
+package io.tallystick.fx.bilateral.desk;
+
+import io.tallystick.base.TallystickException;
+import io.tallystick.fx.bilateral.event.Amount;
+import io.tallystick.fx.bilateral.event.TradeAffirmed;
+import io.tallystick.fx.bilateral.rules.AwaitedConfirmations;
+import io.tallystick.fx.bilateral.rules.Draft;
+import io.tallystick.fx.trades.book.Action;
+import io.tallystick.fx.trades.book.AffirmedSides;
+import io.tallystick.fx.trades.book.Change;
+import io.tallystick.fx.trades.book.ChangeRules;
+import io.tallystick.fx.trades.book.ChangeState;
+import io.tallystick.fx.trades.book.NearMiss;
+import io.tallystick.fx.trades.book.Trade;
+import io.tallystick.fx.trades.book.TradeId;
+import io.tallystick.fx.trades.book.TradeMessage;
+import io.tallystick.fx.trades.book.TradeState;
+import io.tallystick.fx.trades.book.TradeVersions;
+import io.tallystick.fx.trades.book.TradeView;
+import io.tallystick.fx.trades.booking.Capture;
+import io.tallystick.fx.trades.booking.TradeDesk;
+import io.tallystick.fx.trades.error.DeskError;
+import io.tallystick.fx.trades.event.trade.TradeMatched;
+import io.tallystick.fx.trades.event.trade.TradeRows;
+import io.tallystick.fx.trades.ledger.Code;
+import io.tallystick.fx.trades.ledger.Ids;
+import io.tallystick.program.event.Evidence;
+import io.tallystick.program.ledger.KeyedIds;
+import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.program.ledger.Posting;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Lets two people state that a counterparty has confirmed our latest version of a trade. The
+ * approved chain is that of the message which the counterparty would have sent, so it fails if the
+ * trade has changed or a real message has come meanwhile.
+ */
+public final class Affirmations {
+  private final BilateralDesk desk;
+  private final TradeDesk trades;
+  private final TradeVersions versions;
+  private final TradeRows rows = new TradeRows();
+
+  Affirmations(BilateralDesk desk, TradeDesk trades, TradeVersions versions) {
+    this.desk = desk;
+    this.trades = trades;
+    this.versions = versions;
+  }
+
+  /**
+   * @param named any version of our side
+   */
+  public PaymentOutcome affirm(TradeView named) {
+    if (!desk.timetable().isOurs(named.trade())) {
+      throw DeskError.TRADE_NOT_OURS.error(
+          named.trade().label()
+              + " is a counterparty's confirmation, which creates no obligation: capture our side, or name it");
+    }
+    TradeView ours = standing(named);
+    if (ours.state() == TradeState.ALLEGED) {
+      return request(
+          ours.trade(),
+          /* isCancellation= */ false,
+          confirmation(ours.trade()),
+          contradictions(ours.trade()));
+    }
+    Optional<TradeView> theirs = ours.match().map(desk::trade);
+    if (ours.state() != TradeState.MATCHED
+        || !(ours.change().isRequested() || theirs.orElseThrow().change().isRequested())) {
+      return PaymentOutcome.DONE_BEFORE;
+    }
+    Trade wanted = ours.change().replacement().map(desk::trade).orElse(ours).trade();
+    boolean isCancellation = ours.change().kind() == ChangeState.Kind.CANCEL_REQUESTED;
+    Change change =
+        new ChangeRules(versions)
+            .decide(
+                AffirmedSides.agreement(
+                    theirs.orElseThrow(), isCancellation ? Optional.empty() : Optional.of(wanted)));
+    List<Posting> chain = new ArrayList<>(rows.changed(change, List.of()));
+    awaited()
+        .confirmationOfAmendment(theirs.orElseThrow().id())
+        .ifPresent(
+            confirmation ->
+                chain.addAll(
+                    rows.endedAlone(
+                        confirmation, TradeState.CANCELLED, List.of(change.reported()))));
+    return request(wanted, isCancellation, chain, Evidence.NONE);
+  }
+
+  public AwaitedConfirmations awaited() {
+    return new AwaitedConfirmations(desk.book(), desk.timetable().ownBank().member());
+  }
+
+  /** Applies messages in order, and ties counterparties' late ones to their affirmed sides. */
+  List<Capture> apply(List<TradeMessage> messages, Instant moment) {
+    String ownBank = desk.timetable().ownBank().member();
+    if (messages.stream().allMatch(message -> message.bank().equals(ownBank))) {
+      return trades.apply(messages, moment);
+    }
+    // The ledger books an affirmation when it is approved, without this desk.
+    desk.history().catchUp();
+    return trades.apply(messages, moment, awaited()::concerns, this::restate);
+  }
+
+  private TradeMessage restate(TradeMessage message) {
+    AwaitedConfirmations awaited = awaited();
+    if (message.action() == Action.AMEND) {
+      awaited
+          .sideOf(message.trade())
+          .ifPresent(
+              side -> unmatchedAmendedBy(message).ifPresent(old -> trades.drop(old.id(), side)));
+    }
+    return awaited.recognise(message);
+  }
+
+  private Optional<TradeView> unmatchedAmendedBy(TradeMessage amendment) {
+    try {
+      return Optional.of(new ChangeRules(versions).decide(amendment))
+          .filter(change -> change.replacement().isPresent())
+          .map(Change::standing)
+          .filter(standing -> standing.state() == TradeState.ALLEGED);
+    } catch (TallystickException e) {
+      // A refusal is reported when the message is applied.
+      Capture.Refused.reasonOrThrow(e);
+      return Optional.empty();
+    }
+  }
+
+  /** The version that is in force: not a replacement that waits, nor one that was replaced. */
+  private TradeView standing(TradeView named) {
+    boolean isHeld = named.change().kind() == ChangeState.Kind.HELD;
+    return versions.current(isHeld ? named.trade().replaces().orElseThrow() : named.id());
+  }
+
+  private List<Posting> confirmation(Trade ours) {
+    Ids ids = new Ids();
+    int number = 1;
+    while (desk.ledger().find(ids.trade(AffirmedSides.side(ours, number).id())).isPresent()
+        || isRequestedForAnother(ours, number)) {
+      number++;
+    }
+    Trade theirs = AffirmedSides.side(ours, number);
+    List<Posting> chain = new ArrayList<>(rows.captured(theirs, 0, List.of()));
+    chain.addAll(rows.matched(ours.id(), theirs.id()));
+    return chain;
+  }
+
+  /** Warns the approver of the counterparty's confirmations that differ from our trade. */
+  private Evidence contradictions(Trade ours) {
+    TradeDifferences differences = new TradeDifferences(desk);
+    Evidence evidence = Evidence.NONE;
+    for (NearMiss miss : desk.book().nearMisses(ours.party())) {
+      if (miss.ours().equals(ours.id()) && miss.theirs().bank().equals(ours.counterparty())) {
+        evidence = evidence.and("Warning: " + differences.describe(ours, miss) + '.');
+      }
+    }
+    return evidence;
+  }
+
+  /** Equal trades may be affirmed at the same time. */
+  private boolean isRequestedForAnother(Trade ours, int number) {
+    TradeId side = AffirmedSides.side(ours, number).id();
+    return desk.ledger().awaitingApproval().stream()
+        .filter(row -> row.code() == Code.MATCH)
+        .map(TradeMatched::of)
+        .anyMatch(
+            match -> match.trade().equals(side) && !match.match().equals(Optional.of(ours.id())));
+  }
+
+  private PaymentOutcome request(
+      Trade ours, boolean isCancellation, List<Posting> message, Evidence evidence) {
+    List<Amount> amounts = new Draft.Line(ours, 1).amounts(desk.scales());
+    TradeAffirmed event =
+        new TradeAffirmed(
+            ours.label(),
+            ours.counterparty(),
+            amounts.get(0),
+            amounts.get(1),
+            ours.terms().valueDate(),
+            isCancellation);
+    String version = '/' + KeyedIds.hex(message.get(0).id());
+    return desk.decisions()
+        .request(
+            "affirmation",
+            evidence,
+            key ->
+                Stream.concat(Stream.of(event.posting(key + version)), message.stream()).toList());
+  }
+}

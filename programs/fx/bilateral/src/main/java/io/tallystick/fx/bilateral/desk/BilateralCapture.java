@@ -1,0 +1,46 @@
+package io.tallystick.fx.bilateral.desk;
+
+import io.tallystick.fx.trades.book.Trade;
+import io.tallystick.fx.trades.book.TradeBook;
+import io.tallystick.fx.trades.book.TradeRoom;
+import io.tallystick.fx.trades.booking.Arrival;
+import io.tallystick.fx.trades.booking.CapturePolicy;
+import io.tallystick.fx.trades.error.DeskError;
+import io.tallystick.fx.trades.error.TradeError;
+import io.tallystick.fx.trades.history.Turns;
+import java.time.LocalDate;
+import java.util.Set;
+
+/** A bank's own desk takes that bank's trades, however late: they are owed all the same. */
+record BilateralCapture(String ownBank) implements CapturePolicy {
+  @Override
+  public boolean check(Trade trade, Arrival arrival, TradeBook book) {
+    if (!trade.party().equals(ownBank) && !trade.counterparty().equals(ownBank)) {
+      throw DeskError.TRADE_NOT_OURS.field(
+          "counterparty",
+          trade.counterparty(),
+          "this is the desk of " + ownBank + ", which has to be a party to each trade");
+    }
+    if (trade
+        .replaces()
+        .flatMap(book::find)
+        .filter(old -> !old.counterparty().equals(trade.counterparty()))
+        .isPresent()) {
+      throw TradeError.COUNTERPARTY_CHANGED.field(
+          "counterparty",
+          trade.counterparty(),
+          "an amendment keeps the counterparty: cancel the trade, and capture a new one");
+    }
+    return false;
+  }
+
+  @Override
+  public Set<LocalDate> refusedDates(Turns turns) {
+    return Set.of();
+  }
+
+  @Override
+  public TradeRoom shares(TradeRoom room) {
+    return room.withoutShareOf(ownBank);
+  }
+}

@@ -1,0 +1,138 @@
+package io.tallystick.fx.bilateral.desk;
+
+import io.tallystick.fx.bilateral.book.BilateralBook;
+import io.tallystick.fx.bilateral.book.Fixing;
+import io.tallystick.fx.bilateral.book.Leg;
+import io.tallystick.fx.bilateral.book.Receipt;
+import io.tallystick.fx.bilateral.event.Amount;
+import io.tallystick.fx.bilateral.event.FixingEvent;
+import io.tallystick.fx.bilateral.event.FixingName;
+import io.tallystick.fx.bilateral.event.ReceiptEvent;
+import io.tallystick.fx.bilateral.rules.Draft;
+import io.tallystick.fx.trades.ledger.Accounts;
+import io.tallystick.fx.trades.ledger.Code;
+import io.tallystick.fx.trades.ledger.Ids;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.protocol.Id;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The transfers of a bank's own desk, apart from its events.
+ *
+ * <p>A claim is a transfer of 0 that only takes an id. Chains that must exclude each other have the
+ * same claim, so the ledger decides between them, even if one waits days for its approval.
+ */
+final class BilateralRows {
+  /** With the longest ids, this many fit into a note. */
+  private static final int TRADES_OF_NOTE = 24;
+
+  private static final Ids IDS = new Ids();
+
+  private BilateralRows() {}
+
+  /** Each name is used once, also after its fixing has left the desk's memory. */
+  static Id idOf(FixingName fixing) {
+    return IDS.of("bilateral/fixing/" + fixing);
+  }
+
+  /**
+   * A fixing with its trades, payables and receivables.
+   *
+   * @param key of the attempt, from which the ids of the money derive
+   */
+  static List<Posting> fixing(FixingEvent.Made terms, List<Draft.Line> lines, String key) {
+    List<Posting> rows = new ArrayList<>(List.of(terms.posting(idOf(terms.fixing()))));
+    for (int from = 0; from < lines.size(); from += TRADES_OF_NOTE) {
+      List<Draft.Line> part = lines.subList(from, Math.min(lines.size(), from + TRADES_OF_NOTE));
+      String bank = part.get(0).trade().party();
+      rows.add(
+          new FixingEvent.TradesListed(terms.fixing(), bank, ids(part, 1), ids(part, -1))
+              .posting(key));
+    }
+    rows.addAll(amounts(terms, 1, key));
+    return rows;
+  }
+
+  private static List<String> ids(List<Draft.Line> lines, int sign) {
+    return lines.stream()
+        .filter(line -> line.sign() == sign)
+        .map(line -> line.trade().id().id())
+        .toList();
+  }
+
+  /**
+   * @param sign 1 to book a fixing's amounts, -1 to reverse them
+   */
+  static List<Posting> amounts(FixingEvent.Made terms, int sign, String key) {
+    return terms.amounts().stream()
+        .filter(amount -> amount.minor() != 0)
+        .map(
+            amount ->
+                Posting.of(
+                    IDS.of(
+                        "bilateral/amount/%s/%s/%s/%d"
+                            .formatted(key, terms.fixing(), amount.currency(), sign)),
+                    amount.minor() < 0 ? Code.PAYABLE : Code.RECEIVABLE,
+                    from(
+                        terms.fixing().counterparty(),
+                        BilateralAccounts.traded(amount.currency()),
+                        amount.with(sign * amount.minor()))))
+        .toList();
+  }
+
+  /**
+   * @param gain positive if the bank gains it, negative for a loss
+   */
+  static Posting writeOff(String counterparty, Amount gain, String key) {
+    Movement movement = from(counterparty, BilateralAccounts.writtenOff(gain.currency()), gain);
+    return Posting.of(IDS.of("bilateral/write-off/" + key), Code.WRITE_OFF, movement);
+  }
+
+  /** Debits a counterparty's account, or credits it if the amount is negative. */
+  private static Movement from(String counterparty, String other, Amount amount) {
+    Movement debit =
+        new Movement(
+            BilateralAccounts.of(counterparty, amount.currency()),
+            other,
+            amount.size(),
+            amount.currency());
+    return amount.minor() < 0 ? debit.back() : debit;
+  }
+
+  /** For a void, and for a fixing's first order or write-off. Empty once one of them has it. */
+  static List<Posting> claimFirst(Fixing fixing) {
+    return fixing.has(Fixing.Mark.BEGUN) || fixing.has(Fixing.Mark.VOID)
+        ? List.of()
+        : List.of(claim("first/" + fixing.name()));
+  }
+
+  /** For the next change of a payable or receivable. */
+  static Posting claim(Fixing fixing, Leg leg) {
+    return claim("leg/" + fixing.name() + '/' + leg.currency() + '/' + leg.changedNs());
+  }
+
+  /** For the next change of a receipt. */
+  static Posting claim(Receipt receipt) {
+    return claim("receipt/" + receipt.name() + '/' + receipt.changedNs());
+  }
+
+  private static Posting claim(String key) {
+    return Posting.of(IDS.of("bilateral/claim/" + key), Code.BILATERAL, Accounts.none());
+  }
+
+  /** The events that apply receipts, with the claims of all that they change. */
+  static List<Posting> applying(List<ReceiptEvent.Applied> events, BilateralBook book, String key) {
+    Set<Posting> rows = new LinkedHashSet<>();
+    events.forEach(event -> rows.add(event.posting(key)));
+    for (ReceiptEvent.Applied event : events) {
+      Fixing fixing = book.get(event.fixing());
+      rows.add(claim(fixing, fixing.leg(event.amount().currency()).orElseThrow()));
+      rows.add(claim(book.receipt(event.receipt()).orElseThrow()));
+    }
+    return List.copyOf(rows);
+  }
+}

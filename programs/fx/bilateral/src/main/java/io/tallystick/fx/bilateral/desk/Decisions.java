@@ -1,0 +1,330 @@
+package io.tallystick.fx.bilateral.desk;
+
+import io.tallystick.client.ChainResult;
+import io.tallystick.client.RowResult;
+import io.tallystick.fx.bilateral.book.BilateralBook;
+import io.tallystick.fx.bilateral.book.Fixing;
+import io.tallystick.fx.bilateral.book.Leg;
+import io.tallystick.fx.bilateral.book.Receipt;
+import io.tallystick.fx.bilateral.event.Amount;
+import io.tallystick.fx.bilateral.event.FixingEvent;
+import io.tallystick.fx.bilateral.event.FixingName;
+import io.tallystick.fx.bilateral.event.PaymentEvent;
+import io.tallystick.fx.bilateral.event.ReceiptEvent;
+import io.tallystick.fx.bilateral.rules.NetDifferences;
+import io.tallystick.fx.bilateral.rules.SettlementRisk;
+import io.tallystick.fx.bilateral.rules.Wait;
+import io.tallystick.fx.trades.book.TradeState;
+import io.tallystick.fx.trades.error.DeskError;
+import io.tallystick.fx.trades.ledger.Accounts;
+import io.tallystick.fx.trades.ledger.Code;
+import io.tallystick.fx.trades.ledger.Ids;
+import io.tallystick.fx.trades.ledger.Refusals;
+import io.tallystick.nostro.error.BankError;
+import io.tallystick.program.event.Evidence;
+import io.tallystick.program.ledger.ChainAttempts;
+import io.tallystick.program.ledger.KeyedIds;
+import io.tallystick.program.ledger.Ops;
+import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.program.ledger.Posting;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+
+/**
+ * The steps of a bank's own desk that need two people. Each is one chain that takes effect with its
+ * approval, and a repeat after that changes nothing.
+ */
+public final class Decisions {
+  /** A chain that waits for approval has at most 256 rows. */
+  private static final int ROWS_MAX = 250;
+
+  private static final Ids IDS = new Ids();
+
+  private final BilateralDesk desk;
+  private final BilateralBook book;
+
+  Decisions(BilateralDesk desk) {
+    this.desk = desk;
+    this.book = desk.settlements();
+  }
+
+  /**
+   * Agrees a net in place of the counterparty's advice, or a gross fixing that another offsets. The
+   * approver sees the differing advice, or the other fixing.
+   */
+  public PaymentOutcome agree(FixingName name) {
+    Fixing fixing = live(name);
+    List<String> doubts =
+        fixing.isAgreed()
+            ? offsets(fixing)
+            : NetDifferences.of(fixing, book.of(name.counterparty()));
+    if (fixing.isAgreed() && doubts.isEmpty()) {
+      return PaymentOutcome.DONE_BEFORE;
+    }
+    Evidence evidence = Evidence.NONE;
+    for (String difference : doubts.stream().limit(20).toList()) {
+      evidence = evidence.and("Warning: " + difference + '.');
+    }
+    return request(
+        "agreement", evidence, key -> List.of(new FixingEvent.Agreed(fixing.terms()).posting(key)));
+  }
+
+  private List<String> offsets(Fixing fixing) {
+    return fixing.legs().stream()
+        .filter(leg -> leg.isPayable() && leg.isOpen())
+        .flatMap(leg -> desk.paymentRules().offsetting(fixing, leg).stream())
+        .map(
+            other ->
+                "the trade was amended or cancelled. By its fixing %s we %s"
+                    .formatted(other.name(), other.terms().payments()))
+        .distinct()
+        .toList();
+  }
+
+  /** Voids fixings together, so that their trades are fixed again as one. */
+  public PaymentOutcome voidFixings(Collection<FixingName> names) {
+    List<Fixing> fixings =
+        names.stream().distinct().map(book::get).filter(one -> !one.has(Fixing.Mark.VOID)).toList();
+    fixings.forEach(this::requireVoidable);
+    if (fixings.isEmpty()) {
+      return PaymentOutcome.DONE_BEFORE;
+    }
+    return request(
+        "void",
+        Evidence.NONE,
+        key -> {
+          List<Posting> rows = new ArrayList<>();
+          for (Fixing fixing : fixings) {
+            rows.add(new FixingEvent.Voided(fixing.terms()).posting(key));
+            rows.addAll(BilateralRows.claimFirst(fixing));
+            rows.addAll(BilateralRows.amounts(fixing.terms(), -1, key));
+          }
+          return rows;
+        });
+  }
+
+  private void requireVoidable(Fixing fixing) {
+    boolean hasSettledTrade =
+        book.trades().of(fixing.name()).stream()
+            .anyMatch(line -> desk.trade(line.trade()).state() == TradeState.SETTLED);
+    if (fixing.has(Fixing.Mark.BEGUN)
+        || hasSettledTrade
+        || fixing.terms().basis() == FixingEvent.Basis.REPAYMENT) {
+      throw DeskError.FIXING_NOT_VOIDABLE.error(
+          fixing.name()
+              + " has an order or a write-off, is settled, or repays an entry: amend or cancel its trades, or write off what is open");
+    }
+  }
+
+  /** Lets a fixing's orders pass the limit or go to an overdue counterparty, at today's risk. */
+  public PaymentOutcome release(FixingName name) {
+    Fixing fixing = live(name);
+    Optional<Wait> wait = desk.paymentRules().atBooking(fixing);
+    if (wait.isEmpty()
+        || fixing.legs().stream().noneMatch(leg -> leg.isPayable() && leg.isOpen())) {
+      return PaymentOutcome.DONE_BEFORE;
+    }
+    if (wait.get().reason() == Wait.Reason.RATE_MISSING) {
+      throw wait.get().refusal();
+    }
+    SettlementRisk risk = desk.paymentRules().riskOf(fixing);
+    PaymentEvent event =
+        new PaymentEvent.Released(name, risk.exposure(), risk.overdue(), risk.limit());
+    return request(
+        "release",
+        Evidence.NONE.and("By this fixing we " + fixing.terms().payments() + '.'),
+        key -> List.of(event.posting(key)));
+  }
+
+  /** Ends the open rest of a payable or receivable. */
+  public PaymentOutcome writeOff(FixingName name, String currency) {
+    Fixing fixing = live(name);
+    Leg leg = leg(fixing, currency);
+    if (!leg.isOpen()) {
+      return repeated(leg.writtenOff() > 0, "the %s of %s is settled".formatted(currency, name));
+    }
+    return request(
+        "write-off",
+        Evidence.NONE,
+        key -> {
+          List<Posting> rows = new ArrayList<>();
+          rows.add(
+              new PaymentEvent.WrittenOff(name, leg.open())
+                  .posting(key + '/' + leg.changedNs() + '/' + fixing.has(Fixing.Mark.BEGUN)));
+          rows.addAll(BilateralRows.claimFirst(fixing));
+          rows.add(BilateralRows.claim(fixing, leg));
+          rows.add(
+              BilateralRows.writeOff(
+                  name.counterparty(),
+                  leg.open().with(-leg.open().minor()),
+                  KeyedIds.hex(rows.get(0).id())));
+          return rows;
+        });
+  }
+
+  /** Settles fixings with a receipt, in their order and as far as it goes. */
+  public PaymentOutcome apply(String item, List<FixingName> names) {
+    Receipt receipt = receipt(item);
+    List<ReceiptEvent.Applied> parts = new ArrayList<>();
+    long rest = receipt.rest().size();
+    long changedNs = receipt.changedNs();
+    for (FixingName name : new LinkedHashSet<>(names)) {
+      Leg leg = leg(live(name), receipt.amount().currency());
+      if (!name.counterparty().equals(receipt.counterparty()) || !receipt.fits(leg)) {
+        throw DeskError.RECEIPT_DOES_NOT_FIT.error(
+            "the entry %s is %s's, and settles only its %s"
+                .formatted(
+                    item,
+                    receipt.counterparty(),
+                    receipt.amount().minor() > 0 ? "receivables" : "payables"));
+      }
+      long size = Math.min(rest, leg.open().size());
+      if (size > 0) {
+        parts.add(new ReceiptEvent.Applied(receipt.name(), name, leg.amount().sized(size)));
+      }
+      rest -= size;
+      changedNs = Math.max(changedNs, leg.changedNs());
+    }
+    if (parts.isEmpty()) {
+      return repeated(
+          names.stream().anyMatch(name -> receipt.appliedTo(name) > 0),
+          "the entry " + item + " is used up, or the fixing is settled");
+    }
+    String version = "/" + changedNs;
+    return request(
+        "receipt", evidence(receipt), key -> BilateralRows.applying(parts, book, key + version));
+  }
+
+  /** Turns the rest of a credit into a payable, and that of a debit into a receivable. */
+  public PaymentOutcome repay(String item) {
+    Receipt receipt = receipt(item);
+    FixingName first = new FixingName(receipt.counterparty(), "R" + receipt.name(), 1);
+    if (!receipt.isOpen()) {
+      return repeated(book.find(first).isPresent(), "the entry " + item + " is used up");
+    }
+    FixingName name = desk.fixings().names(List.of(first)).get(0);
+    Instant booked = Instant.ofEpochSecond(0, receipt.bookedNs());
+    LocalDate day =
+        LocalDate.ofInstant(
+            booked, desk.timetable().tables().cutOffs().get(receipt.amount().currency()).zone());
+    Amount back = receipt.rest().with(-receipt.rest().minor());
+    FixingEvent.Made terms =
+        new FixingEvent.Made(name, FixingEvent.Basis.REPAYMENT, day, booked, 0, "", List.of(back));
+    return request(
+        "repayment",
+        evidence(receipt),
+        key ->
+            List.of(
+                new ReceiptEvent.Repaid(receipt.name(), terms)
+                    .posting(key + '/' + receipt.changedNs()),
+                BilateralRows.claim(receipt),
+                Posting.of(BilateralRows.idOf(name), Code.BILATERAL, Accounts.none())));
+  }
+
+  /** Ends the rest of a receipt: the bank keeps a credit, or bears a debit. */
+  public PaymentOutcome writeOff(String item) {
+    Receipt receipt = receipt(item);
+    if (!receipt.isOpen()) {
+      return repeated(receipt.ended() > 0, "the entry " + item + " is used up");
+    }
+    return request(
+        "write-off",
+        evidence(receipt),
+        key -> {
+          Posting event =
+              new ReceiptEvent.WrittenOff(receipt.counterparty(), receipt.name(), receipt.rest())
+                  .posting(key + '/' + receipt.changedNs());
+          return List.of(
+              event,
+              BilateralRows.claim(receipt),
+              BilateralRows.writeOff(
+                  receipt.counterparty(), receipt.rest(), KeyedIds.hex(event.id())));
+        });
+  }
+
+  private static Evidence evidence(Receipt receipt) {
+    String text = receipt.remittance().isEmpty() ? "" : ", \"" + receipt.remittance() + '"';
+    return Evidence.NONE.and(
+        "Entry %s: a %s of %s%s. %s of it is open."
+            .formatted(
+                receipt.name(),
+                receipt.amount().minor() > 0 ? "credit" : "debit",
+                receipt.amount().text(),
+                text,
+                receipt.rest().text()));
+  }
+
+  private Receipt receipt(String item) {
+    return book.receipt(item.toLowerCase(Locale.ROOT))
+        .orElseThrow(
+            () ->
+                BankError.OPEN_ITEM_NOT_FOUND.error(
+                    "no entry of a counterparty is named "
+                        + item
+                        + ": fx bank item list shows them. Assign an unidentified entry to its counterparty first"));
+  }
+
+  /** Fails unless the fixing is known and not void. */
+  public Fixing live(FixingName name) {
+    Fixing fixing = book.get(name);
+    if (fixing.has(Fixing.Mark.VOID)) {
+      throw DeskError.FIXING_VOID.error(
+          name + " is void: fx fixing list shows the fixing that replaces it");
+    }
+    return fixing;
+  }
+
+  /** Fails unless the fixing has an amount in the currency. */
+  public static Leg leg(Fixing fixing, String currency) {
+    return fixing
+        .leg(currency)
+        .orElseThrow(
+            () ->
+                DeskError.NOTHING_OPEN.error(
+                    "the fixing " + fixing.name() + " has no amount in " + currency));
+  }
+
+  private static PaymentOutcome repeated(boolean isDone, String otherwise) {
+    if (!isDone) {
+      throw DeskError.NOTHING_OPEN.error(otherwise + ": see fx fixing list and fx bank item list");
+    }
+    return PaymentOutcome.DONE_BEFORE;
+  }
+
+  /**
+   * Requests the approval of rows. Their debit of {@code control} names the step, so a decline bars
+   * no other.
+   *
+   * @param rows for the key of an attempt
+   */
+  PaymentOutcome request(String what, Evidence evidence, Function<String, List<Posting>> rows) {
+    IntFunction<List<Posting>> chain =
+        attempt -> {
+          List<Posting> all = new ArrayList<>(rows.apply("decision/" + attempt));
+          if (all.size() > ROWS_MAX) {
+            throw DeskError.FIXINGS_TOO_MANY.error(
+                "one approval cannot cover this many fixings: name fewer");
+          }
+          String ids =
+              all.stream().map(row -> KeyedIds.hex(row.id())).collect(Collectors.joining());
+          all.add(
+              Posting.of(
+                  IDS.of("bilateral/control/" + ids),
+                  Code.BILATERAL,
+                  Ops.approval(Accounts.TURNED)));
+          return evidence.on(Ops.chain(all));
+        };
+    RowResult result = ChainResult.of(new ChainAttempts(desk.ledger()).request(chain)).result();
+    desk.history().catchUp();
+    return PaymentOutcome.of(result).orElseThrow(() -> Refusals.error(what, result));
+  }
+}

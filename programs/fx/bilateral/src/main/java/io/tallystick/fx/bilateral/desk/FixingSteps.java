@@ -1,0 +1,139 @@
+package io.tallystick.fx.bilateral.desk;
+
+import io.tallystick.base.Checks;
+import io.tallystick.fx.bilateral.event.FixingEvent;
+import io.tallystick.fx.bilateral.event.FixingName;
+import io.tallystick.fx.bilateral.event.ReceiptEvent;
+import io.tallystick.fx.bilateral.rules.Draft;
+import io.tallystick.fx.bilateral.rules.ReceiptRules;
+import io.tallystick.fx.trades.history.Steps;
+import io.tallystick.program.ledger.Lookup;
+import io.tallystick.program.ledger.Posting;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Books the fixings that are due, and settles receivables with the receipts that fit them. */
+public final class FixingSteps {
+  /** Each takes up to three rows, and a note of up to 200 bytes. */
+  private static final int RECEIPTS_OF_STEP_MAX = 2_000;
+
+  private final BilateralDesk desk;
+
+  FixingSteps(BilateralDesk desk) {
+    this.desk = desk;
+  }
+
+  /**
+   * Returns the fixings that it has made. After a recovery it makes none until pay-outs resume,
+   * since trades may still be resent.
+   */
+  public List<FixingEvent.Made> fixDue() {
+    List<FixingEvent.Made> all = new ArrayList<>();
+    List<FixingEvent.Made> planned = new ArrayList<>();
+    while (desk.take("fixing", key -> plan(key, planned))) {
+      all.addAll(planned);
+    }
+    return all;
+  }
+
+  private List<Posting> plan(String key, List<FixingEvent.Made> planned) {
+    Instant now = desk.clock().instant();
+    List<Draft> due =
+        desk.fixingRules().drafts().stream()
+            .filter(draft -> draft.isSettledHere() && !draft.dueAt().isAfter(now))
+            .limit(Steps.ROWS_MAX / 4)
+            .toList();
+    planned.clear();
+    if (due.isEmpty() || desk.ledger().holdsPayOuts()) {
+      return List.of();
+    }
+    StepRows step = new StepRows();
+    List<FixingName> names =
+        names(
+            due.stream()
+                .map(draft -> new FixingName(draft.counterparty(), draft.series(), 1))
+                .toList());
+    for (int at = 0; at < due.size(); at++) {
+      Draft draft = due.get(at);
+      FixingEvent.Made terms = terms(draft, names.get(at));
+      if (step.add(BilateralRows.fixing(terms, draft.lines(), key))) {
+        planned.add(terms);
+      } else {
+        Checks.that(at > 0, "a chain holds the largest fixing");
+        break;
+      }
+    }
+    return step.rows();
+  }
+
+  /** For each name, the first from it on that the ledger does not have, and no other gets. */
+  List<FixingName> names(List<FixingName> first) {
+    Set<FixingName> given = new HashSet<>();
+    List<FixingName> names = new ArrayList<>();
+    for (FixingName name : first) {
+      names.add(unused(name, one -> desk.settlements().find(one).isPresent() || !given.add(one)));
+    }
+    List<Lookup> found = desk.ledger().findAll(names.stream().map(BilateralRows::idOf).toList());
+    for (int at = 0; at < names.size(); at++) {
+      if (found.get(at).transfer().isPresent()) {
+        names.set(
+            at,
+            unused(
+                names.get(at),
+                one -> desk.ledger().find(BilateralRows.idOf(one)).isPresent() || !given.add(one)));
+      }
+    }
+    return names;
+  }
+
+  private static FixingName unused(FixingName first, Predicate<FixingName> isUsed) {
+    FixingName name = first;
+    while (isUsed.test(name)) {
+      name = name.next();
+    }
+    return name;
+  }
+
+  private FixingEvent.Made terms(Draft draft, FixingName name) {
+    String theirs =
+        draft.basis() == FixingEvent.Basis.NET
+            ? ""
+            : desk.trade(draft.lines().get(0).trade().id())
+                .match()
+                .map(match -> desk.trade(match).trade().statedReference())
+                .orElse("");
+    return new FixingEvent.Made(
+        name,
+        draft.basis(),
+        draft.valueDate(),
+        draft.dueAt(),
+        draft.lines().size(),
+        theirs,
+        draft.amounts(desk.scales()));
+  }
+
+  /** Returns the receipts that it has applied. */
+  public List<ReceiptEvent.Applied> applyReceipts() {
+    List<ReceiptEvent.Applied> all = new ArrayList<>();
+    List<ReceiptEvent.Applied> planned = new ArrayList<>();
+    while (desk.take("receipts", key -> planReceipts(key, planned))) {
+      all.addAll(planned);
+    }
+    return all;
+  }
+
+  private List<Posting> planReceipts(String key, List<ReceiptEvent.Applied> planned) {
+    planned.clear();
+    desk.settlements().counterparties().stream()
+        .flatMap(
+            book ->
+                new ReceiptRules(book, desk.timetable(), desk.clock().instant()).applied().stream())
+        .limit(RECEIPTS_OF_STEP_MAX)
+        .forEach(planned::add);
+    return BilateralRows.applying(planned, desk.settlements(), key);
+  }
+}

@@ -1,0 +1,62 @@
+package io.tallystick.fx.bilateral.event;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.math.BigDecimal;
+import java.util.Locale;
+
+/**
+ * An amount from the point of view of the desk's own bank, stored as in {@code EUR -1250.00}.
+ *
+ * @param minor minor units: positive if the bank receives them, negative if it pays
+ * @param scale decimal places of the currency
+ */
+public record Amount(String currency, long minor, int scale) {
+  private static final int CENTS_PLACES = 2;
+
+  public static Amount dollars(long cents) {
+    return new Amount("USD", cents, CENTS_PLACES);
+  }
+
+  @JsonCreator
+  public static Amount parse(String stored) {
+    String[] words = stored.split(" ");
+    BigDecimal units = new BigDecimal(words[1]);
+    return new Amount(words[0], units.unscaledValue().longValueExact(), units.scale());
+  }
+
+  /** Other minor units of the same currency. */
+  public Amount with(long otherMinor) {
+    return new Amount(currency, otherMinor, scale);
+  }
+
+  /** Minor units without the sign. */
+  public long size() {
+    return Math.abs(minor);
+  }
+
+  /** Another size in the same direction. */
+  public Amount sized(long size) {
+    return with(minor < 0 ? -size : size);
+  }
+
+  public BigDecimal units() {
+    return BigDecimal.valueOf(minor, scale);
+  }
+
+  /** Such as {@code EUR 1,250.00}, without the sign. */
+  public String text() {
+    return String.format(Locale.ROOT, "%s %,." + scale + "f", currency, units().abs());
+  }
+
+  /** Such as {@code pay EUR 1,250.00}. */
+  public String directed() {
+    return (minor < 0 ? "pay " : "receive ") + text();
+  }
+
+  @JsonValue
+  @Override
+  public String toString() {
+    return currency + ' ' + units().toPlainString();
+  }
+}

@@ -1,0 +1,103 @@
+package io.tallystick.fx.bilateral.event;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/** The settlement of a fixing's payables and receivables, apart from receipts. */
+public sealed interface PaymentEvent extends BilateralEvent {
+  FixingName fixing();
+
+  /**
+   * The order of a payable, in one chain with its money.
+   *
+   * @param attempt see {@link OrderReference}
+   */
+  record Ordered(
+      @JsonProperty("fixing") FixingName fixing,
+      @JsonProperty("attempt") int attempt,
+      @JsonProperty("amount") Amount amount)
+      implements PaymentEvent {
+    @Override
+    public String text() {
+      return "Orders the payment of %s for the fixing %s.".formatted(amount.text(), fixing);
+    }
+  }
+
+  /**
+   * An order's money has come back, in one chain with the refund.
+   *
+   * @param refund negative if a refund is taken back, because the bank did pay
+   */
+  record Refunded(
+      @JsonProperty("fixing") FixingName fixing,
+      @JsonProperty("attempt") int attempt,
+      @JsonProperty("refund") Amount refund)
+      implements PaymentEvent {
+    @Override
+    public String text() {
+      return refund.minor() > 0
+          ? "%s of an order has come back, so the payable of %s is open again."
+              .formatted(refund.text(), fixing)
+          : "The bank has paid the refunded %s for %s after all.".formatted(refund.text(), fixing);
+    }
+  }
+
+  /** An order will never be booked: it was withdrawn, or the bank paid it before a recovery. */
+  record Stopped(
+      @JsonProperty("fixing") FixingName fixing,
+      @JsonProperty("attempt") int attempt,
+      @JsonProperty("currency") String currency)
+      implements PaymentEvent {
+    @Override
+    public String text() {
+      return "The %s order for the fixing %s will not be booked.".formatted(currency, fixing);
+    }
+  }
+
+  /** An operator has a payable ordered again, under the reference of this attempt. */
+  record Renewed(
+      @JsonProperty("fixing") FixingName fixing,
+      @JsonProperty("attempt") int attempt,
+      @JsonProperty("currency") String currency)
+      implements PaymentEvent {
+    @Override
+    public String text() {
+      return "The %s payable of the fixing %s is ordered again.".formatted(currency, fixing);
+    }
+  }
+
+  /**
+   * Two people let a fixing's orders pass the counterparty's limit, up to the risk that they read.
+   * All amounts are in dollars.
+   */
+  record Released(
+      @JsonProperty("fixing") FixingName fixing,
+      @JsonProperty("exposure") Amount exposure,
+      @JsonProperty("overdue") Amount overdue,
+      @JsonProperty("limit") Amount limit)
+      implements PaymentEvent {
+    @Override
+    public String text() {
+      return "Lets us pay the fixing %s before %s has paid us. It then owes us %s, against a limit of %s.%s"
+          .formatted(
+              fixing,
+              fixing.counterparty(),
+              exposure.text(),
+              limit.text(),
+              overdue.minor() == 0 ? "" : " Warning: it is overdue with " + overdue.text() + '.');
+    }
+  }
+
+  /** Two people end the open rest of a payable or receivable, in one chain with its money. */
+  record WrittenOff(
+      @JsonProperty("fixing") FixingName fixing, @JsonProperty("amount") Amount amount)
+      implements PaymentEvent {
+    @Override
+    public String text() {
+      return amount.minor() > 0
+          ? "Writes off %s that %s owes us for the fixing %s. We bear the loss."
+              .formatted(amount.text(), fixing.counterparty(), fixing)
+          : "Writes off %s that we owe %s for the fixing %s. It is never paid."
+              .formatted(amount.text(), fixing.counterparty(), fixing);
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package io.tallystick.fx.bilateral.pay;
+
+import io.tallystick.base.ErrorKind;
+import io.tallystick.fx.bilateral.desk.BilateralDesk;
+import io.tallystick.fx.bilateral.event.FixingEvent;
+import io.tallystick.fx.trades.bank.FxBank;
+import io.tallystick.fx.trades.load.DeskRules;
+import io.tallystick.nostro.desk.Booker;
+import io.tallystick.nostro.desk.MemberPayment;
+import io.tallystick.nostro.error.BankError;
+import io.tallystick.nostro.match.OpenItem;
+import io.tallystick.nostro.money.BankBooks;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.order.PayOut;
+import io.tallystick.program.event.Evidence;
+import io.tallystick.program.file.Pacs009;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Settled;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Connects a bank's own desk to its settlement banks. */
+public final class BilateralBank extends FxBank {
+  private final Supplier<BilateralDesk> desk;
+  private final BankBooks books;
+
+  /**
+   * @param desk opens the desk, which many steps do not need
+   * @param books the process's one set
+   */
+  public BilateralBank(DeskRules rules, Supplier<BilateralDesk> desk, BankBooks books) {
+    super(rules);
+    this.desk = desk;
+    this.books = books;
+  }
+
+  @Override
+  public MemberMoney money(Ledger ledger) {
+    return new CounterpartyMoney(ledger, books, rules().tables());
+  }
+
+  @Override
+  public void afterImport(Ledger ledger) {
+    desk.get().fixings().applyReceipts();
+  }
+
+  @Override
+  public Map<String, List<OpenItem>> ownItems(Ledger ledger) {
+    return ReceiptItems.byCurrency(desk.get());
+  }
+
+  @Override
+  public MemberPayment payment(Ledger ledger, PayOut payOut, Booker booker, String who) {
+    BilateralDesk own = desk.get();
+    return new MemberPayment() {
+      @Override
+      public void refuseUnfunded() {
+        own.orders().require(payOut);
+      }
+
+      @Override
+      public void move(List<Posting> records) {
+        own.orders().book(payOut, who, records);
+      }
+
+      @Override
+      public Evidence evidence() {
+        FixingEvent.Made terms = own.orders().require(payOut).fixing().terms();
+        return Evidence.NONE.and(
+            "It pays the fixing %s, by which we %s.".formatted(terms.fixing(), terms.payments()));
+      }
+
+      @Override
+      public Optional<LocalDate> settlementDate() {
+        return own.orders()
+            .find(payOut)
+            .map(
+                one ->
+                    own.timetable()
+                        .paymentDate(
+                            payOut.currency(), one.fixing().valueDate(), own.clock().instant()));
+      }
+    };
+  }
+
+  @Override
+  public Optional<Settled> booking(Ledger ledger, PayOut payOut) {
+    return desk.get().orders().booking(payOut);
+  }
+
+  @Override
+  public Pacs009.Order advice(Ledger ledger, PayOut payOut, Settled booking) {
+    throw BankError.NOSTRO_UNKNOWN
+        .as(ErrorKind.INTERNAL)
+        .error("a payable is paid only from a nostro account");
+  }
+}

@@ -1,0 +1,2 @@
+/** Formats nets, payments and exposure for commands. */
+package io.tallystick.fx.bilateral.report;

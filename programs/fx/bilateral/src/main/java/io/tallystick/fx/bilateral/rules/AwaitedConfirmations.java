@@ -1,0 +1,252 @@
+package io.tallystick.fx.bilateral.rules;
+
+import io.tallystick.fx.trades.book.Action;
+import io.tallystick.fx.trades.book.AffirmedSides;
+import io.tallystick.fx.trades.book.ChangeState;
+import io.tallystick.fx.trades.book.MatchKey;
+import io.tallystick.fx.trades.book.NearMiss;
+import io.tallystick.fx.trades.book.Trade;
+import io.tallystick.fx.trades.book.TradeBook;
+import io.tallystick.fx.trades.book.TradeId;
+import io.tallystick.fx.trades.book.TradeMessage;
+import io.tallystick.fx.trades.book.TradeReference;
+import io.tallystick.fx.trades.book.TradeState;
+import io.tallystick.fx.trades.book.TradeView;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The affirmed trades for which the counterparty's own confirmation may still arrive, as of one
+ * state of the book. That confirmation is tied to the affirmed side, so that one trade of the
+ * counterparty never confirms two of ours. Pure.
+ *
+ * <p>A message with equal terms becomes a reference of the side. A differing confirmation waits
+ * unmatched, and ends in favour of the side once it is corrected or dropped. Either way, later
+ * messages that name it reach the side.
+ */
+public final class AwaitedConfirmations {
+  private final TradeBook book;
+  private final String ownBank;
+
+  /** By the last version of the counterparty's side, oldest first. */
+  private final Map<TradeId, Affirmed> affirmed = new LinkedHashMap<>();
+
+  private final Set<MatchKey> terms = new HashSet<>();
+
+  /** The counterparty's side of a trade in which an affirmation has a part. */
+  private final class Affirmed {
+    final TradeView side;
+    final List<Trade> versions = new ArrayList<>();
+    boolean isStated;
+    boolean isRetracted;
+
+    Affirmed(TradeView side) {
+      this.side = side;
+    }
+
+    boolean isAwaited() {
+      return !isStated
+          || (isRetracted
+              && side.state() == TradeState.MATCHED
+              && side.change().kind() != ChangeState.Kind.AMEND_REQUESTED);
+    }
+
+    Optional<TradeView> ours() {
+      return side.match().flatMap(AwaitedConfirmations.this::view);
+    }
+
+    /** Our amendment that waits for the counterparty. */
+    Optional<Trade> amendment() {
+      return ours()
+          .filter(ours -> ours.change().isRequested())
+          .flatMap(ours -> ours.change().replacement())
+          .flatMap(book::find);
+    }
+
+    boolean isAmendedTo(Trade stated) {
+      return amendment().filter(ours -> MatchKey.areMirrored(ours, stated)).isPresent();
+    }
+
+    Optional<Trade> version(Trade stated) {
+      Stream<Trade> earlier = isStated ? Stream.empty() : versions.stream();
+      return Stream.concat(Stream.of(side.trade()), earlier)
+          .filter(version -> MatchKey.areEqual(version, stated))
+          .findFirst();
+    }
+  }
+
+  public AwaitedConfirmations(TradeBook book, String ownBank) {
+    this.book = book;
+    this.ownBank = ownBank;
+    List<Trade> theirs =
+        Stream.of(TradeState.MATCHED, TradeState.SETTLED, TradeState.CANCELLED)
+            .flatMap(book::trades)
+            .filter(side -> !side.party().equals(ownBank))
+            .toList();
+    Stream.concat(
+            theirs.stream().map(Trade::id).filter(AffirmedSides::isAffirmed),
+            book.amendments().references().stream()
+                .filter(reference -> AffirmedSides.isAffirmed(reference.id()))
+                .map(TradeReference::trade))
+        .map(this::last)
+        .filter(side -> side.match().isPresent())
+        .forEach(side -> affirmed.putIfAbsent(side.id(), new Affirmed(side)));
+    if (!affirmed.isEmpty()) {
+      theirs.forEach(this::addVersion);
+      book.amendments().references().forEach(this::addReference);
+    }
+    for (Affirmed one : affirmed.values()) {
+      one.amendment().ifPresent(ours -> terms.add(MatchKey.of(ours).mirrored()));
+    }
+  }
+
+  private void addVersion(Trade version) {
+    Affirmed one = affirmed.get(last(version.id()).id());
+    if (one == null) {
+      return;
+    }
+    TradeView view = book.get(version.id());
+    boolean isDropped =
+        view.match().isEmpty()
+            && view.change()
+                .successor()
+                .flatMap(book::find)
+                .filter(next -> MatchKey.areEqual(next, version))
+                .isEmpty();
+    if (!isDropped) {
+      one.versions.add(version);
+      one.isStated |= !AffirmedSides.isAffirmed(version.id());
+      terms.add(MatchKey.of(version));
+    }
+  }
+
+  private void addReference(TradeReference reference) {
+    Affirmed one = affirmed.get(last(reference.trade()).id());
+    if (one != null && !AffirmedSides.isAffirmed(reference.id())) {
+      one.isStated = true;
+      one.isRetracted =
+          reference.action() == Action.CANCEL && reference.trade().equals(one.side.id());
+    }
+  }
+
+  private TradeView last(TradeId version) {
+    TradeView view = book.get(version);
+    for (Optional<TradeView> next = Optional.of(view);
+        next.isPresent();
+        next = view.change().successor().flatMap(this::view)) {
+      view = next.get();
+    }
+    return view;
+  }
+
+  private Optional<TradeView> view(TradeId id) {
+    return book.state(id).map(any -> book.get(id));
+  }
+
+  /** Whether a message states the terms of an affirmed trade, whether awaited or not. */
+  public boolean concerns(TradeMessage message) {
+    return message.objection().isEmpty()
+        && message.delivery().isEmpty()
+        && (isCopy(message)
+            || message.stated().map(MatchKey::of).filter(terms::contains).isPresent());
+  }
+
+  /** Whether a confirmation is already a reference of a side, which may since have ended. */
+  private boolean isCopy(TradeMessage message) {
+    return message.isNew()
+        && !message.bank().equals(ownBank)
+        && book.amendments()
+            .reference(message.id())
+            .filter(earlier -> earlier.action() != Action.CANCEL)
+            .flatMap(earlier -> book.find(earlier.trade()))
+            .filter(side -> MatchKey.areEqual(side, message.trade()))
+            .isPresent();
+  }
+
+  /** Turns a late confirmation into a message on its affirmed side. Returns any other as it is. */
+  public TradeMessage recognise(TradeMessage message) {
+    if (!message.isNew() || book.state(message.id()).isPresent()) {
+      return message;
+    }
+    Trade stated = message.trade();
+    String reference = message.reference();
+    if (isCopy(message)) {
+      return TradeMessage.of(Action.DUPLICATE, reference, "", stated);
+    }
+    Optional<Affirmed> awaited = awaiting(stated).findFirst();
+    if (awaited.isEmpty()) {
+      return message;
+    }
+    TradeView side = awaited.get().side;
+    Optional<Trade> same = awaited.get().version(stated);
+    if (same.isPresent() && !side.change().isRequested()) {
+      return TradeMessage.of(Action.DUPLICATE, reference, same.get().reference(), stated);
+    }
+    return TradeMessage.of(Action.AMEND, reference, side.trade().reference(), stated);
+  }
+
+  /** The affirmed side whose terms a corrected confirmation states. */
+  public Optional<TradeId> sideOf(Trade corrected) {
+    return awaiting(corrected)
+        .filter(one -> !one.side.state().endedUnsettled())
+        .map(one -> one.side.id())
+        .findFirst();
+  }
+
+  private Stream<Affirmed> awaiting(Trade stated) {
+    return affirmed.values().stream()
+        .filter(Affirmed::isAwaited)
+        .filter(one -> one.version(stated).isPresent() || one.isAmendedTo(stated))
+        .filter(
+            one ->
+                one.ours()
+                    .filter(ours -> ours.trade().references().hasOtherUti(stated.references()))
+                    .isEmpty());
+  }
+
+  /** Our sides of the open trades. */
+  public List<Trade> ours() {
+    return affirmed.values().stream()
+        .filter(one -> one.isAwaited() && one.side.state() == TradeState.MATCHED)
+        .flatMap(one -> one.ours().stream())
+        .map(TradeView::trade)
+        .toList();
+  }
+
+  /** Pairs our sides with the unmatched confirmations that differ in one field, each once. */
+  public List<NearMiss> differing() {
+    Set<TradeId> taken = new HashSet<>();
+    List<NearMiss> misses = new ArrayList<>();
+    for (NearMiss miss : NearMiss.between(ours(), book.allegedTo(ownBank))) {
+      if (book.find(miss.ours()).orElseThrow().counterparty().equals(miss.theirs().bank())
+          && !taken.contains(miss.ours())
+          && taken.add(miss.theirs())) {
+        taken.add(miss.ours());
+        misses.add(miss);
+      }
+    }
+    return misses;
+  }
+
+  /** The affirmed side from which an unmatched confirmation differs. */
+  public Optional<TradeId> sideDifferingFrom(TradeId confirmation) {
+    return differing().stream()
+        .filter(miss -> miss.theirs().equals(confirmation))
+        .findFirst()
+        .flatMap(miss -> book.get(miss.ours()).match());
+  }
+
+  /** The unmatched confirmation whose terms our amendment of an affirmed side has taken. */
+  public Optional<TradeId> confirmationOfAmendment(TradeId side) {
+    return Optional.ofNullable(affirmed.get(side))
+        .filter(Affirmed::isAwaited)
+        .flatMap(one -> book.allegedTo(ownBank).stream().filter(one::isAmendedTo).findFirst())
+        .map(Trade::id);
+  }
+}

@@ -1,0 +1,134 @@
+package io.tallystick.fx.bilateral.rules;
+
+import io.tallystick.fx.bilateral.book.CounterpartyBook;
+import io.tallystick.fx.bilateral.book.Fixing;
+import io.tallystick.fx.bilateral.book.Leg;
+import io.tallystick.fx.bilateral.book.Receipt;
+import io.tallystick.fx.bilateral.event.FixingEvent;
+import io.tallystick.fx.bilateral.event.OrderReference;
+import io.tallystick.fx.trades.book.TradeView;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Decides whether an open payable may be ordered. */
+public final class PaymentRules {
+  private final FixingRules fixings;
+  private final Instant now;
+
+  public PaymentRules(FixingRules fixings, Instant now) {
+    this.fixings = fixings;
+    this.now = now;
+  }
+
+  /** Why its order cannot be requested. The risk is checked later, when the order is booked. */
+  public Optional<Wait> beforeRequest(Fixing fixing, Leg payable) {
+    String counterparty = fixing.name().counterparty();
+    if (!fixing.isAgreed()) {
+      return waits(
+          Wait.Reason.FIXING_UNAGREED,
+          "%s has not agreed the fixing %s",
+          counterparty,
+          fixing.name());
+    }
+    Optional<TradeView> changed = fixings.changedTrade(fixing);
+    if (changed.isPresent()) {
+      return waits(
+          Wait.Reason.FIXING_HELD,
+          "we have changed the trade %s, and %s has not confirmed that",
+          changed.get().trade().label(),
+          counterparty);
+    }
+    Optional<Fixing> opposite = offsetting(fixing, payable);
+    if (opposite.isPresent()) {
+      return waits(
+          Wait.Reason.FIXING_OFFSET,
+          "the trade was amended or cancelled, and %s has not paid the opposite %s of %s",
+          counterparty,
+          opposite.get().leg(payable.currency()).orElseThrow().unreceived().text(),
+          opposite.get().name());
+    }
+    Optional<Receipt> debit =
+        book(fixing).receipts().stream()
+            .filter(one -> one.isOpen() && one.fits(payable))
+            .findFirst();
+    if (debit.isPresent()) {
+      return waits(
+          Wait.Reason.DEBIT_UNAPPLIED,
+          "the debit %s of %s may have paid %s already: end that open item first",
+          debit.get().name(),
+          debit.get().rest().text(),
+          counterparty);
+    }
+    return payable.orders().isSpent()
+        ? waits(
+            Wait.Reason.ORDER_ENDED,
+            "the order %s has come back or was withdrawn: check the settlement instructions, and order it again",
+            new OrderReference(fixing.name(), payable.orders().attempt()))
+        : Optional.empty();
+  }
+
+  /**
+   * Another fixing of the same gross trade, by which the counterparty has yet to pay us in the
+   * payable's currency. A confirmed change agrees the new terms, but not that both amounts are
+   * paid.
+   */
+  public Optional<Fixing> offsetting(Fixing fixing, Leg payable) {
+    if (fixing.terms().basis() != FixingEvent.Basis.GROSS
+        || fixing.has(Fixing.Mark.AGREED_BY_OPERATORS)) {
+      return Optional.empty();
+    }
+    return book(fixing).series(fixing.name()).stream()
+        .filter(
+            other ->
+                other
+                    .leg(payable.currency())
+                    .filter(leg -> leg.unreceived().minor() > 0)
+                    .isPresent())
+        .findFirst();
+  }
+
+  /** Why an approved order cannot be booked. */
+  public Optional<Wait> atBooking(Fixing fixing) {
+    SettlementRisk risk = riskOf(fixing);
+    if (!risk.missingRates().isEmpty()) {
+      return waits(
+          Wait.Reason.RATE_MISSING,
+          "the table rates has no rate of %s, so the exposure to %s is unknown",
+          String.join(", ", risk.missingRates()),
+          risk.counterparty());
+    }
+    if (risk.isReleasedFor(fixing)) {
+      return Optional.empty();
+    }
+    if (risk.isOverdue()) {
+      return waits(
+          Wait.Reason.COUNTERPARTY_OVERDUE,
+          fixing.legs().stream().anyMatch(leg -> !leg.isPayable() && leg.writtenOff() > 0)
+              ? "%s has failed to pay %s, including what is written off for this fixing: the order waits for two people"
+              : "%s is overdue with %s: the order waits for that receipt, or for two people",
+          risk.counterparty(),
+          risk.overdue().text());
+    }
+    return risk.isAboveLimit()
+        ? waits(
+            Wait.Reason.EXPOSURE_LIMIT,
+            "%s would owe us %s, and its limit is %s: the order waits for the receipt, or for two people",
+            risk.counterparty(),
+            risk.exposure().text(),
+            risk.limit().text())
+        : Optional.empty();
+  }
+
+  /** The risk once any order of the fixing is booked. */
+  public SettlementRisk riskOf(Fixing fixing) {
+    return SettlementRisk.of(book(fixing), Optional.of(fixing.name()), fixings.timetable(), now);
+  }
+
+  private CounterpartyBook book(Fixing fixing) {
+    return fixings.book().of(fixing.name().counterparty());
+  }
+
+  private static Optional<Wait> waits(Wait.Reason reason, String format, Object... values) {
+    return Optional.of(new Wait(reason, format.formatted(values)));
+  }
+}

@@ -1,0 +1,131 @@
+package io.tallystick.fx.bilateral.rules;
+
+import io.tallystick.fx.bilateral.book.Fixing;
+import io.tallystick.fx.trades.book.Trade;
+import io.tallystick.fx.trades.calendar.CutOff;
+import io.tallystick.fx.trades.load.DeskTables;
+import io.tallystick.fx.trades.load.OwnBank;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.calendar.Calendars;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** When trades are fixed, and on which date their amounts are paid. */
+public record Timetable(DeskTables tables, BankTables banks, Calendars calendars) {
+  public OwnBank ownBank() {
+    return tables.ownBank().orElseThrow();
+  }
+
+  public boolean isOurs(Trade side) {
+    return side.party().equals(ownBank().member());
+  }
+
+  /** Whether both currencies of our trade are netted with its counterparty. */
+  public boolean nets(Trade ours) {
+    return currencies(ours)
+        .allMatch(one -> ownBank().netting(ours.counterparty(), one).isPresent());
+  }
+
+  /**
+   * When our trade is due to be fixed: at the earlier netting cut-off of its currencies. A gross
+   * trade is fixed when the settlement day before its value date begins, so that its order can be
+   * approved during that day.
+   */
+  public Instant fixingTime(Trade ours) {
+    LocalDate valueDate = ours.terms().valueDate();
+    boolean nets = nets(ours);
+    return currencies(ours)
+        .map(
+            currency ->
+                nets
+                    ? nettingCutOff(ours.counterparty(), currency, valueDate)
+                    : beginning(currency, before(currency, valueDate, 1)))
+        .min(Comparator.naturalOrder())
+        .orElseThrow();
+  }
+
+  private Instant nettingCutOff(String counterparty, String currency, LocalDate valueDate) {
+    OwnBank.Netting netting = ownBank().netting(counterparty, currency).orElseThrow();
+    return netting.cutOff().on(before(currency, valueDate, netting.daysBefore()));
+  }
+
+  private LocalDate before(String currency, LocalDate date, int settlementDays) {
+    LocalDate day = date;
+    for (int left = settlementDays; left > 0; ) {
+      day = day.minusDays(1);
+      left -= calendars.isClosed(currency, day) ? 0 : 1;
+    }
+    return day;
+  }
+
+  /**
+   * Whether the desk settles our trade: both currencies have a nostro account whose first day is
+   * not after the value date.
+   */
+  public boolean settles(Trade ours) {
+    return currencies(ours)
+        .allMatch(
+            one -> firstDay(one).filter(day -> !day.isAfter(ours.terms().valueDate())).isPresent());
+  }
+
+  /**
+   * Whether our trade is left to the bank's former system: the desk had no nostro account at all on
+   * the value date, or that of one of its currencies begins later.
+   */
+  public boolean isSettledElsewhere(Trade ours) {
+    Predicate<LocalDate> isLater = day -> day.isAfter(ours.terms().valueDate());
+    return banks.nostros().stream().map(Nostro::from).allMatch(isLater)
+        || currencies(ours).anyMatch(one -> firstDay(one).filter(isLater).isPresent());
+  }
+
+  private Optional<LocalDate> firstDay(String currency) {
+    return banks.nostros().stream()
+        .filter(one -> one.currency().equals(currency))
+        .map(Nostro::from)
+        .min(Comparator.naturalOrder());
+  }
+
+  /** By when our trade has to be confirmed, so that it settles on its value date as agreed. */
+  public Instant confirmationDeadline(Trade ours) {
+    return nets(ours)
+        ? fixingTime(ours)
+        : currencies(ours)
+            .map(one -> tables.cutOffs().get(one).on(ours.terms().valueDate()))
+            .min(Comparator.naturalOrder())
+            .orElseThrow();
+  }
+
+  public Optional<Nostro> nostro(String currency) {
+    return banks.payingFrom(currency, Nostro.Use.FX);
+  }
+
+  /** The value date, or the next settlement day whose cut-off has not passed at a moment. */
+  public LocalDate paymentDate(String currency, LocalDate valueDate, Instant moment) {
+    CutOff cutOff = tables.cutOffs().get(currency);
+    LocalDate today = LocalDate.ofInstant(moment, cutOff.zone());
+    LocalDate day =
+        calendars.businessDayFrom(currency, today.isAfter(valueDate) ? today : valueDate);
+    return cutOff.isOver(day, moment) ? calendars.businessDayFrom(currency, day.plusDays(1)) : day;
+  }
+
+  /** The cut-off by which an amount has to be paid. A late fixing gets the next possible one. */
+  public Instant deadline(Fixing fixing, String currency) {
+    LocalDate day =
+        paymentDate(currency, fixing.valueDate(), Instant.ofEpochSecond(0, fixing.madeNs()));
+    return tables.cutOffs().get(currency).on(day);
+  }
+
+  /** When a day begins in the time zone of a currency's cut-off. */
+  public Instant beginning(String currency, LocalDate day) {
+    return day.atStartOfDay(tables.cutOffs().get(currency).zone()).toInstant();
+  }
+
+  private static Stream<String> currencies(Trade trade) {
+    return Stream.of(trade.receivedCurrency(), trade.paidCurrency());
+  }
+}

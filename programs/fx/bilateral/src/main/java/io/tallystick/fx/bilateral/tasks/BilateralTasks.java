@@ -1,0 +1,235 @@
+package io.tallystick.fx.bilateral.tasks;
+
+import io.tallystick.fx.bilateral.book.CounterpartyBook;
+import io.tallystick.fx.bilateral.book.Fixing;
+import io.tallystick.fx.bilateral.book.Leg;
+import io.tallystick.fx.bilateral.book.Receipt;
+import io.tallystick.fx.bilateral.desk.BilateralDesk;
+import io.tallystick.fx.bilateral.desk.OrderSteps;
+import io.tallystick.fx.bilateral.event.FixingName;
+import io.tallystick.fx.bilateral.rules.NetDifferences;
+import io.tallystick.fx.bilateral.rules.ReceiptRules;
+import io.tallystick.fx.bilateral.rules.SettlementRisk;
+import io.tallystick.fx.bilateral.rules.Timetable;
+import io.tallystick.fx.bilateral.rules.Wait;
+import io.tallystick.fx.trades.error.DeskError;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Lists the tasks of a bank's own desk. Every open payable that is not about to go has one. */
+public final class BilateralTasks {
+  private final BilateralDesk desk;
+  private final Timetable timetable;
+  private final List<BilateralTask> tasks = new ArrayList<>();
+
+  private BilateralTasks(BilateralDesk desk) {
+    this.desk = desk;
+    this.timetable = desk.timetable();
+  }
+
+  /** Earliest deadline first. */
+  public static List<BilateralTask> of(BilateralDesk desk, PayableWaits waits) {
+    BilateralTasks all = new BilateralTasks(desk);
+    all.tasks.addAll(TradeTasks.of(desk));
+    desk.settlements().fixings().forEach(all::ofFixing);
+    desk.orders()
+        .open()
+        .forEach(payable -> waits.of(payable).forEach(wait -> all.ofPayable(payable, wait)));
+    desk.openItems().forEach(all::ofReceipt);
+    all.tasks.sort(Comparator.comparing(task -> task.deadline().orElse(Instant.MAX)));
+    return all.tasks;
+  }
+
+  private void ofFixing(Fixing fixing) {
+    FixingName name = fixing.name();
+    if (fixing.isOpen() && !fixing.isAgreed()) {
+      unagreed(fixing);
+    }
+    for (Leg leg : fixing.legs()) {
+      if (SettlementRisk.isOverdue(fixing, leg, timetable, desk.clock().instant())) {
+        String text =
+            "%s has not paid %s for the fixing %s. Import the latest statement, or ask it"
+                .formatted(name.counterparty(), leg.open().text(), name);
+        add(
+            DeskError.RECEIPT_OVERDUE.code(),
+            fixing,
+            leg,
+            text,
+            List.of(writeOff(fixing, leg, "it will never pay")));
+      }
+    }
+  }
+
+  private void unagreed(Fixing net) {
+    FixingName name = net.name();
+    CounterpartyBook book = desk.settlements().of(name.counterparty());
+    List<String> differences = NetDifferences.of(net, book);
+    List<BilateralTask.Remedy> remedies = new ArrayList<>();
+    remedies.add(
+        BilateralTask.Remedy.of("it has agreed our net by telephone", "fixing", "agree", name));
+    Object[] together =
+        Stream.concat(
+                Stream.of("fixing", "void"),
+                book.fixings().stream()
+                    .filter(
+                        one ->
+                            one.name().series().equals(name.series())
+                                && !one.isAgreed()
+                                && !one.has(Fixing.Mark.BEGUN))
+                    .map(Fixing::name))
+            .toArray();
+    if (!net.has(Fixing.Mark.BEGUN)) {
+      remedies.add(BilateralTask.Remedy.of("the date's trades are to be netted again", together));
+    }
+    String text =
+        differences.isEmpty()
+            ? "%s has not advised the net %s, by which we %s"
+                .formatted(name.counterparty(), name, net.terms().payments())
+            : "the net %s differs: %s"
+                .formatted(
+                    name,
+                    String.join("; ", differences.subList(0, Math.min(differences.size(), 5))));
+    Optional<Instant> deadline =
+        net.legs().stream()
+            .map(leg -> timetable.deadline(net, leg.currency()))
+            .min(Comparator.naturalOrder());
+    String code =
+        differences.isEmpty() ? Wait.Reason.FIXING_UNAGREED.code() : DeskError.NET_DIFFERS.code();
+    tasks.add(
+        new BilateralTask(code, name.counterparty(), name.toString(), text, deadline, remedies));
+  }
+
+  private void ofPayable(OrderSteps.Payable payable, Wait wait) {
+    Fixing fixing = payable.fixing();
+    Leg leg = payable.leg();
+    if (wait.reason() == Wait.Reason.FIXING_UNAGREED) {
+      return;
+    }
+    BilateralTask.Remedy never = writeOff(fixing, leg, "it is never to be paid");
+    List<BilateralTask.Remedy> remedies =
+        switch (wait.reason()) {
+          case ORDER_ENDED ->
+              List.of(
+                  BilateralTask.Remedy.of(
+                      "it is to be paid", "fixing", "pay", fixing.name(), leg.currency()),
+                  never);
+          case REQUEST_DECLINED ->
+              List.of(
+                  BilateralTask.Remedy.of(
+                      "it is to be paid",
+                      "fixing",
+                      "pay",
+                      fixing.name(),
+                      leg.currency(),
+                      "--again"),
+                  never);
+          case EXPOSURE_LIMIT, COUNTERPARTY_OVERDUE ->
+              List.of(
+                  BilateralTask.Remedy.of(
+                      "we accept the risk of paying first", "fixing", "release", fixing.name()),
+                  never);
+          case FIXING_OFFSET -> offsetRemedies(fixing, leg);
+          default -> List.of();
+        };
+    add(
+        wait.reason().code(),
+        fixing,
+        leg,
+        "%s for the fixing %s is not paid: %s"
+            .formatted(leg.open().text(), fixing.name(), wait.text()),
+        remedies);
+  }
+
+  private List<BilateralTask.Remedy> offsetRemedies(Fixing fixing, Leg payable) {
+    List<Fixing> voidable =
+        desk.settlements().of(fixing.name().counterparty()).series(fixing.name()).stream()
+            .filter(one -> !one.has(Fixing.Mark.BEGUN))
+            .toList();
+    Object[] together =
+        Stream.concat(Stream.of("fixing", "void"), voidable.stream().map(Fixing::name)).toArray();
+    // Amounts of different value dates would only be fixed again as they are.
+    long redone =
+        voidable.stream()
+            .map(one -> Map.entry(one.valueDate(), one.terms().dueAt()))
+            .distinct()
+            .count();
+    return List.of(
+        fixing.has(Fixing.Mark.BEGUN) || redone == voidable.size()
+            ? writeOff(fixing, payable, "neither bank pays these opposite amounts")
+            : BilateralTask.Remedy.of("only the trade's latest terms are to settle", together),
+        BilateralTask.Remedy.of(
+            "both banks pay each fixing in full", "fixing", "agree", fixing.name()));
+  }
+
+  private static BilateralTask.Remedy writeOff(Fixing fixing, Leg leg, String when) {
+    return BilateralTask.Remedy.of(when, "fixing", "write-off", fixing.name(), leg.currency());
+  }
+
+  private void add(
+      String code, Fixing fixing, Leg leg, String text, List<BilateralTask.Remedy> remedies) {
+    Optional<Instant> deadline = Optional.of(timetable.deadline(fixing, leg.currency()));
+    tasks.add(
+        new BilateralTask(
+            code,
+            fixing.name().counterparty(),
+            fixing.name() + " " + leg.currency(),
+            text,
+            deadline,
+            remedies));
+  }
+
+  private void ofReceipt(Receipt receipt, ReceiptRules.Doubt doubt) {
+    boolean isCredit = receipt.amount().minor() > 0;
+    List<BilateralTask.Remedy> remedies = new ArrayList<>();
+    desk.settlements().of(receipt.counterparty()).fixings().stream()
+        .flatMap(
+            fixing ->
+                fixing.legs().stream()
+                    .filter(leg -> leg.isOpen() && receipt.fits(leg))
+                    .map(leg -> Map.entry(fixing, leg.open())))
+        .sorted(
+            Comparator.comparing(one -> Math.abs(one.getValue().size() - receipt.rest().size())))
+        .limit(3)
+        .forEach(
+            one ->
+                remedies.add(
+                    BilateralTask.Remedy.of(
+                        "it pays %s, which has %s open"
+                            .formatted(one.getKey().name(), one.getValue().text()),
+                        "receipt",
+                        "apply",
+                        receipt.name(),
+                        one.getKey().name())));
+    remedies.add(
+        BilateralTask.Remedy.of(
+            isCredit ? "we are to pay it back" : "it is to be paid back to us",
+            "receipt",
+            "repay",
+            receipt.name()));
+    remedies.add(
+        BilateralTask.Remedy.of(
+            isCredit ? "we keep it" : "we bear it", "receipt", "write-off", receipt.name()));
+    String text =
+        "the %s of %s %s %s%s is %s"
+            .formatted(
+                isCredit ? "credit" : "debit",
+                receipt.rest().text(),
+                isCredit ? "from" : "for",
+                receipt.counterparty(),
+                receipt.remittance().isEmpty() ? "" : " (" + receipt.remittance() + ')',
+                doubt.text());
+    tasks.add(
+        new BilateralTask(
+            DeskError.RECEIPT_UNAPPLIED.code(),
+            receipt.counterparty(),
+            receipt.name(),
+            text,
+            Optional.empty(),
+            remedies));
+  }
+}

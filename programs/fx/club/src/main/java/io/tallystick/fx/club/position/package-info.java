@@ -1,0 +1,2 @@
+/** Members' balances and short limits on the ledger as of one moment. */
+package io.tallystick.fx.club.position;

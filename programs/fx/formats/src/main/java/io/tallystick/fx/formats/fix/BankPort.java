@@ -1,0 +1,228 @@
+package io.tallystick.fx.formats.fix;
+
+import io.tallystick.base.tls.PeerCertificates;
+import io.tallystick.fx.trades.load.FixSession;
+import java.io.IOException;
+import java.net.SocketAddress;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.format.DateTimeFormatter;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TimeZone;
+import javax.net.ssl.SSLContext;
+import quickfix.Acceptor;
+import quickfix.ConfigError;
+import quickfix.DefaultMessageFactory;
+import quickfix.FixVersions;
+import quickfix.Initiator;
+import quickfix.LogFactory;
+import quickfix.MessageFactory;
+import quickfix.MessageStore;
+import quickfix.MessageStoreFactory;
+import quickfix.RuntimeError;
+import quickfix.Session;
+import quickfix.SessionFactory;
+import quickfix.SessionID;
+import quickfix.SessionSettings;
+import quickfix.ThreadedSocketAcceptor;
+import quickfix.ThreadedSocketInitiator;
+import quickfix.mina.NetworkingOptions;
+import quickfix.mina.SessionConnector;
+
+/**
+ * The port of one session, or its connection to a venue. It has its own connector, so it opens,
+ * fails and changes apart from the others.
+ */
+final class BankPort implements AutoCloseable {
+  /** Waiting messages at which reading from the bank is suspended, and at which it resumes. */
+  private static final int QUEUE_HIGH = 200;
+
+  private static final int QUEUE_LOW = 100;
+
+  /** Unwritten messages at which a bank that does not read is disconnected. */
+  private static final int UNWRITTEN_MAX = 2 * SessionStore.RESENT_MAX;
+
+  private static final int HEARTBEAT_SECONDS = 30;
+  private static final int RECONNECT_SECONDS = 5;
+
+  private final SessionConnector connector;
+  private final Connections connections;
+  private final SessionStore store;
+  private final SendQueue outgoing;
+  private final SessionWatch watch = new SessionWatch();
+
+  private BankPort(
+      SessionConnector connector, Connections connections, SessionStore store, SendQueue outgoing) {
+    this.connector = connector;
+    this.connections = connections;
+    this.store = store;
+    this.outgoing = outgoing;
+  }
+
+  /** Shared by the ports of a gateway. */
+  record Shared(
+      FixSettings own,
+      DeskQueue desk,
+      InstantSource clock,
+      FixEvents events,
+      PeerCertificates peers) {}
+
+  /** Starts listening, or connecting to the session's host; fails if the port is in use. */
+  static BankPort open(
+      FixSession config,
+      Shared shared,
+      Path dictionary,
+      MessageStore files,
+      SendQueue.Commit commit)
+      throws IOException {
+    SessionStore store = new SessionStore(files);
+    SendQueue outgoing = new SendQueue(commit);
+    try {
+      SSLContext tls =
+          new PinnedCertificate(config.certificates(), shared.clock, shared.peers)
+              .context(shared.own.keys());
+      Connections connections =
+          new Connections(config, id(config, shared.own), tls, shared.events, outgoing);
+      BankPort port =
+          new BankPort(
+              connector(config, shared, connections, dictionary, store),
+              connections,
+              store,
+              outgoing);
+      port.connector.setIoFilterChainBuilder(connections::install);
+      port.start();
+      return port;
+    } catch (ConfigError | GeneralSecurityException | RuntimeError e) {
+      store.close();
+      Throwable cause = e;
+      while (cause.getCause() != null) {
+        cause = cause.getCause();
+      }
+      throw new IOException(Objects.requireNonNullElse(cause.getMessage(), cause.toString()), e);
+    }
+  }
+
+  private static SessionConnector connector(
+      FixSession config,
+      Shared shared,
+      Connections connections,
+      Path dictionary,
+      SessionStore store)
+      throws ConfigError {
+    BankApplication application =
+        new BankApplication(config, shared.desk, connections, shared.clock, shared.events);
+    SessionSettings settings = settings(config, shared.own, dictionary);
+    MessageStoreFactory stores = id -> store;
+    LogFactory logs = id -> new SessionLog(config, shared.events);
+    MessageFactory messages =
+        config.link().isFix5() ? new DefaultMessageFactory() : new quickfix.fix44.MessageFactory();
+    if (config.link().host().isPresent()) {
+      return ThreadedSocketInitiator.newBuilder()
+          .withApplication(application)
+          .withSettings(settings)
+          .withMessageStoreFactory(stores)
+          .withLogFactory(logs)
+          .withMessageFactory(messages)
+          .withQueueWatermarks(QUEUE_LOW, QUEUE_HIGH)
+          .build();
+    }
+    return ThreadedSocketAcceptor.newBuilder()
+        .withApplication(application)
+        .withSettings(settings)
+        .withMessageStoreFactory(stores)
+        .withLogFactory(logs)
+        .withMessageFactory(messages)
+        .withQueueWatermarks(QUEUE_LOW, QUEUE_HIGH)
+        .build();
+  }
+
+  private void start() throws ConfigError {
+    try {
+      connector.start();
+    } catch (ConfigError | RuntimeError e) {
+      close();
+      throw e;
+    }
+  }
+
+  /** The alarm that is due, if the session is stuck, or connects out and is down. */
+  Optional<SessionWatch.Alarm> alarm(Instant now) {
+    Session session = connector.getManagedSessions().get(0);
+    boolean isDown = connector instanceof Initiator && !session.isLoggedOn();
+    return watch.check(isDown, connections.awaited(session), now);
+  }
+
+  /** Only for a session that listens. */
+  SocketAddress address() {
+    return ((ThreadedSocketAcceptor) connector).getEndpoints().iterator().next().getLocalAddress();
+  }
+
+  static SessionID id(FixSession config, FixSettings own) {
+    return new SessionID(
+        config.link().isFix5() ? FixVersions.BEGINSTRING_FIXT11 : FixVersions.BEGINSTRING_FIX44,
+        config.link().ownCompId().orElse(own.compId()),
+        config.compId());
+  }
+
+  static SessionSettings settings(FixSession config, FixSettings own, Path dictionary) {
+    SessionID id = id(config, own);
+    SessionSettings settings = new SessionSettings();
+    settings.setBool(NetworkingOptions.SETTING_SOCKET_REUSE_ADDRESS, true);
+    if (config.link().host().isPresent()) {
+      settings.setString(
+          id, SessionFactory.SETTING_CONNECTION_TYPE, SessionFactory.INITIATOR_CONNECTION_TYPE);
+      settings.setString(id, Initiator.SETTING_SOCKET_CONNECT_HOST, config.link().host().get());
+      settings.setLong(id, Initiator.SETTING_SOCKET_CONNECT_PORT, config.port());
+      settings.setLong(id, Initiator.SETTING_RECONNECT_INTERVAL, RECONNECT_SECONDS);
+      settings.setLong(id, Session.SETTING_HEARTBTINT, HEARTBEAT_SECONDS);
+    } else {
+      settings.setString(
+          id, SessionFactory.SETTING_CONNECTION_TYPE, SessionFactory.ACCEPTOR_CONNECTION_TYPE);
+      settings.setString(id, Acceptor.SETTING_SOCKET_ACCEPT_ADDRESS, own.address());
+      settings.setLong(id, Acceptor.SETTING_SOCKET_ACCEPT_PORT, config.port());
+    }
+    if (config.link().isFix5()) {
+      // QuickFIX/J finds the standard dictionaries among its resources.
+      settings.setString(id, Session.SETTING_DEFAULT_APPL_VER_ID, FixVersions.FIX50SP2);
+      settings.setString(id, Session.SETTING_TRANSPORT_DATA_DICTIONARY, "FIXT11.xml");
+      settings.setString(id, Session.SETTING_APP_DATA_DICTIONARY, "FIX50SP2.xml");
+    } else {
+      settings.setString(id, Session.SETTING_DATA_DICTIONARY, dictionary.toString());
+    }
+    config
+        .reset()
+        .ifPresentOrElse(
+            reset -> resetDaily(settings, id, reset),
+            () -> settings.setBool(id, Session.SETTING_NON_STOP_SESSION, true));
+    // Reports may wait for the ledger longer than any limit on their age.
+    settings.setBool(id, Session.SETTING_CHECK_LATENCY, false);
+    // Venues add fields, values and groups of their own, and order a group's fields as they like.
+    // The application validates what it reads.
+    settings.setBool(id, Session.SETTING_VALIDATE_INCOMING_MESSAGE, false);
+    settings.setBool(id, Session.SETTING_ALLOW_UNKNOWN_MSG_FIELDS, true);
+    settings.setBool(id, Session.SETTING_VALIDATE_USER_DEFINED_FIELDS, false);
+    settings.setBool(id, Session.SETTING_VALIDATE_UNORDERED_GROUP_FIELDS, false);
+    settings.setLong(id, Session.SETTING_MAX_SCHEDULED_WRITE_REQUESTS, UNWRITTEN_MAX);
+    return settings;
+  }
+
+  /** A session that ends when it starts lasts a whole day. */
+  private static void resetDaily(
+      SessionSettings settings, SessionID id, FixSession.DailyReset reset) {
+    String time = DateTimeFormatter.ofPattern("HH:mm:ss").format(reset.time());
+    settings.setString(id, Session.SETTING_START_TIME, time);
+    settings.setString(id, Session.SETTING_END_TIME, time);
+    settings.setString(
+        id, Session.SETTING_TIMEZONE, TimeZone.getTimeZone(reset.zone().normalized()).getID());
+  }
+
+  @Override
+  public void close() {
+    store.abandon();
+    connector.stop(/* forceDisconnect= */ true);
+    outgoing.close();
+  }
+}

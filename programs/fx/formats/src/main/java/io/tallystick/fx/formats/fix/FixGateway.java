@@ -1,0 +1,222 @@
+package io.tallystick.fx.formats.fix;
+
+import io.tallystick.base.DaemonThreads;
+import io.tallystick.base.tls.PeerCertificates;
+import io.tallystick.client.Retries.Pause;
+import io.tallystick.fx.trades.desk.Desk;
+import io.tallystick.fx.trades.load.DeskRules;
+import io.tallystick.fx.trades.load.FixSession;
+import io.tallystick.program.inbox.Retries;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+
+/**
+ * Serves the sessions of the table {@code fix-sessions}. The owner repeats {@link #listen} and
+ * {@link #serve}, each on a thread of its own. A standby calls {@link #standBy} in place of {@link
+ * #listen}.
+ */
+public final class FixGateway implements Closeable {
+  /** An idle desk reads other desks' transfers this often. */
+  private static final Duration IDLE = Duration.ofMillis(200);
+
+  /** The pause after a turn grows by this for each further report that the turn had. */
+  private static final long PAUSE_OF_REPORT_MS = 2;
+
+  private static final long PAUSE_MS_MAX = 15;
+
+  private final FixSettings settings;
+  private final DeskQueue desk;
+
+  private final BankPort.Shared shared;
+  private final Pause pause;
+  private final FixEvents events;
+
+  private final Retries<FixSession> retries;
+  private final Map<FixSession, OpenPort> ports = new HashMap<>();
+
+  /** Empty while this server does not have the sessions. */
+  private Optional<Term> term = Optional.empty();
+
+  private boolean isClosed;
+
+  /** Used by the thread that serves. */
+  private Optional<Opened> opened = Optional.empty();
+
+  private record Term(StoreFolder stores, Path dictionary) {}
+
+  private record OpenPort(BankPort port, StoreFile store) {}
+
+  private record Opened(Desk desk, DeskRules rules) {}
+
+  /**
+   * @param open opens a desk that no other thread uses
+   */
+  public FixGateway(
+      FixSettings settings,
+      DeskRules rules,
+      Function<DeskRules, Desk> open,
+      InstantSource clock,
+      Pause pause,
+      FixEvents events) {
+    this.settings = settings;
+    this.desk = new DeskQueue(rules, inForce -> deskOf(inForce, open));
+    this.shared = new BankPort.Shared(settings, desk, clock, events, new PeerCertificates());
+    this.pause = pause;
+    this.events = events;
+
+    this.retries = new Retries<>(clock);
+  }
+
+  private Desk deskOf(DeskRules rules, Function<DeskRules, Desk> open) {
+    if (opened.filter(one -> one.rules().versions().equals(rules.versions())).isEmpty()) {
+      // The heap may have no room for two books.
+      opened = Optional.empty();
+      opened = Optional.of(new Opened(open.apply(rules), rules));
+    }
+    return opened.get().desk();
+  }
+
+  /** Works by new tables. Sessions whose rows are unchanged stay connected. */
+  public void use(DeskRules rules) {
+    desk.use(rules);
+  }
+
+  /**
+   * Opens and closes ports as the table says. A port that cannot be opened is tried again later.
+   * Raises the alarms of sessions.
+   *
+   * @param confirmLease see {@link StoreFolder#claim}
+   */
+  public synchronized void listen(Runnable confirmLease) throws IOException {
+    if (isClosed) {
+      return;
+    }
+    if (term.isPresent() && !term.get().stores.isNewest()) {
+      standBy();
+    }
+    if (term.isEmpty()) {
+      // First, so that a full disk fails before each attempt leaves a folder.
+      Path dictionary = FixDictionary.write(settings.folder());
+      term =
+          Optional.of(
+              new Term(
+                  StoreFolder.claim(settings.folder(), confirmLease, shared.clock()), dictionary));
+    }
+    List<FixSession> wanted = desk.rules().fixSessions();
+    for (FixSession session : List.copyOf(ports.keySet())) {
+      if (!wanted.contains(session)) {
+        ports.remove(session).port.close();
+        events.session(session, "removed");
+      } else if (!ports.get(session).store.isOpen()) {
+        ports.remove(session).port.close();
+        retryLater(session, "its store cannot be written to " + settings.folder());
+      }
+    }
+    retries.forgetIf(session -> !wanted.contains(session));
+    wanted.stream()
+        .filter(session -> !ports.containsKey(session) && retries.isDue(session))
+        .forEach(this::open);
+    ports.forEach(
+        (session, open) ->
+            open.port
+                .alarm(shared.clock().instant())
+                .ifPresent(alarm -> events.alarm(session, alarm.code(), alarm.text())));
+  }
+
+  /** See {@link PeerCertificates#expiries}. Never blocks. */
+  public Map<String, Instant> peerExpiries() {
+    List<FixSession> sessions = desk.rules().fixSessions();
+    return shared
+        .peers()
+        .expiries(
+            fingerprint ->
+                sessions.stream().anyMatch(one -> one.certificates().contains(fingerprint)));
+  }
+
+  /** Fails while a session waits for another attempt to open, so that monitoring shows it. */
+  public synchronized void requireAllOpen() throws IOException {
+    long closed = desk.rules().fixSessions().stream().filter(retries::hasFailed).count();
+    if (closed > 0) {
+      throw new IOException("FIX sessions that cannot open: " + closed);
+    }
+  }
+
+  private void open(FixSession session) {
+    try {
+      StoreFolder stores = term.orElseThrow().stores;
+      StoreFile store =
+          stores.open(
+              BankPort.id(session, settings),
+              damaged ->
+                  events.problem(
+                      session,
+                      "damaged file set aside as "
+                          + damaged
+                          + ": the bank should log on with 141=Y and send its unacknowledged reports again"));
+      BankPort port =
+          BankPort.open(
+              session, shared, term.orElseThrow().dictionary, store, () -> stores.commit(store));
+      ports.put(session, new OpenPort(port, store));
+      retries.succeeded(session);
+      events.session(session, session.link().host().isPresent() ? "connecting" : "listening");
+    } catch (IOException e) {
+      retryLater(session, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void retryLater(FixSession session, String reason) {
+    if (retries.failed(session, reason)) {
+      events.problem(session, "not listening, will be retried: " + reason);
+    }
+  }
+
+  /** Closes all sessions and ports, so that the banks' engines try their next address. */
+  public synchronized void standBy() {
+    // Side by side, since QuickFIX/J takes up to a quarter of a second for each.
+    Executor threads = work -> new DaemonThreads("fix-close").newThread(work).start();
+    List<CompletableFuture<Void>> closing =
+        ports.values().stream()
+            .map(open -> CompletableFuture.runAsync(open.port::close, threads))
+            .toList();
+    ports.keySet().forEach(session -> events.session(session, "closed"));
+    ports.clear();
+    term = Optional.empty();
+    retries.forgetIf(session -> true);
+    closing.forEach(CompletableFuture::join);
+  }
+
+  /**
+   * Captures the reports that are waiting, after waiting briefly for one.
+   *
+   * <p>A turn's requests cost desk and node far more than its reports. So a turn with several is
+   * followed by a pause in which the next ones gather, unless a session may be waiting for room.
+   */
+  public void serve() {
+    try {
+      long reports = desk.serve(IDLE);
+      if (reports > 1 && reports < BankApplication.TRADES_AT_ONCE) {
+        pause.ms(Math.min(PAUSE_MS_MAX, PAUSE_OF_REPORT_MS * (reports - 1)));
+      }
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+    desk.close();
+    standBy();
+  }
+}

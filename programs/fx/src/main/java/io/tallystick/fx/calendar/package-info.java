@@ -1,7 +1,0 @@
-/**
- * Value dates: the roll of the trade date, spot, tenors and cut-offs. Pure; times come in as
- * arguments. Uses {@code program.calendar}, which has the holidays, and {@code fx.currency}.
- *
- * <p>Invariant: a date that follows from a tenor is good for both currencies and in New York.
- */
-package io.tallystick.fx.calendar;

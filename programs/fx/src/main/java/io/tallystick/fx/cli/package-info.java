@@ -1,2 +1,0 @@
-/** The commands of {@code ./tallystick fx}. */
-package io.tallystick.fx.cli;

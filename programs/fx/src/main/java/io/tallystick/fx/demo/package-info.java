@@ -1,2 +1,0 @@
-/** A simulated day of six banks, from their tables and trades to settlement. */
-package io.tallystick.fx.demo;

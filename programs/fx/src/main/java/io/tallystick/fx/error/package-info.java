@@ -1,2 +1,0 @@
-/** The error codes of this module. */
-package io.tallystick.fx.error;

@@ -1,2 +1,0 @@
-/** The records of scheduled value dates and their rounds of pay-outs. */
-package io.tallystick.fx.event.day;

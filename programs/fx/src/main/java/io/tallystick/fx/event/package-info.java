@@ -1,5 +1,0 @@
-/**
- * What the desk records on the ledger. Each event derives its id, prints its note and parses it; no
- * other package reads a note. Uses {@code fx.ledger}. Pure.
- */
-package io.tallystick.fx.event;

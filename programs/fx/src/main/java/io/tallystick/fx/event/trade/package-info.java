@@ -1,5 +1,0 @@
-/**
- * The events of a trade, from its capture to its end. All are transfers of 0. A refusal burns an
- * id, so ids have an attempt number, from 0. Uses {@code fx.trade} and {@code fx.ledger}. Pure.
- */
-package io.tallystick.fx.event.trade;

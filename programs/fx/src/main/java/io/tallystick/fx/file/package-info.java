@@ -1,2 +1,0 @@
-/** Files submitted by banks, and the results returned to them. */
-package io.tallystick.fx.file;

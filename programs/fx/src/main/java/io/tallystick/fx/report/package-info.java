@@ -1,2 +1,0 @@
-/** Formats trades, schedules and risk for people and programs, and the report of a value date. */
-package io.tallystick.fx.report;

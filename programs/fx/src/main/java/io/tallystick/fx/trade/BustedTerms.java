@@ -1,9 +1,0 @@
-package io.tallystick.fx.trade;
-
-/** The terms that a bust states of one fill. A term that it omits agrees with any trade. */
-public interface BustedTerms {
-  boolean agreeWith(Trade fill);
-
-  /** The same without the side, which may describe either leg of a swap. */
-  boolean agreeWithEitherSideOf(Trade fill);
-}

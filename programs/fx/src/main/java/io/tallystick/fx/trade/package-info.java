@@ -1,8 +1,0 @@
-/**
- * Currency trades: their format, validation on capture, and matching. Uses {@code base}, {@code
- * fx.currency} and {@code fx.calendar}. No side effects; time is an argument.
- *
- * <p>Invariants: an id always denotes the same trade. Matches are one to one, with equal amounts on
- * both sides. A final state never changes.
- */
-package io.tallystick.fx.trade;

@@ -1,0 +1,63 @@
+package io.tallystick.fx.trades.bank;
+
+import io.tallystick.fx.trades.ledger.Accounts;
+import io.tallystick.fx.trades.load.DeskTables;
+import io.tallystick.nostro.money.BankBooks;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.order.PayOut;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Ops;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeSet;
+
+/** What the settlement banks see of every desk's members. */
+public abstract class FxMoney implements MemberMoney {
+  private final Ledger ledger;
+  private final BankBooks books;
+  private final DeskTables tables;
+
+  protected FxMoney(Ledger ledger, BankBooks books, DeskTables tables) {
+    this.ledger = ledger;
+    this.books = books;
+    this.tables = tables;
+  }
+
+  protected DeskTables tables() {
+    return tables;
+  }
+
+  @Override
+  public Ledger ledger() {
+    return ledger;
+  }
+
+  @Override
+  public BankBooks books() {
+    return books;
+  }
+
+  @Override
+  public String program() {
+    return "fx";
+  }
+
+  @Override
+  public Collection<String> currencies(String member) {
+    return tables.members().containsKey(member)
+        ? new TreeSet<>(tables.instalments().keySet())
+        : List.of();
+  }
+
+  @Override
+  public Nostro.Use use(PayOut payOut) {
+    return Nostro.Use.FX;
+  }
+
+  @Override
+  public Movement approval() {
+    return Ops.approval(Accounts.TURNED);
+  }
+}

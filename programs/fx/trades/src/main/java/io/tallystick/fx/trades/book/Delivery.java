@@ -1,0 +1,63 @@
+package io.tallystick.fx.trades.book;
+
+import io.tallystick.fx.trades.currency.CurrencyPair;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * How a message arrived over FIX.
+ *
+ * @param venueNames the venue and all of its sessions, in upper case. The sessions identify its
+ *     trades from before the venue was named or renamed
+ * @param pair the pair that a cancellation states, if it states one
+ * @param isOtherProduct whether a cancellation states a product that the desk does not capture
+ * @param tradeDate of the fill that a drop copy corrects or busts
+ * @param busted what the bust of a drop copy states: of one fill, or of each leg of a swap
+ * @param farLeg of a swap in one report, of which the message itself is the near leg
+ */
+public record Delivery(
+    VenueReport report,
+    Set<String> venueNames,
+    Optional<CurrencyPair> pair,
+    boolean isOtherProduct,
+    Optional<LocalDate> tradeDate,
+    List<BustedTerms> busted,
+    Optional<TradeMessage> farLeg)
+    implements TradeMessage.Route {
+
+  /** A trade capture report of one trade. */
+  public Delivery(
+      VenueReport report,
+      Set<String> venueNames,
+      Optional<CurrencyPair> pair,
+      boolean isOtherProduct) {
+    this(report, venueNames, pair, isOtherProduct, Optional.empty(), List.of(), Optional.empty());
+  }
+
+  boolean isOneLeg() {
+    return report.form() == VenueReport.Form.LEG;
+  }
+
+  Delivery withFarLeg(Optional<TradeMessage> leg) {
+    return new Delivery(report, venueNames, pair, isOtherProduct, tradeDate, busted, leg);
+  }
+
+  /** Whether the report may be a copy of a trade with which it shares no id. */
+  public boolean isSuspect() {
+    return report.isResent() || report.isDropCopy() || hasOnlyDealId();
+  }
+
+  /** Whether it names its trade only by a TradeID. */
+  boolean hasOnlyDealId() {
+    return report.ids().execId().isEmpty() && !report.ids().dealId().isEmpty();
+  }
+
+  /** Whether an earlier report came from the same venue. */
+  boolean isVenueOf(Optional<VenueReport> earlier) {
+    return earlier
+        .filter(one -> venueNames.contains(one.venue()) || venueNames.contains(one.session()))
+        .isPresent();
+  }
+}

@@ -1,0 +1,26 @@
+package io.tallystick.fx.trades.booking;
+
+import io.tallystick.fx.trades.book.Trade;
+import io.tallystick.fx.trades.book.TradeBook;
+import io.tallystick.fx.trades.book.TradeRoom;
+import io.tallystick.fx.trades.history.Turns;
+import java.time.LocalDate;
+import java.util.Set;
+
+/** The rules for new trades in which the kinds of desk differ. */
+public interface CapturePolicy {
+  /**
+   * Refuses a well-formed trade that this kind of desk does not take.
+   *
+   * @return whether the trade is late, so that two people have to admit it
+   */
+  boolean check(Trade trade, Arrival arrival, TradeBook book);
+
+  /** The value dates that take no new trades. Their trades take no places either. */
+  Set<LocalDate> refusedDates(Turns turns);
+
+  /** Adjusts the banks' shares of the limit on open trades. */
+  default TradeRoom shares(TradeRoom room) {
+    return room;
+  }
+}

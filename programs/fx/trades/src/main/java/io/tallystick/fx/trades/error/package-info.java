@@ -1,0 +1,2 @@
+/** The error codes of this module. */
+package io.tallystick.fx.trades.error;

@@ -1,0 +1,116 @@
+package io.tallystick.fx.trades.load;
+
+import io.tallystick.base.TallystickException;
+import io.tallystick.fx.trades.currency.Scales;
+import io.tallystick.nostro.money.BankTables;
+import io.tallystick.nostro.table.BankRow;
+import io.tallystick.nostro.table.BankTableRows;
+import io.tallystick.nostro.table.Instruction;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.nostro.table.Nostro.Use;
+import io.tallystick.program.currency.MinorUnits;
+import io.tallystick.tables.Row;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The tables {@code nostros} and {@code settlement-instructions} of the desk. */
+public final class BankTableFiles {
+  private static final Set<Use> USES = Set.of(Use.FX);
+
+  private BankTableFiles() {}
+
+  /** Adapts a row for the module of settlement banks. */
+  private record Cells(Row row) implements BankRow.Fields {
+    @Override
+    public String text(String column) {
+      return row.text(column);
+    }
+
+    @Override
+    public TallystickException malformed(String column, String rule) {
+      return Lines.invalid(column, row.raw(column).strip(), rule);
+    }
+  }
+
+  /**
+   * Both tables. A missing one is empty.
+   *
+   * @param members names of all members
+   */
+  public static BankTables read(TableFiles files, Scales scales, Set<String> members)
+      throws IOException {
+    Optional<String> ownBank = OwnBankTables.member(files);
+    List<Nostro> nostros = nostros(files, scales, ownBank.isPresent());
+    List<Instruction> instructions = new ArrayList<>();
+    // A bank receives on its nostro accounts, and a credit from its own BIC is its funding.
+    ownBank.ifPresent(
+        bank ->
+            nostros.forEach(
+                one ->
+                    instructions.add(
+                        new Instruction(
+                            bank, one.currency(), one.ownBic(), one.bic(), one.account()))));
+    instructions.addAll(instructions(files, scales, members));
+    return new BankTables(nostros, instructions, members);
+  }
+
+  /** Warnings about rows of {@code nostros} that rely on a default. */
+  public static List<String> warnings(TableFiles files, Scales scales) throws IOException {
+    return files
+        .readIfThere(
+            TableFiles.NOSTROS,
+            TableColumns.nostros(scales),
+            row -> BankTableRows.warnings(row::text))
+        .stream()
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private static List<Nostro> nostros(TableFiles files, Scales scales, boolean isOwnDesk)
+      throws IOException {
+    BankTableRows table = new BankTableRows(USES);
+    return files.readIfThere(
+        TableFiles.NOSTROS,
+        TableColumns.nostros(scales),
+        row -> {
+          int scale = scales.of(row.required("currency"));
+          return table
+              .nostro(new Cells(row), scale)
+              .withCreditLine(creditLine(row, scale, isOwnDesk));
+        });
+  }
+
+  /** A club that drew on a credit line would pay its members money that no member has paid in. */
+  private static long creditLine(Row row, int scale, boolean isOwnDesk) {
+    String text = row.text(TableColumns.CREDIT_LINE);
+    long line = text.isEmpty() ? 0 : MinorUnits.parse(text, scale, TableColumns.CREDIT_LINE);
+    if (line != 0 && !isOwnDesk) {
+      throw Lines.invalid(
+          TableColumns.CREDIT_LINE,
+          text,
+          "only a bank's own desk pays from a credit line: leave it empty");
+    }
+    return line;
+  }
+
+  private static List<Instruction> instructions(
+      TableFiles files, Scales scales, Set<String> members) throws IOException {
+    BankTableRows table = new BankTableRows(USES);
+    return files.readIfThere(
+        TableFiles.INSTRUCTIONS,
+        BankTableRows.instructionColumns(),
+        row -> {
+          // Refuses unknown currencies, whose instructions would never apply.
+          scales.of(row.required("currency"));
+          Instruction instruction = table.instruction(new Cells(row));
+          if (!members.contains(instruction.member())) {
+            throw Lines.invalid(
+                "member", row.text("member"), files.fileName("members") + " has no such member");
+          }
+          return instruction;
+        });
+  }
+}

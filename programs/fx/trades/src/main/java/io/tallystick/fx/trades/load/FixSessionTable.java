@@ -1,0 +1,287 @@
+package io.tallystick.fx.trades.load;
+
+import io.tallystick.base.CommonError;
+import io.tallystick.base.tls.PemFiles;
+import io.tallystick.program.calendar.TimeText;
+import io.tallystick.protocol.hash.Sha256;
+import io.tallystick.tables.Row;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.X509Certificate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The table {@code fix-sessions}. Certificates are stored as fingerprints, so every desk has them.
+ */
+public final class FixSessionTable {
+  static final String CERTIFICATE = "certificate";
+  static final String NEXT_CERTIFICATE = "next_certificate";
+
+  private static final String PREFIX = "sha256:";
+  private static final Pattern FINGERPRINT =
+      Pattern.compile("(?i)(?:sha-?256(?: fingerprint)?[:=])?((?:[0-9a-f]{2}:?){32})");
+
+  /** A CompID is part of the names of the session's files. */
+  private static final Pattern COMP_ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+
+  private static final Pattern PORT = Pattern.compile("[1-9][0-9]{0,4}");
+  private static final Pattern ROLE = Pattern.compile("[1-9][0-9]{0,3}");
+  private static final Pattern HOST =
+      Pattern.compile("[A-Za-z0-9][A-Za-z0-9.-]{0,252}|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*");
+  private static final Pattern MULTIPLIER = Pattern.compile("10{0,9}");
+  private static final int PORT_MAX = 65_535;
+
+  private FixSessionTable() {}
+
+  /**
+   * The sessions; empty without this table. A bank may have several, such as one for each venue.
+   */
+  public static List<FixSession> read(TableFiles files, Set<String> members) throws IOException {
+    Set<Object> seen = new HashSet<>();
+    Map<String, String> owners = new HashMap<>();
+    return files.readIfThere(
+        TableFiles.FIX_SESSIONS,
+        TableColumns.FIX_SESSIONS,
+        row -> {
+          Path table = files.file(TableFiles.FIX_SESSIONS);
+          FixSession session =
+              new FixSession(
+                  row.required("member"),
+                  row.required("comp_id"),
+                  port(row),
+                  fingerprint(row, CERTIFICATE, table),
+                  row.text(NEXT_CERTIFICATE).isEmpty()
+                      ? Optional.empty()
+                      : Optional.of(fingerprint(row, NEXT_CERTIFICATE, table)),
+                  new FixSession.Dialect(
+                      sideOf(row),
+                      counterpartyRole(row),
+                      isPlain(row),
+                      multiplier(row),
+                      swapSide(row),
+                      counterparty(row, members)),
+                  venue(row),
+                  reset(row),
+                  link(row));
+          if (!members.contains(session.member())) {
+            throw Lines.invalid(
+                "member",
+                session.member(),
+                files.fileName(TableFiles.MEMBERS) + " has no such member");
+          }
+          if (!isCompId(session.compId().replace(' ', '_'))) {
+            throw Lines.invalid("comp_id", session.compId(), "up to 64 of A-Z a-z 0-9 . _ -");
+          }
+          if (!seen.add(
+              List.of(
+                  session.name(),
+                  session.link().ownCompId().orElse("").toUpperCase(Locale.ROOT)))) {
+            throw Lines.repeated("comp_id", session.compId());
+          }
+          // Several banks may connect to one venue, which has one port and one certificate.
+          if (session.link().host().isPresent()) {
+            return session;
+          }
+          if (!seen.add(session.port())) {
+            throw Lines.repeated("port", row.text("port"));
+          }
+          claim(owners, session.certificate(), row, CERTIFICATE);
+          session.nextCertificate().ifPresent(next -> claim(owners, next, row, NEXT_CERTIFICATE));
+          return session;
+        });
+  }
+
+  /**
+   * @param owners the members of the earlier rows, by fingerprint
+   */
+  private static void claim(
+      Map<String, String> owners, String fingerprint, Row row, String column) {
+    String member = row.required("member");
+    String owner = owners.computeIfAbsent(fingerprint, any -> member);
+    if (!owner.equals(member)) {
+      throw Lines.invalid(
+          column,
+          row.text(column),
+          owner
+              + " has the same one, and could report in this bank's name: give each bank its own");
+    }
+  }
+
+  /** A warning for each bank with several sessions of which some state no venue. */
+  public static List<String> warnings(List<FixSession> sessions) {
+    Map<String, List<FixSession>> byMember =
+        sessions.stream()
+            .collect(Collectors.groupingBy(FixSession::member, TreeMap::new, Collectors.toList()));
+    List<String> warnings = new ArrayList<>();
+    byMember.forEach(
+        (member, own) -> {
+          List<String> unnamed =
+              own.stream()
+                  .filter(session -> session.statedVenue().isEmpty())
+                  .map(FixSession::compId)
+                  .toList();
+          if (own.size() > 1 && !unnamed.isEmpty()) {
+            warnings.add(
+                "warning: %s has several FIX sessions, and no venue is stated for %s. Each counts as a venue of its own, so a report that arrives on two of them is captured twice unless it is flagged as resent: fill in the column venue of %s"
+                    .formatted(member, String.join(", ", unnamed), TableFiles.FIX_SESSIONS));
+          }
+        });
+    return warnings;
+  }
+
+  private static Optional<String> venue(Row row) {
+    return optional(row, "venue", FixSessionTable::isCompId, "up to 64 of A-Z a-z 0-9 . _ -");
+  }
+
+  private static Optional<String> optional(
+      Row row, String column, Predicate<String> isValid, String rule) {
+    String text = row.text(column);
+    if (!text.isEmpty() && !isValid.test(text)) {
+      throw Lines.invalid(column, text, rule);
+    }
+    return text.isEmpty() ? Optional.empty() : Optional.of(text);
+  }
+
+  private static FixSession.Link link(Row row) {
+    Optional<String> version =
+        optional(
+            row,
+            "version",
+            text -> text.matches("(?i)FIX\\.(4\\.4|5\\.0SP2)"),
+            "FIX.4.4 or FIX.5.0SP2");
+    return new FixSession.Link(
+        version.filter("FIX.5.0SP2"::equalsIgnoreCase).isPresent(),
+        optional(
+            row, "host", HOST.asMatchPredicate(), "a host name or an IP address, without a port"),
+        optional(row, "own_comp_id", FixSessionTable::isCompId, "up to 64 of A-Z a-z 0-9 . _ -"));
+  }
+
+  private static long multiplier(Row row) {
+    return optional(
+            row,
+            "multiplier",
+            MULTIPLIER.asMatchPredicate(),
+            "a power of ten, such as 1000000 if the venue counts in millions")
+        .map(Long::parseLong)
+        .orElse(1L);
+  }
+
+  private static Optional<FixSession.SwapSide> swapSide(Row row) {
+    return optional(
+            row,
+            "swap_side",
+            text -> text.matches("(?i)near|far"),
+            "near or far: the leg of a swap that Side (54) describes")
+        .map(text -> FixSession.SwapSide.valueOf(text.toUpperCase(Locale.ROOT)));
+  }
+
+  private static Optional<String> counterparty(Row row, Set<String> members) {
+    return optional(
+        row,
+        "counterparty",
+        text -> members.contains(text) && !text.equals(row.text("member")),
+        "another member");
+  }
+
+  private static Optional<FixSession.DailyReset> reset(Row row) {
+    if (row.text("reset_at").isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new FixSession.DailyReset(
+            DayTable.parsed(row, "reset_at", TimeText::time, "a time such as 17:00"),
+            DayTable.parsed(row, "zone", ZoneId::of, "a zone such as America/New_York")));
+  }
+
+  public static boolean isCompId(String text) {
+    return COMP_ID.matcher(text).matches();
+  }
+
+  private static int port(Row row) {
+    String text = row.required("port");
+    if (!PORT.matcher(text).matches() || Integer.parseInt(text) > PORT_MAX) {
+      throw Lines.invalid("port", text, "a TCP port from 1 to " + PORT_MAX);
+    }
+    return Integer.parseInt(text);
+  }
+
+  private static FixSession.SideOf sideOf(Row row) {
+    String text = row.text("side_of");
+    return switch (text.toLowerCase(Locale.ROOT)) {
+      case "base" -> FixSession.SideOf.BASE;
+      case "currency", "dealt" -> FixSession.SideOf.CURRENCY;
+      default ->
+          throw Lines.invalid(
+              "side_of",
+              text,
+              "base if Side (54) refers to the base currency, or currency if it refers to Currency (15)");
+    };
+  }
+
+  private static int counterpartyRole(Row row) {
+    String text = row.text("counterparty_role");
+    if (text.isEmpty()) {
+      return FixSession.Dialect.CONTRA_FIRM;
+    }
+    if (!ROLE.matcher(text).matches()) {
+      throw Lines.invalid("counterparty_role", text, "a PartyRole (452) such as 17, 35 or 56");
+    }
+    return Integer.parseInt(text);
+  }
+
+  private static boolean isPlain(Row row) {
+    String text = row.text("dictionary");
+    return switch (text.toLowerCase(Locale.ROOT)) {
+      case "", "desk" -> false;
+      case "plain" -> true;
+      default ->
+          throw Lines.invalid(
+              "dictionary",
+              text,
+              "desk if the bank's engine has the desk's dictionary, or plain if it has that of FIX 4.4");
+    };
+  }
+
+  /** The cell is a fingerprint, or names a PEM file relative to the table. */
+  static String fingerprint(Row row, String column, Path table) {
+    String text = row.required(column);
+    Matcher stated = FINGERPRINT.matcher(text);
+    if (stated.matches()) {
+      return PREFIX + stated.group(1).replace(":", "").toLowerCase(Locale.ROOT);
+    }
+    if (text.chars().anyMatch(Character::isISOControl)
+        || !Files.isRegularFile(table.resolveSibling(text))) {
+      throw Lines.invalid(
+          column,
+          text,
+          "no such file: name a PEM file relative to the table's folder, or state its SHA-256 fingerprint");
+    }
+    return fingerprint(PemFiles.certificates(table.resolveSibling(text)).get(0));
+  }
+
+  /** {@code sha256:} and 64 hex digits. */
+  public static String fingerprint(X509Certificate certificate) {
+    try {
+      byte[] bytes = certificate.getEncoded();
+      return PREFIX + HexFormat.of().formatHex(Sha256.of(bytes, 0, bytes.length).toBytes());
+    } catch (CertificateEncodingException e) {
+      throw CommonError.TLS_FILE_MALFORMED.error("the certificate cannot be encoded", e);
+    }
+  }
+}

@@ -1,0 +1,6 @@
+/**
+ * What every currency desk has: the book of trades, matching, calendars, tables and history. Its
+ * only state is on the ledger: each step is a transfer whose id is derived from what it does. Begin
+ * at {@code desk.Desk}.
+ */
+package io.tallystick.fx.trades;
