@@ -72,7 +72,12 @@ enum Defect {
     }
   },
   /** The desk overlooks that the provider has paid in during a shortage. */
-  PROVIDERS_PAY_IN_IS_SHARED(Check.NO_BYSTANDER_LOSES, 92) {
+  PROVIDERS_PAY_IN_IS_SHARED(Check.NO_BYSTANDER_LOSES, 3) {
+    @Override
+    void play(Rehearsal rehearsal) {
+      rehearsal.playUnusedPayIn();
+    }
+
     @Override
     boolean isFound(Settled row) {
       return !row.movement().credit().startsWith("fx:" + Scheme.PROVIDER + ':');
@@ -187,6 +192,11 @@ enum Defect {
   Defect(Check check, int seed) {
     this.check = check;
     this.seed = seed;
+  }
+
+  /** Plays the days in which the defect shows. */
+  void play(Rehearsal rehearsal) {
+    rehearsal.play();
   }
 
   /** What a program reads instead of an account's balances. */

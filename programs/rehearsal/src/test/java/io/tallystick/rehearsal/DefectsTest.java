@@ -2,6 +2,7 @@ package io.tallystick.rehearsal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,9 +23,18 @@ class DefectsTest {
     assertThat(
             IntStream.range(defect.seed, defect.seed + SEEDS_MAX)
                 .anyMatch(
-                    seed -> Run.of(seed, defect::in).violated().equals(Optional.of(defect.check))))
+                    seed ->
+                        Run.of(seed, defect::in, defect::play)
+                            .violated()
+                            .equals(Optional.of(defect.check))))
         .as("%s finds it within %d seeds from %d", defect.check, SEEDS_MAX, defect.seed)
         .isTrue();
+  }
+
+  @Test
+  void theScriptedCaseHoldsWithoutItsDefect() throws IOException {
+    Defect scripted = Defect.PROVIDERS_PAY_IN_IS_SHARED;
+    Run.of(scripted.seed, world -> world.ledger, scripted::play).requireAllChecks();
   }
 
   @Test

@@ -71,7 +71,7 @@ final class DeskMembers {
     }
   }
 
-  private void conclude(String buyer, String seller, long sgd, LocalDate valueDate) {
+  void conclude(String buyer, String seller, long sgd, LocalDate valueDate) {
     long hkd = sgd / 100 * (100 * Scheme.HKD_PER_SGD - 3 + dice.below(7));
     Trade trade = new Trade("T" + world.nextSerial(), buyer, seller, sgd, hkd, valueDate);
     trades.add(trade);

@@ -2,8 +2,10 @@ package io.tallystick.rehearsal;
 
 import io.tallystick.cards.scheme.token.CardKeys;
 import io.tallystick.program.ledger.Ledger;
+import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.time.temporal.TemporalAdjusters;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -90,6 +92,33 @@ final class Rehearsal {
     loadAllReports();
     windUp(day);
     StoredNotes.check(world.ledger);
+  }
+
+  /**
+   * A case that few seeds reach by chance: D stays short at a close, the provider pays in, and A is
+   * paid before any cover. It requires a seed that gives D a short limit.
+   */
+  void playUnusedPayIn() {
+    LocalDate day = world.today().with(TemporalAdjusters.nextOrSame(DayOfWeek.MONDAY));
+    begin(day, MORNING, SERVERS);
+    desk.conclude("D", "A", 10_000_00, day);
+    bank.account("SGD").receive("A", 10_000_00);
+    bank.account("HKD").receive("D", 6_000_00);
+    bookAndApprove();
+    begin(day, Scheme.DESK_CLOSES, SERVERS);
+    bookAndApprove();
+    begin(day.plusDays(1), MORNING, SERVERS);
+    bank.account("HKD").receive(Scheme.PROVIDER, 50_000_00);
+    bookAndApprove();
+  }
+
+  private void bookAndApprove() {
+    for (int steps = 0; steps < STEPS_AT_ONCE; steps++) {
+      clerk.recordUnlisted();
+      approver.act();
+      bank.act();
+      loadAllReports();
+    }
   }
 
   private void busyDay(LocalDate day) {

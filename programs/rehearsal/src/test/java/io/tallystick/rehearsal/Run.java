@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -21,7 +22,7 @@ record Run(int seed, Optional<Throwable> failure, String transcript) {
   static final String SEED = "rehearsal.seed";
 
   static Run of(int seed) {
-    return of(seed, world -> world.ledger);
+    return of(seed, world -> world.ledger, Rehearsal::play);
   }
 
   /**
@@ -29,11 +30,11 @@ record Run(int seed, Optional<Throwable> failure, String transcript) {
    *
    * @param ledger gives the programs' view of the world's ledger
    */
-  static Run of(int seed, Function<World, Ledger> ledger) {
+  static Run of(int seed, Function<World, Ledger> ledger, Consumer<Rehearsal> script) {
     try {
       Path folder = Files.createTempDirectory("rehearsal");
       try {
-        return play(seed, new World(seed, folder), ledger);
+        return play(seed, new World(seed, folder), ledger, script);
       } finally {
         try (Stream<Path> files = Files.walk(folder)) {
           files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
@@ -44,9 +45,10 @@ record Run(int seed, Optional<Throwable> failure, String transcript) {
     }
   }
 
-  private static Run play(int seed, World world, Function<World, Ledger> ledger) {
+  private static Run play(
+      int seed, World world, Function<World, Ledger> ledger, Consumer<Rehearsal> script) {
     try {
-      new Rehearsal(world, ledger.apply(world)).play();
+      script.accept(new Rehearsal(world, ledger.apply(world)));
       return new Run(seed, Optional.empty(), world.transcript());
     } catch (AssertionError | RuntimeException e) {
       return new Run(seed, Optional.of(e), world.transcript() + e + '\n');
