@@ -19,28 +19,14 @@ final class DeclaredErrorsTest {
       Pattern.compile(
           "TallystickException\\s*\\.(of|field|retry)\\(\\s*[^,;]+,\\s*(\"\\w+\"|[A-Z_]+),");
 
-  private static final List<String> FOLDERS =
-      List.of(
-          "cli",
-          "clients",
-          "cluster-config",
-          "engine",
-          "gatling",
-          "load-tests",
-          "persistence",
-          "programs",
-          "support");
-
   @Test
   void noSourceSpellsOutTheCodeOfAnError() throws IOException {
     List<Path> sources = new ArrayList<>();
-    for (String folder : FOLDERS) {
-      try (Stream<Path> files = Files.walk(Path.of("..", folder))) {
-        files
-            .filter(file -> file.toString().matches(".*src.main.java.*\\.java"))
-            // The tests of upgrades check out earlier releases there.
-            .filter(file -> !file.startsWith(Path.of("..", folder, "target")))
-            .forEach(sources::add);
+    for (Path module : PagesTest.modules()) {
+      if (Files.isDirectory(module.resolve("src/main/java"))) {
+        try (Stream<Path> files = Files.walk(module.resolve("src/main/java"))) {
+          files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
+        }
       }
     }
     List<Path> spelledOut = new ArrayList<>();

@@ -42,9 +42,7 @@ final class KeptConnections {
   /** Larger than the longest page of records. */
   private static final int ANSWER_BYTES_MAX = 256 << 20;
 
-  private final Connector connector;
   private final AbstractChannelPoolMap<Place, SimpleChannelPool> pools;
-  private final long silentMsMax;
 
   /** Connections that have been idle since before this moment are not reused. */
   private final AtomicLong trustedFromNanos = new AtomicLong(System.nanoTime());
@@ -55,8 +53,6 @@ final class KeptConnections {
    * @param silentMsMax timeout for a node's response, after which the connection is closed
    */
   KeptConnections(Connector connector, long silentMsMax) {
-    this.connector = connector;
-    this.silentMsMax = silentMsMax;
     this.pools =
         new AbstractChannelPoolMap<>() {
           @Override

@@ -300,20 +300,28 @@ class PayOutGateTest {
     assertThat(day.euros("set:C")).isEqualTo(350_00);
   }
 
-  @Test
-  void aLaterNetIsPaidAfterAnOrderThatAManualPayOutOvertookIsWithdrawn() throws IOException {
+  @ParameterizedTest(name = "a server runs before the withdrawal: {0}")
+  @ValueSource(booleans = {true, false})
+  void aLaterNetIsPaidAfterAnOrderThatAManualPayOutOvertookIsWithdrawn(boolean isServed)
+      throws IOException {
     BankDay bank = fundAtTheBank();
     day.settle();
     day.serve();
     day.run("member pay-out C EUR 250 --reference manual");
     day.ledger.approve(day.ledger.waiting().get(2));
-    day.serve();
+    if (isServed) {
+      day.serve();
+    } else {
+      day.run("member pay-out C EUR 250 --reference manual");
+    }
     assertThat(day.euros("set:C")).isZero();
     day.owe("B", "C", 100_00, "EUR");
     bank.receive("B", "EUR", 100_00, "B/window-2");
     bank.report();
     day.settle();
-    day.serve();
+    if (isServed) {
+      day.serve();
+    }
     assertThat(day.euros("set:C")).isEqualTo(100_00);
 
     day.run("bank order withdraw out-1-C");
