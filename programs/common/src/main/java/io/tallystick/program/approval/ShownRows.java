@@ -1,5 +1,6 @@
 package io.tallystick.program.approval;
 
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.ledger.KeyedIds;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -8,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -97,7 +97,7 @@ public final class ShownRows {
   }
 
   private static String total(String name, BigDecimal sum) {
-    return String.format(Locale.ROOT, "%s %,." + sum.scale() + "f", name, sum);
+    return name + ' ' + Money.format(sum);
   }
 
   String digest() {

@@ -1,5 +1,6 @@
 package io.tallystick.program.cli;
 
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.ledger.AccountKind.Program;
 import io.tallystick.program.ledger.ForeignActivity;
 import io.tallystick.program.ledger.ForeignTransfer;

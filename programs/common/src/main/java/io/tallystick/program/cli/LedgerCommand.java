@@ -2,6 +2,7 @@ package io.tallystick.program.cli;
 
 import io.tallystick.base.Lazy;
 import io.tallystick.base.TallystickException;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.RequestingLedger;

@@ -3,7 +3,7 @@ package io.tallystick.program.console;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;

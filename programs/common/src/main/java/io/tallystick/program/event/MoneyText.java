@@ -1,8 +1,7 @@
 package io.tallystick.program.event;
 
-import java.math.BigDecimal;
+import io.tallystick.program.currency.Money;
 import java.util.Currency;
-import java.util.Locale;
 
 /** Amounts in texts for approvers. */
 public final class MoneyText {
@@ -15,8 +14,7 @@ public final class MoneyText {
     int scale = scale(currency);
     return scale < 0
         ? minorUnits + " minor units of " + currency
-        : String.format(
-            Locale.ROOT, "%,." + scale + "f %s", BigDecimal.valueOf(minorUnits, scale), currency);
+        : Money.named(minorUnits, currency);
   }
 
   /** States both, since a ledger of FX may declare other decimals than ISO 4217. */

@@ -10,7 +10,7 @@ import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.reconcile.BankLedger;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.cli.Listing;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.ledger.Ledger;
 import java.time.LocalDate;
 import java.util.ArrayList;

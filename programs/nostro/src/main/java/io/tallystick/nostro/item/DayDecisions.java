@@ -12,7 +12,7 @@ import io.tallystick.nostro.match.NostroBooks;
 import io.tallystick.nostro.match.ReversalRule;
 import io.tallystick.nostro.match.StoredLine;
 import io.tallystick.nostro.reconcile.BankLedger;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.event.Evidence;
 import io.tallystick.program.ledger.PaymentOutcome;
 import java.time.LocalDate;

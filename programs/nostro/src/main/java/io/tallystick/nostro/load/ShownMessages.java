@@ -11,7 +11,7 @@ import io.tallystick.nostro.message.StatementBalances;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.approval.ShownRows;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -9,13 +9,12 @@ import io.tallystick.nostro.orderbook.OrderBook.Placed;
 import io.tallystick.nostro.orderbook.OrderRequests.Stage;
 import io.tallystick.nostro.orderbook.OrderRequests.Unpaid;
 import io.tallystick.nostro.table.Nostro;
-import java.math.BigDecimal;
+import io.tallystick.program.currency.Money;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * A payment order as lists show it.
@@ -96,7 +95,6 @@ public record OrderLine(
   }
 
   public static String amount(PaymentOrder order, long minorUnits) {
-    return String.format(
-        Locale.ROOT, "%,." + order.scale() + "f", BigDecimal.valueOf(minorUnits, order.scale()));
+    return Money.format(minorUnits, order.scale());
   }
 }

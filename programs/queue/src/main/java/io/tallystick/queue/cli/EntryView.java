@@ -1,7 +1,7 @@
 package io.tallystick.queue.cli;
 
 import io.tallystick.program.cli.Listing;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.queue.settle.payment.Entry;
 import io.tallystick.queue.settle.payment.Payment;
 import java.time.Instant;

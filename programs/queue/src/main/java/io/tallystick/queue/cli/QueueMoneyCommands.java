@@ -1,9 +1,9 @@
 package io.tallystick.queue.cli;
 
-import io.tallystick.program.cli.Money;
 import io.tallystick.program.cli.PaymentCommand;
 import io.tallystick.program.cli.PaymentReport;
 import io.tallystick.program.cli.RequestOptions;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.queue.settle.QueueFunding;

@@ -1,7 +1,7 @@
 package io.tallystick.queue.cli;
 
 import io.tallystick.program.cli.LedgerCommand;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.queue.error.QueueError;
 import io.tallystick.queue.settle.QueueReport;

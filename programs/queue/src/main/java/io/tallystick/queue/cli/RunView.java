@@ -1,6 +1,6 @@
 package io.tallystick.queue.cli;
 
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.queue.settle.payment.RunFigures;
 import io.tallystick.queue.settle.payment.RunFigures.Sum;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.tallystick.cards.scheme.card.AuthorisationEvent;
 import io.tallystick.cards.scheme.event.cardholder.MessageAnswered;
 import io.tallystick.cards.scheme.file.WireNames;
 import io.tallystick.program.cli.Listing;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.ledger.PublicId;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -3,7 +3,7 @@ package io.tallystick.cards.app.cli;
 import io.tallystick.cards.clearing.dispute.CaseState;
 import io.tallystick.cards.clearing.dispute.Sale;
 import io.tallystick.program.cli.Listing;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;

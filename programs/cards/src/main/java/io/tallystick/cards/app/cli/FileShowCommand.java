@@ -7,7 +7,7 @@ import io.tallystick.cards.scheme.ledger.Code;
 import io.tallystick.cards.scheme.ledger.Ids;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Listing;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Query;

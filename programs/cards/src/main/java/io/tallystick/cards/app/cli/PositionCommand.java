@@ -8,7 +8,7 @@ import io.tallystick.cards.scheme.window.WindowReads;
 import io.tallystick.client.Balances;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Listing;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.ledger.Ledger;
 import java.util.List;
 import java.util.Map;

@@ -9,7 +9,7 @@ import io.tallystick.cards.scheme.window.Nets;
 import io.tallystick.cards.scheme.window.Shortfall;
 import io.tallystick.cards.scheme.window.WindowReads;
 import io.tallystick.program.cli.Listing;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.tables.TextTable;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.tallystick.cards.app.console;
 
 import io.tallystick.cards.clearing.dispute.CaseState;
 import io.tallystick.cards.scheme.event.clearing.DisputeStep;
-import io.tallystick.program.cli.Money;
 import io.tallystick.program.console.Address;
 import io.tallystick.program.console.Bars;
 import io.tallystick.program.console.Cell;
@@ -10,6 +9,7 @@ import io.tallystick.program.console.ConsolePages;
 import io.tallystick.program.console.PageContent;
 import io.tallystick.program.console.Table;
 import io.tallystick.program.console.Tone;
+import io.tallystick.program.currency.Money;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.List;

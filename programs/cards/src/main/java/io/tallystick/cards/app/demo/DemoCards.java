@@ -14,7 +14,7 @@ import io.tallystick.cards.scheme.table.TableFiles;
 import io.tallystick.cards.scheme.table.TableLoading;
 import io.tallystick.cards.scheme.table.TableName;
 import io.tallystick.cards.scheme.token.CardTokens;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.demo.Screen;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.traffic.card.CardTraffic;

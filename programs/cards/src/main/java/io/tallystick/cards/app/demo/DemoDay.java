@@ -19,7 +19,7 @@ import io.tallystick.cards.settlement.closing.WindowDesk;
 import io.tallystick.cards.settlement.closing.WindowRound;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.simulator.BankDay;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.currency.SettlementZones;
 import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ledger;

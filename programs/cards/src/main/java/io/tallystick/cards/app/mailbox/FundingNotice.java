@@ -3,7 +3,7 @@ package io.tallystick.cards.app.mailbox;
 import io.tallystick.cards.scheme.table.SettlementDay;
 import io.tallystick.cards.scheme.window.FundingTotal;
 import io.tallystick.nostro.table.Nostro;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.tables.TableWriter;
 import java.io.IOException;
 import java.io.OutputStream;

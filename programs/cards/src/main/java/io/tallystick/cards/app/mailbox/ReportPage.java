@@ -13,7 +13,7 @@ import io.tallystick.charts.Html;
 import io.tallystick.charts.Page;
 import io.tallystick.charts.Series;
 import io.tallystick.client.Balances;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Query;
 import java.io.IOException;

@@ -13,7 +13,7 @@ import io.tallystick.cards.scheme.presentment.TakenFile;
 import io.tallystick.cards.scheme.table.Catalogue;
 import io.tallystick.cards.scheme.window.FourEyes;
 import io.tallystick.cards.scheme.window.OpenWindows;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.event.Evidence;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;

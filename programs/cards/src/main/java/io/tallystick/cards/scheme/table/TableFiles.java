@@ -3,7 +3,7 @@ package io.tallystick.cards.scheme.table;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.table.BankTableRows;
 import io.tallystick.program.calendar.HolidayTable;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.error.ProgramError;
 import io.tallystick.tables.Column;
 import io.tallystick.tables.ReadOptions;

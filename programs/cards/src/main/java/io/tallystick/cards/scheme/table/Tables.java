@@ -8,7 +8,7 @@ import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.StatementHabits;
 import io.tallystick.program.calendar.Calendars;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;

@@ -1,6 +1,6 @@
 package io.tallystick.cards.scheme.window;
 
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

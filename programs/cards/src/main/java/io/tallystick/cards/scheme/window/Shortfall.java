@@ -2,7 +2,7 @@ package io.tallystick.cards.scheme.window;
 
 import io.tallystick.cards.scheme.event.settlement.StateChange;
 import io.tallystick.cards.scheme.file.MemberName;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

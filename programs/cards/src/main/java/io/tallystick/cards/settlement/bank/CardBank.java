@@ -29,7 +29,7 @@ import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.approval.TableWait;
 import io.tallystick.program.calendar.Calendars;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.file.Pacs009;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;

@@ -17,7 +17,7 @@ import io.tallystick.nostro.orderbook.OrderRequests;
 import io.tallystick.nostro.reconcile.NostroFunds;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.projection.Projection;
 import java.math.BigInteger;

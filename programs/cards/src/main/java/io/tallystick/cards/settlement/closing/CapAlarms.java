@@ -7,7 +7,7 @@ import io.tallystick.cards.scheme.ledger.Accounts;
 import io.tallystick.cards.scheme.table.Cap;
 import io.tallystick.cards.scheme.table.Tables;
 import io.tallystick.client.Balances;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.ledger.Ledger;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -18,7 +18,7 @@ import io.tallystick.client.Balances;
 import io.tallystick.nostro.desk.Booker;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.table.Nostro.Use;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.Evidence;
 import io.tallystick.program.event.PayInEntered;

@@ -14,7 +14,7 @@ import io.tallystick.cards.scheme.window.FourEyes;
 import io.tallystick.cards.settlement.payment.CardPayments.Payment;
 import io.tallystick.client.Balances;
 import io.tallystick.nostro.event.DebtRepaid;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.event.Evidence;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.ChainAttempts;

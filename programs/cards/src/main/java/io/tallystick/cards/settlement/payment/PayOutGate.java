@@ -10,7 +10,7 @@ import io.tallystick.cards.scheme.window.OpenWindows;
 import io.tallystick.cards.scheme.window.Suspensions;
 import io.tallystick.cards.settlement.payment.CardPayments.Payment;
 import io.tallystick.client.Balances;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ledger;
 import java.util.Collection;

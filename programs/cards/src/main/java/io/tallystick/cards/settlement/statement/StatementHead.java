@@ -2,7 +2,7 @@ package io.tallystick.cards.settlement.statement;
 
 import io.tallystick.cards.scheme.ledger.Accounts;
 import io.tallystick.cards.scheme.table.Member;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.currency.SettlementZones;
 import java.math.BigDecimal;
 import java.time.Instant;

@@ -10,13 +10,13 @@ import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.protocol.Id;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -45,12 +45,8 @@ public final class OrderNote {
                 creditor.address().parts().stream())
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining(", "));
-    return String.format(
-            Locale.ROOT,
-            "%,." + order.scale() + "f %s to %s",
-            BigDecimal.valueOf(order.amount(), order.scale()),
-            payee.currency(),
-            name)
+    return "%s %s to %s"
+            .formatted(Money.format(order.amount(), order.scale()), payee.currency(), name)
         + labelled("account", payee.account())
         + labelled("BIC", payee.bic())
         + labelled("agent", payee.agent())

@@ -1,7 +1,7 @@
 package io.tallystick.queue.settle.event;
 
 import io.tallystick.client.UserData;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.event.Event;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;

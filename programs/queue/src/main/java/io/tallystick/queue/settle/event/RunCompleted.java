@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectReader;
 import io.tallystick.client.UserData;
 import io.tallystick.options.JsonText;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.event.Event;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.TransferRow;

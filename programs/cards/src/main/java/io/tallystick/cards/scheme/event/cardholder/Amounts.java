@@ -1,6 +1,6 @@
 package io.tallystick.cards.scheme.event.cardholder;
 
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import java.math.BigInteger;
 
 /** Amounts in the notes and texts of events. */

@@ -2,7 +2,7 @@ package io.tallystick.cards.scheme.event.cardholder;
 
 import io.tallystick.cards.scheme.ledger.Code;
 import io.tallystick.cards.scheme.ledger.Ids;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.event.Event;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.TransferRow;

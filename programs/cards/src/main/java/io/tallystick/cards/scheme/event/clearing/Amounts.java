@@ -1,7 +1,7 @@
 package io.tallystick.cards.scheme.event.clearing;
 
 import io.tallystick.cards.scheme.file.CurrencyTotal;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

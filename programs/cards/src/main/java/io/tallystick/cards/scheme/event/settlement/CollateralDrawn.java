@@ -3,7 +3,7 @@ package io.tallystick.cards.scheme.event.settlement;
 import io.tallystick.cards.scheme.ledger.Accounts;
 import io.tallystick.cards.scheme.ledger.Code;
 import io.tallystick.cards.scheme.ledger.Ids;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.event.Event;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;

@@ -4,7 +4,7 @@ import io.tallystick.cards.scheme.file.MemberName;
 import io.tallystick.cards.scheme.ledger.Accounts;
 import io.tallystick.cards.scheme.ledger.Code;
 import io.tallystick.cards.scheme.ledger.Ids;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.event.Event;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;

@@ -1,6 +1,6 @@
 package io.tallystick.cards.scheme.event.settlement;
 
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;

@@ -1,6 +1,6 @@
 package io.tallystick.cards.scheme.event.settlement;
 
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package io.tallystick.fx.bilateral.event;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import io.tallystick.program.currency.Money;
 import java.math.BigDecimal;
-import java.util.Locale;
 
 /**
  * An amount from the point of view of the desk's own bank, stored as in {@code EUR -1250.00}.
@@ -46,7 +46,7 @@ public record Amount(String currency, long minor, int scale) {
 
   /** Such as {@code EUR 1,250.00}, without the sign. */
   public String text() {
-    return String.format(Locale.ROOT, "%s %,." + scale + "f", currency, units().abs());
+    return currency + ' ' + Money.format(units().abs());
   }
 
   /** Such as {@code pay EUR 1,250.00}. */

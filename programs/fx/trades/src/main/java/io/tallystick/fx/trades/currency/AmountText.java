@@ -1,7 +1,7 @@
 package io.tallystick.fx.trades.currency;
 
+import io.tallystick.program.currency.Money;
 import java.math.BigDecimal;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -11,7 +11,7 @@ public final class AmountText {
 
   /** Whole units, with as many decimal places as the number has. */
   public static String of(BigDecimal units, String currency) {
-    return String.format(Locale.ROOT, "%,." + Math.max(0, units.scale()) + "f %s", units, currency);
+    return Money.format(units) + ' ' + currency;
   }
 
   /** Whole units by currency, joined by "and". */

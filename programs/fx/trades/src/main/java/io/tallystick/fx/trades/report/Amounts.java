@@ -1,7 +1,7 @@
 package io.tallystick.fx.trades.report;
 
 import io.tallystick.fx.trades.currency.Scales;
-import io.tallystick.program.cli.Money;
+import io.tallystick.program.currency.Money;
 import java.math.BigDecimal;
 
 /** Formats amounts for people, with thousands separators and the ledger's decimal places. */

@@ -8,6 +8,7 @@ import io.tallystick.fx.trades.currency.Scales;
 import io.tallystick.fx.trades.ledger.Accounts;
 import io.tallystick.fx.trades.ledger.Code;
 import io.tallystick.fx.trades.ledger.Ids;
+import io.tallystick.program.currency.Money;
 import io.tallystick.program.event.Event;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ops;
@@ -17,7 +18,6 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -60,8 +60,7 @@ public record TradesAdmitted(List<Admitted> trades) implements Event {
     }
 
     private String text() {
-      return String.format(
-          Locale.ROOT, "%s pays %s %,." + amount.scale() + "f", side, currency, amount);
+      return side + " pays " + currency + ' ' + Money.format(amount);
     }
   }
 

@@ -1,4 +1,4 @@
-package io.tallystick.program.cli;
+package io.tallystick.program.currency;
 
 import java.math.BigDecimal;
 import java.util.Currency;
@@ -24,10 +24,15 @@ public final class Money {
    * @param scale decimal places of the amount's ledger
    */
   public static String format(long minorUnits, int scale) {
+    return format(BigDecimal.valueOf(minorUnits, scale));
+  }
+
+  /** Whole units, with as many decimal places as the number has. */
+  public static String format(BigDecimal units) {
     // String.format builds a locale's number format each time, and events print amounts often.
-    StringBuilder text = new StringBuilder(BigDecimal.valueOf(minorUnits, scale).toPlainString());
-    int firstDigit = minorUnits < 0 ? 1 : 0;
-    int point = scale == 0 ? text.length() : text.length() - scale - 1;
+    StringBuilder text = new StringBuilder(units.toPlainString());
+    int firstDigit = units.signum() < 0 ? 1 : 0;
+    int point = units.scale() <= 0 ? text.length() : text.length() - units.scale() - 1;
     for (int at = point - 3; at > firstDigit; at -= 3) {
       text.insert(at, ',');
     }

@@ -1,4 +1,4 @@
-package io.tallystick.program.cli;
+package io.tallystick.program.currency;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
