@@ -8,14 +8,22 @@ import io.tallystick.persistence.file.Checksum;
  * reads.
  */
 public final class BatchCursor implements AutoCloseable {
+  static final int SCAN_BYTES = 64 << 10;
+
   private final SealedBatchStore store;
   private final BatchFamilies families;
+  private final BufferedFamily frameFiles;
+  private final BufferedFamily recordFiles;
+  private final BufferedFamily sideFiles;
   private long nextHeight;
   private Frame frame;
   private byte[] records = new byte[0];
   private byte[] side = new byte[0];
 
-  BatchCursor(SealedBatchStore store, BatchFamilies families, long height) {
+  BatchCursor(SealedBatchStore store, BatchFamilies families, long height, int aheadBytes) {
+    this.frameFiles = new BufferedFamily(families.frames, aheadBytes);
+    this.recordFiles = new BufferedFamily(families.records, aheadBytes);
+    this.sideFiles = new BufferedFamily(families.sides, aheadBytes);
     this.store = store;
     this.families = families;
     this.nextHeight = height;
@@ -36,7 +44,9 @@ public final class BatchCursor implements AutoCloseable {
     if (nextHeight > store.lastHeight()) {
       return false;
     }
-    Frame read = families.frame(nextHeight);
+    byte[] frameBytes = new byte[families.layout.frameBytes()];
+    frameFiles.read(nextHeight - 1, 1, frameBytes);
+    Frame read = families.frame(nextHeight, frameBytes);
     int recordBytes = read.count() * families.records.settings().recordBytes();
     if (families.records.count() < read.endNumber()) {
       throw families.damageOfRecords(read, "records are missing").exception();
@@ -46,8 +56,8 @@ public final class BatchCursor implements AutoCloseable {
     }
     records = atLeast(records, recordBytes);
     side = atLeast(side, read.sideBytes());
-    families.records.read(read.firstNumber(), read.count(), records, 0);
-    families.sides.read(read.sideOffset(), read.sideBytes(), side, 0);
+    recordFiles.read(read.firstNumber(), read.count(), records);
+    sideFiles.read(read.sideOffset(), read.sideBytes(), side);
     if (Checksum.crc32c(records, 0, recordBytes) != read.recordsCrc()) {
       throw families.damageOfRecords(read, "the records' checksum is wrong").exception();
     }

@@ -323,7 +323,15 @@ public final class SealedBatchStore implements AutoCloseable {
    * Reads batches starting at {@code height}, including those appended meanwhile. Not thread-safe.
    */
   public BatchCursor cursor(long height) {
-    return new BatchCursor(this, families, height);
+    return new BatchCursor(this, families, height, 0);
+  }
+
+  /**
+   * As {@link #cursor}, for a caller that reads to the end. It reads ahead, so small batches cost
+   * no system call each.
+   */
+  public BatchCursor scan(long height) {
+    return new BatchCursor(this, families, height, BatchCursor.SCAN_BYTES);
   }
 
   /** The height of the batch that contains a record. */

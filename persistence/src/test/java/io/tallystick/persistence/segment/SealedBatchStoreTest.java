@@ -12,6 +12,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SealedBatchStoreTest {
   private final TemporaryFolder folder = new TemporaryFolder();
@@ -76,11 +78,12 @@ class SealedBatchStoreTest {
     }
   }
 
-  @Test
-  void theCursorWalksFromAHeightAndSeesWhatIsAppendedMeanwhile() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theCursorWalksFromAHeightAndSeesWhatIsAppendedMeanwhile(boolean readsAhead) {
     try (SealedBatchStore store = BatchFixture.open(folder.path(), 1)) {
       List<BatchFixture.Batch> batches = append(store, 9);
-      BatchCursor cursor = store.cursor(4);
+      BatchCursor cursor = readsAhead ? store.scan(4) : store.cursor(4);
       for (int height = 4; height <= 9; height++) {
         assertThat(cursor.next()).isTrue();
         BatchFixture.Batch batch = batches.get(height - 1);

@@ -267,9 +267,12 @@ public final class NodeCluster implements AutoCloseable {
    * The group of this node; joins or forms one if the folder has none.
    *
    * @param create durably starts a new history
+   * @param restarts whether this process has voted until just now, so that waiting for a slow peer
+   *     would protect nothing
    * @throws TallystickException as {@link Formation#await} and {@link EpochWatch#check}
    */
-  public GroupIdentity form(Supplier<GroupIdentity> create, StartProgress progress) {
+  public GroupIdentity form(
+      Supplier<GroupIdentity> create, boolean restarts, StartProgress progress) {
     if (identity == null) {
       Founding founding =
           formation.await(
@@ -286,7 +289,7 @@ public final class NodeCluster implements AutoCloseable {
       found(founding.identity());
     }
     // Before this replica votes.
-    epochs.check(formation.answersOfRunning());
+    epochs.check(restarts ? peers() : formation.answersOfRunning());
     epochs.start(this::peers, ends::differs);
     return identity;
   }

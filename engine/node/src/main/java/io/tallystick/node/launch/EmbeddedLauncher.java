@@ -118,7 +118,12 @@ public final class EmbeddedLauncher implements NodeLauncher {
       return ReplicaNode.start(options, configuration, wallNanos, progress, warmUp);
     }
     return LocalNode.start(
-        options, configuration, wallNanos, progress, false, ProcessParts.SINGLE_RUN.with(warmUp));
+        options,
+        configuration,
+        wallNanos,
+        progress,
+        LocalNode.Cause.PROCESS_STARTED,
+        ProcessParts.SINGLE_RUN.with(warmUp));
   }
 
   /** A gateway with URLs of ledger nodes forwards everything and is not part of the cluster. */

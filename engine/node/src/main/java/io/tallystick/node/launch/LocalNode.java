@@ -75,6 +75,15 @@ public final class LocalNode implements RunningNode {
   private final ProcessParts process;
   private URI url;
 
+  /** Why a node starts. */
+  enum Cause {
+    PROCESS_STARTED,
+    /** It was removed from the Akka cluster. */
+    DOWNED,
+    /** The leader's log no longer covers its position. */
+    BEHIND
+  }
+
   private LocalNode(
       NodeOptions options,
       NodeConfiguration configuration,
@@ -95,23 +104,27 @@ public final class LocalNode implements RunningNode {
   public static LocalNode start(
       NodeOptions options, NodeConfiguration configuration, StartProgress progress) {
     return start(
-        options, configuration, WallClock::nowNanos, progress, false, ProcessParts.SINGLE_RUN);
+        options,
+        configuration,
+        WallClock::nowNanos,
+        progress,
+        Cause.PROCESS_STARTED,
+        ProcessParts.SINGLE_RUN);
   }
 
   /**
    * @param wallNanos clock for timestamps, nanoseconds since 1970
-   * @param behind whether this replica was told that the leader's log no longer covers its position
    */
   static LocalNode start(
       NodeOptions options,
       NodeConfiguration configuration,
       LongSupplier wallNanos,
       StartProgress progress,
-      boolean behind,
+      Cause cause,
       ProcessParts process) {
     LocalNode node = new LocalNode(options, configuration, wallNanos, progress, process);
     try {
-      node.run(behind);
+      node.run(cause);
       return node;
     } catch (RuntimeException | Error problem) {
       // Even an interrupted thread must wait until everything started has stopped.
@@ -125,7 +138,7 @@ public final class LocalNode implements RunningNode {
     }
   }
 
-  private void run(boolean behind) {
+  private void run(Cause cause) {
     if (options.clean()) {
       DataFolders.clean(folder);
     }
@@ -141,7 +154,7 @@ public final class LocalNode implements RunningNode {
     ActorSystem<Void> system = NodeSystem.start(options.place(), configuration);
     teardown.add("actor system", () -> NodeSystem.stop(system));
     NodeCluster cluster = options.place().isAlone() ? null : cluster(system, known);
-    GroupIdentity identity = identity(cluster, known, cassandra);
+    GroupIdentity identity = identity(cluster, known, cassandra, cause);
     progress.step("opening the local store");
     LocalStore store = LocalStore.open(folder, settings, identity, end::failed);
     teardown.add("local store", store);
@@ -153,7 +166,7 @@ public final class LocalNode implements RunningNode {
     Ordering ordering = order(cluster, system, identity, store);
     teardown.add("ordering", ordering);
     refuseRequestsUntilLed();
-    RecoveredLedger restored = restored(cluster, store, ordering, behind);
+    RecoveredLedger restored = restored(cluster, store, ordering, cause == Cause.BEHIND);
     Pipelines pipelines = pipelines(cluster, identity, store, ordering, restored);
     progress.step("applying the log");
     GroupComponents components = components(cluster, system, identity, ordering, pipelines, store);
@@ -250,10 +263,12 @@ public final class LocalNode implements RunningNode {
   }
 
   private GroupIdentity identity(
-      NodeCluster cluster, Optional<GroupIdentity> known, NodeCassandra cassandra) {
+      NodeCluster cluster, Optional<GroupIdentity> known, NodeCassandra cassandra, Cause cause) {
     Supplier<GroupIdentity> create =
         () -> DataFolders.create(folder, settings.group().name(), cassandra);
-    return cluster == null ? known.orElseGet(create) : cluster.form(create, progress);
+    return cluster == null
+        ? known.orElseGet(create)
+        : cluster.form(create, cause == Cause.DOWNED, progress);
   }
 
   private Ordering order(

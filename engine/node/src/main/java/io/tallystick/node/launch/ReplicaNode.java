@@ -57,7 +57,14 @@ final class ReplicaNode implements RunningNode {
     ProcessParts process = restarts.process().with(warmUp);
     LocalNode first;
     try {
-      first = LocalNode.start(options, configuration, wallNanos, progress, false, process);
+      first =
+          LocalNode.start(
+              options,
+              configuration,
+              wallNanos,
+              progress,
+              LocalNode.Cause.PROCESS_STARTED,
+              process);
     } catch (RuntimeException | Error problem) {
       restarts.close();
       throw problem;
@@ -71,7 +78,7 @@ final class ReplicaNode implements RunningNode {
               configuration,
               wallNanos,
               step -> LOG.info("restarting: {}", step),
-              behind,
+              behind ? LocalNode.Cause.BEHIND : LocalNode.Cause.DOWNED,
               process);
         };
     return new ReplicaNode(first, again, restarts::close);

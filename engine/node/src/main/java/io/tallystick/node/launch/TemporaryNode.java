@@ -91,7 +91,7 @@ public final class TemporaryNode implements AutoCloseable {
             new NodeConfiguration(settings, ConfigFactory.parseString(AKKA)),
             WallClock::nowNanos,
             step -> {},
-            false,
+            LocalNode.Cause.PROCESS_STARTED,
             new ProcessParts(port, Listener::bind, registry -> {}, started::gate));
     try {
       Id key = FirstOperator.enrol(started.pipelines.intake(), started.operatorKey().publicKey());

@@ -99,7 +99,7 @@ public final class SettledIds implements TransferLookup {
     if (number >= store.recordCount()) {
       return;
     }
-    try (BatchCursor cursor = store.cursor(store.heightOfNumber(number))) {
+    try (BatchCursor cursor = store.scan(store.heightOfNumber(number))) {
       while (cursor.next()) {
         int records = cursor.recordsBytes() / StoredRecord.BYTES;
         int skipped = (int) Math.max(0, Math.min(records, number - cursor.firstNumber()));

@@ -48,6 +48,9 @@ final class LongHistory {
   /** The ledger's number, from ISO 4217. */
   private static final int EUR = 978;
 
+  /** The first key of a ledger. */
+  private static final int OPERATOR_KEY = 1;
+
   private final Id payer = Id.ofName(Id.OPERATOR, PAYER);
   private final Id payee = Id.ofName(Id.OPERATOR, PAYEE);
   private final EntryWriter writer = new EntryWriter(1_024);
@@ -151,6 +154,7 @@ final class LongHistory {
     TransferRequest.code(row, 0, 1);
     writer.begin();
     writer.addBody(BodyKind.TRANSFERS.wireNumber(), 1, row, 0);
+    writer.addSubmitter(OPERATOR_KEY);
     writer.salt(Salt.draw(random));
     writer.finish(stampNs, closesUnit ? BatchFlags.CLOSES_JOURNAL_UNIT : 0);
     return writer.copy();
