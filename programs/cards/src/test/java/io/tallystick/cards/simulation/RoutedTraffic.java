@@ -29,9 +29,9 @@ import java.util.stream.Stream;
  */
 public final class RoutedTraffic {
   /** Longer than any delay of a member, and than the acceptors' time-outs and repeats. */
-  private static final int QUIET_MS = 15_000;
+  private static final int QUIET_MS = 45_000;
 
-  private static final int DRAIN_MAX_MS = 240_000;
+  private static final int DRAIN_MAX_MS = 360_000;
 
   final Random random;
   final Codec codec = new Codec();

@@ -106,7 +106,7 @@ final class RoutingRun implements AcceptorEvents {
   Set<String> play() {
     int variant = random.nextInt(8);
     if (variant == 0) {
-      traffic.limitOwed(new OwedLimits(4, Duration.ofHours(1)));
+      traffic.limitOwed(new OwedLimits(4));
     }
     traffic.start(FAULTS_MS);
     planSales();

@@ -205,7 +205,8 @@ final class SampleCommands {
       ReceivedMessage response =
           send(new SamplePurchase(CARD, ACQUIRER_BIN, minorUnits(amount), now), link.address());
       String code = response.text(Elements.RESPONSE_CODE);
-      String text = ResponseCode.of(code).map(ResponseCode::text).orElse("an unknown response");
+      String text =
+          ResponseCode.of(code).map(ResponseCode::routedText).orElse("an unknown response");
       if (!code.equals(AcquirerLink.APPROVED)) {
         print(text);
         return REFUSED;

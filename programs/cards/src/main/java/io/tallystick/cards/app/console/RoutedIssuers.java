@@ -16,7 +16,6 @@ import io.tallystick.program.ledger.Settled;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 
 /** The links, answers and owed messages of the issuers that decide their own authorisations. */
 final class RoutedIssuers {
@@ -33,7 +33,7 @@ final class RoutedIssuers {
   /** An acceptor that has missed two reports has stopped, and its links with it. */
   private static final Duration SILENCE_MAX = IssuerReported.EVERY.multipliedBy(5).dividedBy(2);
 
-  /** A message is repeated every few seconds, so a younger one requires no operator. */
+  /** A message is repeated within a minute, so a younger one requires no operator. */
   private static final Duration OVERDUE = Duration.ofMinutes(1);
 
   /**
@@ -41,10 +41,14 @@ final class RoutedIssuers {
    */
   private static final Duration DROP_STEP = Duration.ofMinutes(10);
 
+  /** The task about messages that were set aside outlasts a long weekend. */
+  private static final Duration SET_ASIDE_SHOWN = Duration.ofDays(4);
+
   private static final int OWED_ROWS = 200;
 
   private final ClearingDay day;
   private final List<OwedMessages.Owed> owed;
+  private final List<OwedMessages.SetAside> setAside;
   private final Map<String, OwedMessages.Backlog> backlogs;
   private final SortedMap<String, Issuer> issuers = new TreeMap<>();
 
@@ -52,7 +56,7 @@ final class RoutedIssuers {
   private static final class Issuer {
     final String code;
     final List<IssuerReported> reports = new ArrayList<>();
-    final Map<Integer, Integer> linksByAcceptor = new HashMap<>();
+    final SortedMap<String, Integer> linksByAcceptor = new TreeMap<>();
 
     Issuer(String code) {
       this.code = code;
@@ -60,6 +64,20 @@ final class RoutedIssuers {
 
     int links() {
       return linksByAcceptor.values().stream().mapToInt(Integer::intValue).sum();
+    }
+
+    List<String> unlinkedAcceptors() {
+      return linksByAcceptor.keySet().stream()
+          .filter(name -> linksByAcceptor.get(name) == 0)
+          .toList();
+    }
+
+    Cell byAcceptor() {
+      return Cell.text(
+              linksByAcceptor.entrySet().stream()
+                  .map(one -> one.getValue() + " at " + one.getKey())
+                  .collect(Collectors.joining(", ")))
+          .in(unlinkedAcceptors().isEmpty() ? Tone.PLAIN : Tone.BAD);
     }
 
     Cell total(ToIntFunction<IssuerReported> count) {
@@ -77,6 +95,11 @@ final class RoutedIssuers {
     this.day = day;
     OwedMessages messages = day.kept().owed().read();
     this.owed = messages.all();
+    Instant shownFrom = day.clock().now().minus(SET_ASIDE_SHOWN);
+    this.setAside =
+        messages.setAside().values().stream()
+            .filter(one -> Instant.ofEpochSecond(0, one.sinceNs()).isAfter(shownFrom))
+            .toList();
     this.backlogs = messages.backlogs();
     for (String member : day.tables().members().keySet()) {
       if (isRouted(member) || backlogs.containsKey(member)) {
@@ -106,10 +129,16 @@ final class RoutedIssuers {
         Issuer issuer = issuers.get(report.get().issuer());
         issuer.reports.add(report.get());
         if (row.time().isAfter(now.minus(SILENCE_MAX))) {
-          issuer.linksByAcceptor.put(report.get().acceptor(), report.get().links());
+          issuer.linksByAcceptor.put(acceptor(report.get()), report.get().links());
         }
       }
     }
+  }
+
+  private static String acceptor(IssuerReported report) {
+    return report.address().isEmpty()
+        ? "acceptor %08x".formatted(report.acceptor())
+        : report.address();
   }
 
   Table<?> table() {
@@ -125,6 +154,7 @@ final class RoutedIssuers {
         .number(
             "Owed messages",
             one -> Cell.count(backlogs.containsKey(one.code) ? backlogs.get(one.code).count() : 0))
+        .text("Links by acceptor", Issuer::byAcceptor)
         .note("The last five minutes. Latencies are those of the slowest acceptor and minute.");
   }
 
@@ -152,16 +182,44 @@ final class RoutedIssuers {
                     issuer.code + " has no link",
                     "Requests for its routed cards get 91. Check that the acceptors run, and ask the issuer to sign on to each of them.")
                 .see("Authorisations", Links.AUTHORISATIONS));
+      } else if (isRouted(issuer.code) && !issuer.unlinkedAcceptors().isEmpty()) {
+        tasks.add(
+            new Task(
+                    Tone.WARN,
+                    issuer.code
+                        + " has no link to "
+                        + String.join(", ", issuer.unlinkedAcceptors()),
+                    "Requests for its routed cards get 91 there. Ask the issuer to sign on to each acceptor's own address.")
+                .see("Authorisations", Links.AUTHORISATIONS));
       }
       OwedMessages.Backlog backlog = backlogs.get(issuer.code);
-      OwedLimits.Level level = OwedLimits.DEFAULT.level(issuer.code, backlogs, day.clock().now());
+      OwedLimits.Level level = OwedLimits.DEFAULT.level(issuer.code, backlogs);
       if (backlog != null
           && (level != OwedLimits.Level.NONE
               || backlog.oldest().plus(OVERDUE).isBefore(day.clock().now()))) {
         tasks.add(overdue(issuer.code, backlog, level));
       }
     }
+    setAside.stream()
+        .collect(
+            Collectors.groupingBy(OwedMessages.SetAside::issuer, TreeMap::new, Collectors.toList()))
+        .values()
+        .forEach(own -> tasks.add(undelivered(own)));
     return tasks;
+  }
+
+  private static Task undelivered(List<OwedMessages.SetAside> oldestFirst) {
+    OwedMessages.SetAside latest = oldestFirst.get(oldestFirst.size() - 1);
+    return new Task(
+            Tone.WARN,
+            latest.issuer()
+                + " has not accepted the messages of "
+                + Cell.counted(oldestFirst.size(), "authorisation"),
+            "The latest, %s, got %s. Ask the issuer to apply its messages.csv files, and to check its host."
+                .formatted(latest.networkId(), latest.cause().reason()))
+        .command(
+            "To see its messages",
+            List.of("cards", "authorisation", "show", Long.toString(latest.networkId())));
   }
 
   private Task overdue(String issuer, OwedMessages.Backlog backlog, OwedLimits.Level level) {

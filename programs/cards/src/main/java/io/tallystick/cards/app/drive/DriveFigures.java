@@ -108,7 +108,7 @@ public final class DriveFigures {
                     Locale.ROOT,
                     "%,11d  %s",
                     count,
-                    ResponseCode.of(code).map(ResponseCode::text).orElse(code))));
+                    ResponseCode.of(code).map(ResponseCode::routedText).orElse(code))));
     if (unanswered() > 0) {
       lines.add(String.format(Locale.ROOT, "%,11d  without a response", unanswered()));
     }

@@ -4,8 +4,10 @@ import io.tallystick.cards.authorisation.routed.log.OwedMessages;
 import io.tallystick.cards.authorisation.routed.log.OwedReader;
 import io.tallystick.cards.scheme.event.route.MessageOwed;
 import io.tallystick.cards.scheme.event.route.OwedEnded;
+import io.tallystick.cards.scheme.event.route.OwedSetAside;
 import io.tallystick.cards.scheme.event.route.RouteKey;
 import io.tallystick.cards.scheme.event.route.RoutedMessage;
+import io.tallystick.cards.scheme.file.CardTokenForm;
 import io.tallystick.cards.scheme.file.MemberName;
 import io.tallystick.cards.scheme.file.WireNames;
 import io.tallystick.cards.scheme.ledger.Answers;
@@ -22,17 +24,18 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Lists the owed messages whose card numbers are lost in a file for their issuer, which ends them.
- * The file is written first, so a crash can list a message twice, but cannot omit it. Not
- * thread-safe.
+ * Lists the owed messages that were set aside, or whose card numbers are lost, in a file for their
+ * issuer, which ends them. The file is written first, so a crash can list a message twice, but
+ * cannot omit it. Not thread-safe.
  */
 public final class LostMessages {
   private static final String COLUMNS =
-      "network_id,stan,message,original_stan,kind,amount,remains,currency,card,acquirer,time\n";
+      "network_id,stan,message,original_stan,kind,amount,remains,currency,card,acquirer,time,step,original_step,response\n";
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -51,22 +54,27 @@ public final class LostMessages {
 
   /** Writes one file for each issuer that has such messages. */
   public void run() throws IOException {
+    OwedMessages messages = owed.read();
+    Map<RouteKey, OwedMessages.SetAside> setAside = messages.setAside();
     Map<String, List<OwedMessages.Owed>> byIssuer =
-        owed.read().all().stream()
-            .filter(OwedMessages.Owed::isNumberLost)
+        messages.all().stream()
+            .filter(one -> one.isNumberLost() || setAside.containsKey(one.message().key()))
             .collect(
                 Collectors.groupingBy(
                     one -> one.message().issuer(), TreeMap::new, Collectors.toList()));
     for (Map.Entry<String, List<OwedMessages.Owed>> lost : byIssuer.entrySet()) {
       // The name comes from an acceptor's note, and becomes part of a path.
       if (MemberName.isValid(lost.getKey())) {
-        list(lost.getKey(), lost.getValue());
+        list(lost.getKey(), lost.getValue(), setAside);
       }
     }
   }
 
-  private void list(String issuer, List<OwedMessages.Owed> lost) throws IOException {
-    String text = lost.stream().map(LostMessages::row).collect(Collectors.joining("", COLUMNS, ""));
+  private void list(
+      String issuer, List<OwedMessages.Owed> lost, Map<RouteKey, OwedMessages.SetAside> setAside)
+      throws IOException {
+    String text =
+        lost.stream().map(one -> row(one, setAside)).collect(Collectors.joining("", COLUMNS, ""));
     // With the digest in its name, a file never replaces one that lists other messages.
     String name =
         "%s-%s-%08x.messages.csv"
@@ -90,10 +98,12 @@ public final class LostMessages {
     }
   }
 
-  private static String row(OwedMessages.Owed lost) {
+  private static String row(OwedMessages.Owed lost, Map<RouteKey, OwedMessages.SetAside> setAside) {
     MessageOwed owed = lost.message();
     RouteKey key = owed.key();
     RoutedMessage message = owed.message();
+    Optional<OwedSetAside> cause =
+        Optional.ofNullable(setAside.get(key)).map(OwedMessages.SetAside::cause);
     return String.join(
             ",",
             Long.toString(key.networkId()),
@@ -104,9 +114,18 @@ public final class LostMessages {
             Long.toString(message.amount()),
             owed.isReversal() ? Long.toString(owed.remains()) : "",
             message.currency(),
-            key.token(),
+            cause
+                .map(OwedSetAside::issuerToken)
+                .filter(token -> CardTokenForm.read(token).isPresent())
+                .orElse(key.token()),
             key.acquirer(),
-            lost.since().truncatedTo(ChronoUnit.SECONDS).toString())
+            lost.since().truncatedTo(ChronoUnit.SECONDS).toString(),
+            Integer.toString(owed.step()),
+            owed.original() == owed.step() ? "" : Integer.toString(owed.original()),
+            cause
+                .filter(one -> one.owed().equals(owed.id()))
+                .map(OwedSetAside::response)
+                .orElse(""))
         + '\n';
   }
 

@@ -33,11 +33,13 @@ import io.tallystick.iso8583.FrameDecoder;
 import io.tallystick.program.ledger.Ledger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -57,6 +59,8 @@ public final class Acceptor implements AutoCloseable {
   private final Routing routing;
   private final ScheduledExecutorService polls =
       Executors.newSingleThreadScheduledExecutor(new DaemonThreads("card-routing"));
+  private final ExecutorService folderThread =
+      Executors.newSingleThreadExecutor(new DaemonThreads("card-folder"));
   private final EventLoopGroup threads;
   private final ChannelGroup links = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
   private final LinkLimits limits = new LinkLimits();
@@ -127,7 +131,7 @@ public final class Acceptor implements AutoCloseable {
             settings.deadline(),
             new SecureRandom().nextInt(),
             events::failure);
-    routing = startRouting(directory, settings, clock, events);
+    routing = startRouting(directory, keys, settings, clock, events);
     ChannelFuture bound =
         new ServerBootstrap()
             .group(threads)
@@ -161,7 +165,11 @@ public final class Acceptor implements AutoCloseable {
 
   @SuppressWarnings("FutureReturnValueIgnored") // A poll reports its own failure.
   private Routing startRouting(
-      CardDirectory directory, Settings settings, InstantSource clock, AcceptorEvents events) {
+      CardDirectory directory,
+      CardKeys keys,
+      Settings settings,
+      InstantSource clock,
+      AcceptorEvents events) {
     Routing started =
         new Routing(
             calls,
@@ -173,13 +181,15 @@ public final class Acceptor implements AutoCloseable {
                 settings.numbers(),
                 settings.deadline(),
                 OwedLimits.DEFAULT,
-                new SecureRandom().nextInt()));
+                new SecureRandom().nextInt(),
+                keys,
+                name(settings.address())));
     Runnable poll =
         () -> {
           try {
             links.forEach(
                 link -> link.pipeline().fireUserEventTriggered(Link.Reminder.READ_TABLES));
-            started.poll();
+            started.poll(folderThread);
           } catch (RuntimeException e) {
             if (!polls.isShutdown()) {
               started.failure(e);
@@ -188,6 +198,19 @@ public final class Acceptor implements AutoCloseable {
         };
     polls.scheduleWithFixedDelay(poll, 0, CardDirectory.REFRESH.toMillis(), TimeUnit.MILLISECONDS);
     return started;
+  }
+
+  /** Empty if the address does not tell this acceptor from others. */
+  private static String name(InetSocketAddress address) {
+    try {
+      String host =
+          address.getAddress().isAnyLocalAddress()
+              ? InetAddress.getLocalHost().getHostName()
+              : address.getHostString();
+      return address.getPort() == 0 ? "" : host + ':' + address.getPort();
+    } catch (UnknownHostException e) {
+      return "";
+    }
   }
 
   public RoutingFigures routingFigures() {
@@ -237,6 +260,7 @@ public final class Acceptor implements AutoCloseable {
     }
     deadlines.close();
     polls.shutdownNow();
+    folderThread.shutdown();
     links.close().awaitUninterruptibly();
     // After the links: a failed call causes a 91, but its hold can no longer be withdrawn. An
     // acquirer that gets no response sends a reversal.

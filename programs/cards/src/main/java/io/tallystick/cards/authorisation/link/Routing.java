@@ -26,8 +26,11 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Connects a {@link Router} to an acceptor's tables, limits and ledger calls. Thread-safe. */
 final class Routing implements RouterHost {
@@ -62,24 +65,20 @@ final class Routing implements RouterHost {
   }
 
   /** See {@link Router#poll}. It reads nothing in a network that has never routed. */
-  void poll() {
+  void poll(Executor folderThread) {
     if (directory.hasRouted()) {
-      router.poll();
+      router.poll(folderThread);
     }
   }
 
   RoutingFigures figures() {
     Instant now = now();
-    Tables tables = directory.tables();
+
     Map<String, OwedMessages.Backlog> backlogs = router.backlogs();
     return new RoutingFigures(
-        tables.bins().routedIssuers().stream()
-            .filter(
-                issuer ->
-                    !tables.members().get(issuer).left() && !router.issuers().isLinked(issuer))
-            .count(),
+        routedIssuers().stream().filter(issuer -> !router.issuers().isLinked(issuer)).count(),
         backlogs.keySet().stream()
-            .filter(issuer -> limits.level(issuer, backlogs, now) != OwedLimits.Level.NONE)
+            .filter(issuer -> limits.level(issuer, backlogs) != OwedLimits.Level.NONE)
             .count(),
         router.issuers().timeOuts(),
         backlogs.values().stream().mapToLong(OwedMessages.Backlog::count).sum(),
@@ -111,6 +110,14 @@ final class Routing implements RouterHost {
         .find(request.first())
         .filter(BinRange::isRouted)
         .map(BinRange::member);
+  }
+
+  @Override
+  public Set<String> routedIssuers() {
+    Tables tables = directory.tables();
+    return tables.bins().routedIssuers().stream()
+        .filter(issuer -> !tables.members().get(issuer).left())
+        .collect(Collectors.toSet());
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.tallystick.cards.authorisation.routed;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.tallystick.cards.authorisation.routed.log.CardNumberStore;
 import io.tallystick.cards.scheme.card.CardRequest;
 import io.tallystick.cards.scheme.card.CardResponse;
 import io.tallystick.cards.scheme.event.cardholder.MessageKey;
@@ -20,7 +19,7 @@ import java.util.function.Supplier;
 final class Arrival {
   private final CardRequest request;
   private final Payload payload;
-  private final CardNumberStore numbers;
+  private final NumberMemory numbers;
   private final Supplier<CompletableFuture<CardResponse>> unrouted;
   private final Id id;
   private Optional<CompletableFuture<Void>> stored = Optional.empty();
@@ -28,7 +27,7 @@ final class Arrival {
   Arrival(
       CardRequest request,
       Payload payload,
-      CardNumberStore numbers,
+      NumberMemory numbers,
       Supplier<CompletableFuture<CardResponse>> unrouted) {
     this.request = request;
     this.payload = payload;

@@ -7,90 +7,59 @@ import io.tallystick.cards.scheme.error.CardError;
 import io.tallystick.cards.scheme.event.route.MessageOwed;
 import io.tallystick.cards.scheme.event.route.NumberLost;
 import io.tallystick.cards.scheme.event.route.OwedEnded;
+import io.tallystick.cards.scheme.event.route.OwedSetAside;
 import io.tallystick.cards.scheme.event.route.RouteKey;
+import io.tallystick.cards.scheme.file.SealedCard;
+import io.tallystick.cards.scheme.token.CardTokens;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.projection.Projection;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Repeats each card's oldest owed message until its end is on the ledger. The acceptor that came to
- * owe a message sends it at once, and the others join in after one interval. One thread polls; the
- * methods for messages and answers are thread-safe.
+ * owe a message sends it at once, and the others join in after one interval. One thread polls; all
+ * else is thread-safe.
  */
 final class Deliveries {
-  private static final Duration REPEAT = Duration.ofSeconds(5);
 
-  /** For each issuer and poll, so that a backlog does not swamp a host that has just returned. */
-  private static final int SENT_MAX = 256;
-
-  /** A later message of the card may bring its number back, but a search in vain is costly. */
-  private static final Duration LOST_RETRY = Duration.ofMinutes(1);
-
-  private static final Duration STORED_AGAIN_AFTER = Duration.ofMinutes(2);
   private static final int OWN_MAX = 16_384;
-
-  /** The issuer has not processed the message. */
-  private static final Set<String> NOT_ACKNOWLEDGED = Set.of("30", "91", "96");
 
   private final RouterHost host;
   private final RouterSettings settings;
   private final Issuers issuers;
-  private final FolderWatch folder;
+  private final NumberMemory numbers;
   private final Consumer<Posting> marks;
   private final Projection<OwedMessages> owed;
 
   /** The messages that this acceptor has caused and not yet scheduled, oldest first. */
   private final Set<Trace> own = new LinkedHashSet<>();
 
-  private volatile Map<Trace, Attempt> attempts = Map.of();
+  /** By issuer. Its monitor also guards {@link #deliveries} and their state. */
+  private final Map<String, DeliveryQueue> queues = new TreeMap<>();
+
+  private Map<Trace, Delivery> deliveries = Map.of();
+  private volatile List<OwedMessages.Owed> sendable = List.of();
+  private volatile Set<RouteKey> setAside = Set.of();
   private volatile Map<String, OwedMessages.Backlog> backlogs = Map.of();
 
   private volatile Owing owing = new Owing(Set.of(), 0);
 
   /** The authorisations that owed a message at a time, in nanoseconds since 1970. */
   private record Owing(Set<RouteKey> keys, long atNs) {}
-
-  private static final class Attempt {
-    final OwedMessages.Owed owed;
-
-    /** Limits the ledger's calls to one for each transmission. */
-    final AtomicBoolean isAcknowledged = new AtomicBoolean();
-
-    Instant due;
-    Instant numberStored;
-    boolean isRepeat;
-    int turn;
-
-    Attempt(OwedMessages.Owed owed, boolean isOwn, Instant now) {
-      this.owed = owed;
-      this.due = isOwn ? now : now.plus(REPEAT);
-      this.isRepeat = !isOwn;
-      this.numberStored = Instant.ofEpochSecond(0, owed.sinceNs());
-    }
-
-    String token() {
-      return owed.message().key().token();
-    }
-
-    String issuer() {
-      return owed.message().issuer();
-    }
-  }
 
   /**
    * @param marks submits a row without waiting, and may lose it
@@ -100,12 +69,12 @@ final class Deliveries {
       RouterHost host,
       RouterSettings settings,
       Issuers issuers,
-      FolderWatch folder,
+      NumberMemory numbers,
       Consumer<Posting> marks) {
     this.host = host;
     this.settings = settings;
     this.issuers = issuers;
-    this.folder = folder;
+    this.numbers = numbers;
     this.marks = marks;
     this.owed = OwedMessages.of(ledger);
   }
@@ -134,29 +103,30 @@ final class Deliveries {
         schedule(owed.state());
       }
     }
-    Instant now = host.now();
-    Map<String, List<Attempt>> due =
-        attempts.values().stream()
-            .filter(one -> !now.isBefore(one.due) && issuers.isLinked(one.issuer()))
-            .sorted(Comparator.comparing(one -> one.due))
-            .collect(Collectors.groupingBy(Attempt::issuer, TreeMap::new, Collectors.toList()));
-    if (!due.isEmpty()) {
-      send(due.values().stream().flatMap(all -> all.stream().limit(SENT_MAX)).toList(), now);
-    }
+    sendDue();
   }
 
   private void schedule(OwedMessages messages) {
     Instant now = host.now();
+    setAside = new HashSet<>(messages.setAside().keySet());
+    sendable = messages.all().stream().filter(one -> !isSetAside(one.message().key())).toList();
     Set<List<String>> cards = new HashSet<>();
-    Map<Trace, Attempt> next = new LinkedHashMap<>();
-    for (OwedMessages.Owed one : messages.all()) {
+    Map<Trace, OwedMessages.Owed> oldest = new LinkedHashMap<>();
+    for (OwedMessages.Owed one : sendable) {
       if (cards.add(List.of(one.message().issuer(), one.message().key().token()))) {
-        Trace trace = trace(one.message());
-        Attempt known = attempts.get(trace);
-        next.put(trace, known == null ? new Attempt(one, takeOwn(trace), now) : known);
+        oldest.put(trace(one.message()), one);
       }
     }
-    attempts = next;
+    synchronized (queues) {
+      Map<Trace, Delivery> next = new LinkedHashMap<>();
+      oldest.forEach(
+          (trace, one) ->
+              next.put(
+                  trace,
+                  Objects.requireNonNullElseGet(
+                      deliveries.get(trace), () -> new Delivery(one, trace, takeOwn(trace), now))));
+      deliveries = next;
+    }
     owing =
         new Owing(
             messages.all().stream().map(one -> one.message().key()).collect(Collectors.toSet()),
@@ -164,47 +134,74 @@ final class Deliveries {
     backlogs = messages.backlogs();
   }
 
-  private void send(List<Attempt> due, Instant now) {
-    Map<String, byte[]> numbers =
-        settings.numbers().find(due.stream().map(Attempt::token).collect(Collectors.toSet()));
-    Set<String> lost = new HashSet<>();
-    try {
-      for (Attempt attempt : due) {
-        attempt.due = now.plus(REPEAT);
-        attempt.isAcknowledged.set(false);
-        byte[] number = numbers.get(attempt.token());
-        if (number == null) {
-          lost.add(attempt.token());
-          attempt.due = now.plus(LOST_RETRY);
+  /** Sends or sets aside the messages that are due, and whose card numbers are in memory. */
+  void sendDue() {
+    Instant now = host.now();
+    synchronized (queues) {
+      Map<String, List<Delivery>> due = new HashMap<>();
+      for (Delivery one : deliveries.values()) {
+        if (!one.isDue(now) || !numbers.has(one.token())) {
+          continue;
+        }
+        if (one.isUndeliverable(now)) {
+          numbers.use(one.token(), digits -> putAside(one, digits, now));
         } else {
-          transmit(attempt, number, now);
+          due.computeIfAbsent(one.issuer(), any -> new ArrayList<>()).add(one);
         }
       }
-    } finally {
-      numbers.values().forEach(number -> Arrays.fill(number, (byte) 0));
+      due.keySet().forEach(this::queue);
+      queues.forEach(
+          (issuer, queue) -> {
+            queue.refill(due.getOrDefault(issuer, List.of()), now);
+            fillSlots(issuer, now);
+          });
     }
-    if (!lost.isEmpty()) {
-      reportLost(lost);
+  }
+
+  private DeliveryQueue queue(String issuer) {
+    return queues.computeIfAbsent(issuer, any -> new DeliveryQueue(issuers.health(issuer)));
+  }
+
+  private void fillSlots(String issuer, Instant now) {
+    DeliveryQueue queue = queue(issuer);
+    while (queue.hasNext(issuers.waitingRequests(issuer)) && issuers.isLinked(issuer)) {
+      Delivery next = queue.next();
+      if (next.isDue(now)) {
+        numbers.use(next.token(), digits -> transmit(next, digits, now));
+      }
     }
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // The number is stored already.
-  private void transmit(Attempt attempt, byte[] number, Instant now) {
-    if (now.isAfter(attempt.numberStored.plus(STORED_AGAIN_AFTER))) {
+  private void transmit(Delivery one, byte[] number, Instant now) {
+    if (one.renewNumber(now)) {
       // An issuer that works off a backlog may acknowledge this, and then approve the request.
-      attempt.numberStored = now;
-      settings.numbers().store(attempt.token(), number);
+      settings.numbers().store(one.token(), number);
     }
-    attempt.isRepeat |=
-        issuers.send(
-            attempt.issuer(),
-            IssuerMessages.owed(attempt.owed, number, attempt.isRepeat),
-            attempt.turn++);
+    // A link that is full takes the slot too, or the whole backlog would be offered to it.
+    queue(one.issuer()).sent(one.trace(), now.plus(Delivery.REPEAT));
+    if (issuers.send(
+        one.issuer(),
+        IssuerMessages.owed(one.owed(), number, one.isRepeat()),
+        one.transmissions())) {
+      one.sent(now);
+    }
   }
 
-  private void reportLost(Set<String> tokens) {
+  private void putAside(Delivery one, byte[] number, Instant now) {
+    one.postpone(now);
+    SealedCard card =
+        new CardTokens(settings.keys(), first -> one.issuer()).seal(number, 0, number.length);
+    marks.accept(
+        new OwedSetAside(one.owed().message().id(), one.response(), card.issuerToken()).posting());
+  }
+
+  /** Reads card numbers from the folder, which may block, and sends their messages. */
+  void fetchNumbers(FolderWatch folder) {
+    Set<String> tokens = numbers.fetch(tokens().collect(Collectors.toSet()));
+    sendDue();
     List<OwedMessages.Owed> lost =
-        owed.state().all().stream()
+        sendable.stream()
             .filter(one -> !one.isNumberLost() && tokens.contains(one.message().key().token()))
             .toList();
     if (!lost.isEmpty() && folder.isOnlyFolder()) {
@@ -218,16 +215,25 @@ final class Deliveries {
 
   /** An issuer has answered a message of a type, such as 420, with a response code. */
   void answered(Trace trace, int type, String response) {
-    Attempt attempt = attempts.get(trace);
-    if (attempt != null
-        && IssuerMessages.type(attempt.owed.message()) == type
-        && IssuerAnswer.isResponseCode(response)
-        && !NOT_ACKNOWLEDGED.contains(response)
-        && !attempt.isAcknowledged.getAndSet(true)) {
-      marks.accept(
-          new OwedEnded(attempt.owed.message().id(), OwedEnded.Way.ACKNOWLEDGED, response)
-              .posting());
+    Instant now = host.now();
+    synchronized (queues) {
+      Delivery one = deliveries.get(trace);
+      if (one != null
+          && IssuerMessages.type(one.owed().message()) == type
+          && IssuerAnswer.isResponseCode(response)
+          && one.answered(response, now)) {
+        marks.accept(
+            new OwedEnded(one.owed().message().id(), OwedEnded.Way.ACKNOWLEDGED, response)
+                .posting());
+      }
+      queue(trace.issuer()).answered(trace);
+      fillSlots(trace.issuer(), now);
     }
+  }
+
+  /** Whether the messages of an authorisation go into its issuer's file, as of the last poll. */
+  boolean isSetAside(RouteKey key) {
+    return setAside.contains(key);
   }
 
   /** Whether the last poll has shown that the message of a step is no longer owed. */
@@ -239,7 +245,7 @@ final class Deliveries {
   /** Whether a new message gets 91 because its issuer is owed too much. */
   boolean stops(CardRequest message, String issuer) {
     Map<String, OwedMessages.Backlog> all = backlogs;
-    return switch (settings.limits().level(issuer, all, host.now())) {
+    return switch (settings.limits().level(issuer, all)) {
       case NONE -> false;
       case LARGEST_ACQUIRER ->
           !message.type().isReversal()
@@ -254,10 +260,6 @@ final class Deliveries {
   }
 
   Stream<String> tokens() {
-    return attempts.values().stream().map(Attempt::token);
-  }
-
-  void saveIfDue() {
-    owed.saveIfDue();
+    return sendable.stream().map(one -> one.message().key().token());
   }
 }

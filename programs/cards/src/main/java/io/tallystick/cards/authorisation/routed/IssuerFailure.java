@@ -5,8 +5,9 @@ public record IssuerFailure(String issuer, Cause cause, long count) {
   /** Why a request got 91 or 96 although the ledger was available. */
   public enum Cause {
     NO_LINK("it has no link to this acceptor"),
+    SILENT("it has stopped answering, and gets only probes"),
     TOO_MANY_WAITING("too many requests are waiting for it"),
-    OWED_TOO_MUCH("it is owed too many messages, or one for too long"),
+    OWED_TOO_MUCH("it is owed too many messages"),
     TIME_OUT("it did not answer in time"),
     UNAVAILABLE("it answered 91 or 96"),
     MALFORMED_ANSWER("its answer was malformed"),

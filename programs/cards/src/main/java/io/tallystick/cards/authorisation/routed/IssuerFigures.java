@@ -33,15 +33,22 @@ final class IssuerFigures {
   }
 
   synchronized Optional<IssuerReported> reportIfDue(
-      String issuer, int acceptor, int links, Instant now) {
-    boolean isDue =
-        links + answers + timeOuts > 0 && !now.isBefore(reported.plus(IssuerReported.EVERY));
+      String issuer, RouterSettings settings, int links, Instant now) {
+    boolean isDue = !now.isBefore(reported.plus(IssuerReported.EVERY));
     if (links == reportedLinks && !isDue) {
       return Optional.empty();
     }
     IssuerReported report =
         new IssuerReported(
-            issuer, acceptor, links, answers, declines, timeOuts, percentile(50), percentile(99));
+            issuer,
+            settings.acceptor(),
+            links,
+            answers,
+            declines,
+            timeOuts,
+            percentile(50),
+            percentile(99),
+            settings.address());
     latencies.clear();
     answers = 0;
     declines = 0;

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -36,6 +37,7 @@ public final class Issuers {
     final AtomicInteger turn = new AtomicInteger();
     final AtomicInteger waiting = new AtomicInteger();
     final IssuerFigures figures = new IssuerFigures();
+    final IssuerHealth health = new IssuerHealth();
 
     List<WatchedSession> admitted() {
       return sessions.stream().filter(one -> one.session().isAdmitted()).toList();
@@ -65,6 +67,7 @@ public final class Issuers {
   public void signOn(String issuer, IssuerSession session) {
     signOff(issuer, session);
     named(issuer).sessions.add(new WatchedSession(session));
+    health(issuer).alive();
   }
 
   public void signOff(String issuer, IssuerSession session) {
@@ -80,10 +83,21 @@ public final class Issuers {
     return timeOuts.get();
   }
 
-  /** Why an issuer cannot take a further request. */
+  IssuerHealth health(String issuer) {
+    return named(issuer).health;
+  }
+
+  int waitingRequests(String issuer) {
+    return named(issuer).waiting.get();
+  }
+
+  /** Why an issuer cannot take a further request. Call it once for each, since it admits probes. */
   Optional<IssuerFailure.Cause> obstacle(String issuer) {
     if (!isLinked(issuer)) {
       return Optional.of(IssuerFailure.Cause.NO_LINK);
+    }
+    if (!health(issuer).admit(host.now())) {
+      return Optional.of(IssuerFailure.Cause.SILENT);
     }
     return named(issuer).waiting.get() < WAITING_MAX - waiting.size()
         ? Optional.empty()
@@ -140,6 +154,7 @@ public final class Issuers {
     Issuer issuer = named(trace.issuer());
     CompletableFuture<Optional<IssuerAnswer>> answer = new CompletableFuture<>();
     Instant sent = host.now();
+    long signsOfLife = issuer.health.signsOfLife();
     issuer.waiting.incrementAndGet();
     waiting.put(trace, answer);
     Runnable cancelTimer =
@@ -151,9 +166,11 @@ public final class Issuers {
               waiting.remove(trace, answer);
               issuer.waiting.decrementAndGet();
               if (result.isPresent()) {
+                issuer.health.alive();
                 issuer.figures.answered(
                     Duration.between(sent, host.now()), result.get().isDecline());
               } else {
+                issuer.health.timedOut(signsOfLife);
                 issuer.figures.timedOut();
                 timeOuts.incrementAndGet();
                 failed(trace.issuer(), IssuerFailure.Cause.TIME_OUT);
@@ -179,12 +196,18 @@ public final class Issuers {
   }
 
   List<IssuerReported> dueReports(Instant now) {
+    Set<String> routed = host.routedIssuers();
+    routed.forEach(this::named);
     List<IssuerReported> reports = new ArrayList<>();
     byName.forEach(
         (name, issuer) ->
             issuer
                 .figures
-                .reportIfDue(name, settings.acceptor(), issuer.admitted().size(), now)
+                .reportIfDue(name, settings, issuer.admitted().size(), now)
+                .filter(
+                    report ->
+                        routed.contains(name)
+                            || report.links() + report.answers() + report.timeOuts() > 0)
                 .ifPresent(reports::add));
     return reports;
   }

@@ -11,6 +11,7 @@ import static io.tallystick.cards.authorisation.routed.RequestState.REFUSE;
 import static io.tallystick.cards.authorisation.routed.RequestState.REPEAT;
 import static io.tallystick.cards.authorisation.routed.RequestState.RESERVE;
 import static io.tallystick.cards.authorisation.routed.RequestState.RESPOND;
+import static io.tallystick.cards.authorisation.routed.RequestState.TURN_AWAY;
 import static io.tallystick.cards.authorisation.routed.RequestState.UNROUTED;
 import static io.tallystick.cards.authorisation.routed.RequestState.WAIT;
 import static java.util.concurrent.CompletableFuture.completedFuture;
@@ -62,10 +63,11 @@ final class RequestFlow {
           row(NEW, RequestFlow::route, RESERVE, INCREMENT, UNROUTED),
           row(REPEAT, RequestFlow::findFirstCopy, CHECK_LIMIT, RESPOND, DONE),
           row(INCREMENT, RequestFlow::raise, RESERVE, WAIT, REFUSE),
-          row(WAIT, RequestFlow::pause, READ, REFUSE),
+          row(WAIT, RequestFlow::pause, READ, TURN_AWAY),
           row(UNROUTED, RequestFlow::handOver, DONE),
           row(REFUSE, RequestFlow::refuse, DONE, READ),
-          row(RESERVE, RequestFlow::reserve, FORWARD, CHECK_LIMIT, REFUSE, READ),
+          row(TURN_AWAY, RequestFlow::turnAway, DONE, READ),
+          row(RESERVE, RequestFlow::reserve, FORWARD, CHECK_LIMIT, REFUSE, TURN_AWAY, READ),
           row(CHECK_LIMIT, RequestFlow::checkLimit, FORWARD, RECORD),
           row(FORWARD, RequestFlow::forward, RECORD, DONE),
           row(RECORD, RequestFlow::record, RESPOND, RECORD),
@@ -91,7 +93,7 @@ final class RequestFlow {
   /** Set on entering RECORD. */
   private Optional<ProposedDecision> proposal = Optional.empty();
 
-  /** Set on entering REFUSE or DONE. */
+  /** Set on entering REFUSE, TURN_AWAY or DONE. */
   private CardResponse response;
 
   /**
@@ -214,7 +216,7 @@ final class RequestFlow {
 
   /** An owed message states a total, which would undo an increment that had overtaken it. */
   private CompletableFuture<Boolean> isQuiet() {
-    if (found.undecided().isPresent()) {
+    if (found.undecided().isPresent() || router.deliveries().isSetAside(found.key())) {
       return completedFuture(false);
     }
     // Only a poll shows a drop, but a lookup shows an acknowledgement sooner.
@@ -235,7 +237,7 @@ final class RequestFlow {
 
   private CompletableFuture<RequestState> pause() {
     if (waits++ >= INCREMENT_WAITS) {
-      return decline(REFUSE, ResponseCode.LEDGER_UNAVAILABLE);
+      return decline(TURN_AWAY, ResponseCode.LEDGER_UNAVAILABLE);
     }
     CompletableFuture<RequestState> next = new CompletableFuture<>();
     Duration delay = router.settings().incrementWait().dividedBy(INCREMENT_WAITS);
@@ -249,6 +251,10 @@ final class RequestFlow {
 
   private CompletableFuture<RequestState> refuse() {
     return writeLast(unused(), received(response.digits()));
+  }
+
+  private CompletableFuture<RequestState> turnAway() {
+    return steps.read(arrival.key()).thenApply(own -> own.isEmpty() ? DONE : READ);
   }
 
   private CompletableFuture<RequestState> reserve() {
@@ -266,7 +272,7 @@ final class RequestFlow {
     if (isLate.getAsBoolean() || obstacle.isPresent()) {
       obstacle.ifPresent(cause -> router.issuers().failed(issuer, cause));
       admission.ended().accept(false);
-      return decline(REFUSE, ResponseCode.LEDGER_UNAVAILABLE);
+      return decline(obstacle.isPresent() ? TURN_AWAY : REFUSE, ResponseCode.LEDGER_UNAVAILABLE);
     }
     StepPlan plan = steps.plan(found, received(""));
     List<StepPlan> plans =

@@ -16,6 +16,8 @@ enum RequestState {
   UNROUTED,
   /** Records the switch's own decline. */
   REFUSE,
+  /** Declines a first copy without a record, since another acceptor may forward its repeat. */
+  TURN_AWAY,
   /** Records it with its reservation. */
   RESERVE,
   /** Checks the issuer's {@code stop_at} on the ledger. */

@@ -33,7 +33,7 @@ final class RoutedDecider implements Decider {
         new Arrival(
             request,
             payload,
-            router.settings().numbers(),
+            router.numbers(),
             () -> {
               isHandedOver = true;
               return unrouted.respond(request, isLate);

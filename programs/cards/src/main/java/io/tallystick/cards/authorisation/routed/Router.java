@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,25 +35,30 @@ public final class Router {
 
   private static final Duration TIDY_EVERY = Duration.ofMinutes(1);
 
+  private final Ledger ledger;
   private final RouterHost host;
   private final RouterSettings settings;
   private final Issuers issuers;
   private final FolderWatch folder;
+  private final NumberMemory numbers;
   private final Deliveries deliveries;
   private final LateApprovals lateApprovals;
   private final UndecidedRequests undecided;
   private Instant tidied = Instant.EPOCH;
   private Instant polled = Instant.EPOCH;
+  private CompletableFuture<Void> folderWork = CompletableFuture.completedFuture(null);
 
   /**
    * @param ledger used only by {@link #poll}
    */
   public Router(Ledger ledger, RouterHost host, RouterSettings settings) {
+    this.ledger = ledger;
     this.host = host;
     this.settings = settings;
     this.issuers = new Issuers(host, settings);
     this.folder = new FolderWatch(ledger, host, settings);
-    this.deliveries = new Deliveries(ledger, host, settings, issuers, folder, this::mark);
+    this.numbers = new NumberMemory(host, settings);
+    this.deliveries = new Deliveries(ledger, host, settings, issuers, numbers, this::mark);
     this.lateApprovals = new LateApprovals(host, this::newWriter);
     this.undecided =
         new UndecidedRequests(ledger, host, settings.abandonedAfter(), this::newWriter);
@@ -97,10 +105,12 @@ public final class Router {
 
   /**
    * Times out, delivers, reports and erases what is due. Blocks; after a failure, call it again.
+   *
+   * @param folderThread runs all that can block on the shared folder, one task at a time
    */
-  public void poll() {
+  public void poll(Executor folderThread) {
     Instant now = host.now();
-    folder.poll(now);
+    numbers.flush();
     // In this order, a request that times out in between is on one of the two lists.
     undecided.poll();
     issuers.dueReports(now).forEach(report -> mark(report.posting(now)));
@@ -110,16 +120,41 @@ public final class Router {
       tidied = now;
     }
     polled = now;
-    if (!now.isBefore(tidied.plus(TIDY_EVERY))) {
-      tidied = now;
-      undecided.nextCheckpoint().ifPresent(checkpoint -> mark(checkpoint.posting()));
-      settings
-          .numbers()
-          .erase(
-              now.minus(NUMBERS_KEPT),
-              Stream.concat(undecided.tokens(), deliveries.tokens()).collect(Collectors.toSet()));
-      deliveries.saveIfDue();
+    if (folderWork.isDone()) {
+      Optional<Runnable> tidying = dueTidying(now);
+      folderWork =
+          CompletableFuture.runAsync(
+                  () -> {
+                    folder.poll(now);
+                    deliveries.fetchNumbers(folder);
+                    tidying.ifPresent(Runnable::run);
+                  },
+                  folderThread)
+              .whenComplete(
+                  (done, thrown) -> {
+                    if (thrown != null) {
+                      host.failure(thrown);
+                    }
+                  });
     }
+  }
+
+  private Optional<Runnable> dueTidying(Instant now) {
+    if (now.isBefore(tidied.plus(TIDY_EVERY))) {
+      return Optional.empty();
+    }
+    tidied = now;
+    undecided.nextCheckpoint().ifPresent(checkpoint -> mark(checkpoint.posting()));
+    Set<String> needed =
+        Stream.concat(undecided.tokens(), deliveries.tokens()).collect(Collectors.toSet());
+    return Optional.of(
+        () -> {
+          settings.numbers().erase(now.minus(NUMBERS_KEPT), needed);
+          if (ledger.snapshotFolder().isPresent()) {
+            // Snapshots may be on the same file server, so a second reader renews this one.
+            OwedMessages.of(ledger).catchUp();
+          }
+        });
   }
 
   /** False while the folder of card numbers has vanished, as of the last poll. */
@@ -152,6 +187,10 @@ public final class Router {
 
   RouterSettings settings() {
     return settings;
+  }
+
+  NumberMemory numbers() {
+    return numbers;
   }
 
   Deliveries deliveries() {

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -47,6 +48,9 @@ public interface RouterHost {
 
   /** The issuer of a card whose range is routed now. */
   Optional<String> routedIssuer(CardRequest request);
+
+  /** The members with a routed range, except those that have left. */
+  Set<String> routedIssuers();
 
   /** Checks a message against the tables, the issuer's limit and the acquirer's share of holds. */
   Admission admit(CardRequest request, String issuer);

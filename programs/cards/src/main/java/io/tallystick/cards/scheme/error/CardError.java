@@ -40,6 +40,9 @@ public enum CardError implements ErrorCode {
       UNPROCESSABLE,
       "The file of token keys is missing, although the ledger already contains tokens."),
   CARD_NOT_FOUND(INVALID, "No card in the ledger has this token."),
+  CARD_NUMBERS_BLOCKED(
+      UNAVAILABLE,
+      "Alarm: the folder for card numbers is slow or blocked, so they wait in memory."),
   CARD_NUMBERS_LOST(
       UNPROCESSABLE,
       "Alarm: owed messages cannot be sent, because the shared folder lacks their card numbers."),

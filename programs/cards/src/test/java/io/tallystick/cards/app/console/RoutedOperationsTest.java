@@ -11,11 +11,13 @@ import io.tallystick.cards.authorisation.routed.log.RoutedSteps;
 import io.tallystick.cards.clearing.booking.Clearer;
 import io.tallystick.cards.scheme.card.CardEntry;
 import io.tallystick.cards.scheme.card.CardLoading;
+import io.tallystick.cards.scheme.event.cardholder.MessageType;
 import io.tallystick.cards.scheme.event.route.Change;
 import io.tallystick.cards.scheme.event.route.IssuerReported;
 import io.tallystick.cards.scheme.event.route.MessageOwed;
 import io.tallystick.cards.scheme.event.route.NumberLost;
 import io.tallystick.cards.scheme.event.route.OwedEnded;
+import io.tallystick.cards.scheme.event.route.OwedSetAside;
 import io.tallystick.cards.scheme.event.route.RouteKey;
 import io.tallystick.cards.scheme.file.CardTokenForm;
 import io.tallystick.cards.scheme.file.Field;
@@ -157,7 +159,7 @@ class RoutedOperationsTest {
     steps.timeOut(1, 200);
     assertThat(page("now")).doesNotContain("B is owed");
     idle = Duration.ofHours(25);
-    assertThat(page("now")).contains("B is owed 1 message", "The limit is reached");
+    assertThat(page("now")).contains("B is owed 1 message").doesNotContain("The limit");
     PressedButton.now(pages(), "Drop the messages").run(ledger, this::execute);
     assertThat(page("now")).contains("A drop awaits approval");
     ledger.approveAll();
@@ -186,14 +188,38 @@ class RoutedOperationsTest {
   }
 
   @Test
+  void aRefusedMessageAndAllLaterOnesAreListedWithTheIssuersToken() throws IOException {
+    String token = "tok:41111111:3acce036e24fa90a0b060b5655621b33:1111";
+    MessageOwed advice = steps.receive(1, MessageType.ADVICE, "B", 350).owed().orElseThrow();
+    MessageOwed other = steps.timeOut(2, 100);
+    submit(new OwedSetAside(advice.id(), "30", token).posting());
+    new LostMessages(ledger, folder).run();
+    steps.add(1, new Change.Reversed(0, 0, "000002"));
+    new LostMessages(ledger, folder).run();
+
+    assertThat(owed()).containsExactly(other);
+    assertThat(MemberFolders.visible(folder.resolve("B")))
+        .map(file -> Files.readAllLines(file).get(1))
+        .satisfiesExactlyInAnyOrder(
+            row -> assertThat(row).contains(",advice,", token).endsWith(",0,,30"),
+            row -> assertThat(row).contains(",reversal,", token).endsWith(",1,0,"));
+    assertThat(page("now")).contains("B has not accepted", FIRST + ", got response 30");
+    idle = Duration.ofDays(5);
+    assertThat(page("now")).doesNotContain("B has not accepted");
+  }
+
+  @Test
   void theReportsOfLiveAcceptorsAddUp() {
-    submit(new IssuerReported("B", 1, 5, 10, 1, 0, 3, 9).posting(Instant.EPOCH));
-    submit(new IssuerReported("B", 1, 1, 0, 0, 0, 0, 0).posting(clock.instant()));
-    submit(new IssuerReported("B", 2, 1, 20, 2, 1, 4, 7).posting(clock.instant()));
+    submit(new IssuerReported("B", 1, 5, 10, 1, 0, 3, 9, "one:8583").posting(Instant.EPOCH));
+    submit(new IssuerReported("B", 1, 1, 0, 0, 0, 0, 0, "one:8583").posting(clock.instant()));
+    submit(new IssuerReported("B", 2, 1, 20, 2, 1, 4, 7, "").posting(clock.instant()));
     steps.timeOut(1, 200);
     assertThat(page("authorisations"))
-        .contains("B|2|30|3|1|4|9|1", "a reversal after a time-out")
+        .contains(
+            "B|2|30|3|1|4|9|1|1 at acceptor 00000002, 1 at one:8583", "a reversal after a time-out")
         .doesNotContain("has no link");
+    submit(new IssuerReported("B", 3, 0, 0, 0, 0, 0, 0, "one:8583").posting(clock.instant()));
+    assertThat(page("now")).contains("B has no link to one:8583");
     idle = Duration.ofMinutes(3);
     assertThat(page("now")).contains("B has no link");
   }

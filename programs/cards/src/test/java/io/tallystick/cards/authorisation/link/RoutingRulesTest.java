@@ -87,7 +87,8 @@ class RoutingRulesTest {
   private static final String TIME_OUTS =
       """
       an absent issuer means 91, and is owed nothing
-      unlink; a 0100 500 -> 91; numbers 0; a 0101 500 @2 -> 91; reserved 0; owed 0
+      unlink; a 0100 500 -> 91; numbers 0; reserved 0; owed 0
+      a 0101 500 @2; issuer 0100 @2 -> 00; a gets 00; a 0101 500 -> 00; reserved 500
 
       so does one that has lost its row in links
       table LINKS A,,; a 0100 500 -> 91; failed B:NO_LINK:1
@@ -210,9 +211,30 @@ class RoutingRulesTest {
       f 0120 1 32=520000 -> 00; g 0100 1 32=520000 -> 91; a 0121 1 -> 00; r 0420 1 id=a -> 00
       owed 5
 
-      the age has a limit too
-      kill @2; a 0120 1 -> 00; issuer 0120; pass PT24H1M; b 0100 1 32=520000 -> 91
-      issuer 0121 -> 00; approved c 1
+      age stops nothing, and a message that is a day old is set aside
+      kill @2; a 0120 1 -> 00; issuer 0120; pass PT23H59M; issuer 0121; approved b 1; aside 0
+      pass PT2M; aside 1; approved c 1
+
+      after an outage of the switch an old message is still tried on a link
+      kill @2; a 0120 1 -> 00; issuer 0120; kill; pass P2D; restart; wait 5; issuer 0121 -> 00; aside 0
+
+      repeats back off
+      kill @2; a 0120 1 -> 00; issuer 0120 -> 96; wait 5; issuer 0121 -> 96; wait 9; quiet; wait 1
+      issuer 0121 -> 96; wait 19; quiet; wait 1; issuer 0121; wait 40; issuer 0121; wait 40; issuer 0121
+
+      three format errors set an authorisation aside, but not its card
+      kill @2; approved a 500; c 0120 350 id=a -> 00; issuer 0120 -> 30; answer 2 30; wait 5
+      issuer 0121 -> 30; aside 0; wait 10; issuer 0121 -> 30; aside 1; i 0100 1 id=a; wait 6; i gets 91
+      r 0420 350 id=a -> 00; wait 60; quiet; b 0120 1 -> 00; issuer 0120 newid -> 00; owed 2
+
+      a blocked folder stops no request or reversal, and gets the number later
+      block; a 0100 500; quiet; pass PT0.2S; alarm card_numbers_blocked; issuer 0100 -> 00; a gets 00
+      r 0420 500 of=a -> 00; issuer 0420 2=4111111111111111 -> 00; wait 90; numbers 0; ready true
+      unblock; numbers 1; approved b 1 2=4111110000000005; numbers 2
+
+      a number that dies with its acceptor's memory is lost ten minutes later
+      block; a 0120 1; wait 1; alarm card_numbers_blocked; a gets 00; issuer 0120; kill; unblock
+      wait 599; quiet; wait 1; alarm card_numbers_lost
 
       a card number is erased once nothing is owed and no late answer is expected
       unlink @2; approved a 500; unlink; b 0120 1 2=4111110000000005 -> 00; wait 61; numbers 2
@@ -227,7 +249,7 @@ class RoutingRulesTest {
       kill @2; unmount; alarm card_numbers_unavailable; wait 2; ready false; mount; ready true
 
       a message whose number is lost waits for the file, and stops nothing
-      kill @2; a 0120 1 -> 00; issuer 0120; lose; wait 5; alarm card_numbers_lost; pass P2D
+      kill @2; a 0120 1 -> 00; issuer 0120; lose; restart; wait 600; alarm card_numbers_lost; pass P2D
       approved b 1 2=4111110000000005; owed 1
       """;
 

@@ -66,6 +66,7 @@ import java.util.stream.Stream;
  * wait SECONDS | pass DURATION | kill | restart | unlink | stall | resume | lose | table NAME ROWS
  * stray (restart with another folder) | unmount | mount | ready BOOLEAN | failed ISSUER:CAUSE:COUNT...
  * deaf (a further link of B that never answers) | swallowed COUNT | stall-reads | resume-reads
+ * block | unblock (the folder) | aside COUNT (of authorisations)
  * </pre>
  */
 final class RoutingScript implements AcceptorEvents {
@@ -85,9 +86,19 @@ final class RoutingScript implements AcceptorEvents {
   private int expected;
   private int swallowed;
   private boolean isMounted = true;
+  private CompletableFuture<Void> unblocked = completedFuture(null);
 
   private CardNumberStore folder(CardNumberStore content, int identity) {
     return new ForwardingCardNumbers(content) {
+      @Override
+      public CompletableFuture<Void> store(String token, byte[] digits) {
+        // A write that was blocked fails in the end, as on a stale file handle.
+        return unblocked.isDone()
+            ? super.store(token, digits)
+            : unblocked.thenCompose(
+                any -> CompletableFuture.failedFuture(new IOException("stale")));
+      }
+
       @Override
       public Optional<Id> identity() {
         if (!isMounted) {
@@ -119,7 +130,7 @@ final class RoutingScript implements AcceptorEvents {
               clock,
               events,
               new RouterSettings(
-                  folder, Acceptor.DEADLINE, new OwedLimits(4, Duration.ofDays(1)), number));
+                  folder, Acceptor.DEADLINE, new OwedLimits(4), number, Clearer.KEYS, ""));
       Deadlines deadlines =
           new Deadlines(
               new Authoriser(this, directory, clock, events),
@@ -177,7 +188,10 @@ final class RoutingScript implements AcceptorEvents {
           timer.task().run();
         }
       }
-      routing.poll();
+      routing.poll(
+          task -> {
+            CompletableFuture<Void> unused = unblocked.thenRun(task);
+          });
     }
   }
 
@@ -244,6 +258,8 @@ final class RoutingScript implements AcceptorEvents {
               .hasToString(subject);
       case "owed" ->
           assertThat(OwedMessages.of(ledger).catchUp().all().size()).hasToString(subject);
+      case "aside" ->
+          assertThat(OwedMessages.of(ledger).catchUp().setAside().size()).hasToString(subject);
       case "numbers" -> assertThat(numbers.size()).hasToString(subject);
       case "alarm" -> assertThat(alarms.remove(0)).isEqualTo(subject);
       case "quiet" -> {
@@ -275,6 +291,8 @@ final class RoutingScript implements AcceptorEvents {
     switch (words.get(0)) {
       case "stray" ->
           nodes.set(nodes.indexOf(node), start(4, folder(new InMemoryCardNumbers(clock), 2)));
+      case "block" -> unblocked = new CompletableFuture<>();
+      case "unblock" -> unblocked.complete(null);
       case "unmount" -> isMounted = false;
       case "mount" -> isMounted = true;
       case "deaf" -> node.routing.router().issuers().signOn("B", message -> ++swallowed > 0);
@@ -425,6 +443,8 @@ final class RoutingScript implements AcceptorEvents {
 
   @Override
   public void failure(String text) {
-    alarms.add(text);
+    if (!text.contains("stale")) {
+      alarms.add(text);
+    }
   }
 }

@@ -118,10 +118,12 @@ public final class SimulatedAcceptor implements RoutingCalls, Timers {
     public CompletableFuture<Void> store(String token, byte[] digits) {
       CompletableFuture<Void> result = new CompletableFuture<>();
       byte[] copy = digits.clone();
+      // A longer write would leave the number in memory, and these issuers read no messages.csv.
+      long delayMs = Math.min(network.delayMs(), 199);
       if (network.fault(50) == 0) {
-        whileAlive(network.delayMs(), () -> result.completeExceptionally(outage()));
+        whileAlive(delayMs, () -> result.completeExceptionally(outage()));
       } else {
-        whileAlive(network.delayMs(), () -> result.complete(super.store(token, copy).join()));
+        whileAlive(delayMs, () -> result.complete(super.store(token, copy).join()));
       }
       return result;
     }
@@ -151,7 +153,8 @@ public final class SimulatedAcceptor implements RoutingCalls, Timers {
             this,
             site.clock(),
             site.events(),
-            new RouterSettings(new SlowStore(numbers), Acceptor.DEADLINE, limits, firstCopy));
+            new RouterSettings(
+                new SlowStore(numbers), Acceptor.DEADLINE, limits, firstCopy, site.keys(), ""));
   }
 
   public boolean isDead() {
@@ -167,7 +170,7 @@ public final class SimulatedAcceptor implements RoutingCalls, Timers {
   }
 
   void poll() {
-    routing.poll();
+    routing.poll(Runnable::run);
     deliver();
   }
 

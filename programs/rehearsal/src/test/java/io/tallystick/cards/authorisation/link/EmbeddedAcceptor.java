@@ -41,7 +41,8 @@ public final class EmbeddedAcceptor {
             (delay, task) -> () -> {},
             clock,
             events,
-            new RouterSettings(new NoCardNumbers(), Acceptor.DEADLINE, OwedLimits.DEFAULT, 1));
+            new RouterSettings(
+                new NoCardNumbers(), Acceptor.DEADLINE, OwedLimits.DEFAULT, 1, keys, ""));
     channel =
         new EmbeddedChannel(
             new FrameDecoder(),

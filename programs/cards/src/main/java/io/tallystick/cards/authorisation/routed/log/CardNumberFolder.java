@@ -2,7 +2,6 @@ package io.tallystick.cards.authorisation.routed.log;
 
 import io.tallystick.base.DaemonThreads;
 import io.tallystick.base.WholeFile;
-import io.tallystick.cards.scheme.token.CardCipher;
 import io.tallystick.cards.scheme.token.CardKeys;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.protocol.Id;
@@ -35,9 +34,6 @@ public final class CardNumberFolder implements CardNumberStore, AutoCloseable {
   /** Numbers that may wait for a slow disk. Beyond it, {@link #store} fails at once. */
   private static final int WAITING_MAX = 50_000;
 
-  /** Found numbers that stay in memory, since an owed message is repeated every few seconds. */
-  private static final int CACHED_MAX = 100_000;
-
   /**
    * Begins the name of an empty file that tells this folder from others, and from a mount point.
    */
@@ -48,11 +44,6 @@ public final class CardNumberFolder implements CardNumberStore, AutoCloseable {
   private final InstantSource clock;
   private final ExecutorService writer =
       Executors.newSingleThreadExecutor(new DaemonThreads("card-numbers"));
-
-  /** Encrypted numbers by token. Its monitor also guards {@link #cacheCipher}. */
-  private final Map<String, byte[]> cached = new HashMap<>();
-
-  private final CardCipher cacheCipher;
 
   /** The next batch, guarded by this object's monitor. */
   private Map<String, byte[]> waiting = new HashMap<>();
@@ -67,7 +58,7 @@ public final class CardNumberFolder implements CardNumberStore, AutoCloseable {
     this.folder = folder.toAbsolutePath();
     this.keys = keys;
     this.clock = clock;
-    this.cacheCipher = new CardCipher(keys, UUID.randomUUID().toString());
+
     if (!Files.isDirectory(folder)) {
       Files.createDirectories(folder);
       WholeFile.force(this.folder.getParent());
@@ -153,24 +144,15 @@ public final class CardNumberFolder implements CardNumberStore, AutoCloseable {
 
   @Override
   public Map<String, byte[]> find(Set<String> tokens) {
-    synchronized (cached) {
-      Map<Id, String> wanted = labels(tokens.stream().filter(token -> !cached.containsKey(token)));
-      Map<String, byte[]> found = new HashMap<>();
-      boolean isComplete = false;
-      // An acceptor that erases a file has first copied the owed numbers into a new one.
-      while (!wanted.isEmpty() && !isComplete) {
-        List<Path> files = files(Instant.MAX);
-        isComplete = search(files, wanted, found) && files.containsAll(files(Instant.MAX));
-      }
-      for (String token : tokens) {
-        if (cached.containsKey(token)) {
-          found.put(token, cacheCipher.decrypt(token, cached.get(token)).orElseThrow());
-        } else if (found.containsKey(token) && cached.size() < CACHED_MAX) {
-          cached.put(token, cacheCipher.encrypt(token, found.get(token)));
-        }
-      }
-      return found;
+    Map<Id, String> wanted = labels(tokens.stream());
+    Map<String, byte[]> found = new HashMap<>();
+    boolean isComplete = false;
+    // An acceptor that erases a file has first copied the owed numbers into a new one.
+    while (!wanted.isEmpty() && !isComplete) {
+      List<Path> files = files(Instant.MAX);
+      isComplete = search(files, wanted, found) && files.containsAll(files(Instant.MAX));
     }
+    return found;
   }
 
   /**
@@ -178,9 +160,7 @@ public final class CardNumberFolder implements CardNumberStore, AutoCloseable {
    */
   @Override
   public void erase(Instant storedBefore, Set<String> except) {
-    synchronized (cached) {
-      cached.keySet().retainAll(except);
-    }
+
     List<Path> old = files(storedBefore);
     Map<String, byte[]> kept = new HashMap<>();
     search(old, labels(except.stream()), kept);

@@ -63,6 +63,10 @@ final class Fields {
     }
   }
 
+  boolean hasMore() {
+    return rest.hasNext();
+  }
+
   String text() {
     return rest.next().replace(ESCAPED, SEPARATOR);
   }

@@ -9,6 +9,7 @@ import io.tallystick.program.ledger.TransferRow;
 import io.tallystick.protocol.Id;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param acceptor a number that the acceptor chose at its start
  * @param links those that are signed on now
  * @param answers approvals and declines; the latencies are theirs
+ * @param address where the acceptor listens; may be empty
  */
 public record IssuerReported(
     String issuer,
@@ -27,12 +29,13 @@ public record IssuerReported(
     int declines,
     int timeOuts,
     int medianMs,
-    int p99Ms)
+    int p99Ms,
+    String address)
     implements Event {
   /** The {@code user_data_128} of all reports. */
   public static final Id TAG = new Ids().of("issuer-report");
 
-  /** While an issuer has a link. A change of its links is reported sooner. */
+  /** A change of an issuer's links is reported sooner. */
   public static final Duration EVERY = Duration.ofMinutes(1);
 
   private static final String WORD = "issuer";
@@ -50,7 +53,8 @@ public record IssuerReported(
                 in.count(),
                 in.count(),
                 in.count(),
-                in.count()));
+                in.count(),
+                in.hasMore() ? in.text() : ""));
   }
 
   public Posting posting(Instant time) {
@@ -65,7 +69,17 @@ public record IssuerReported(
 
   @Override
   public String note() {
-    return Fields.note(WORD, issuer, acceptor, links, answers, declines, timeOuts, medianMs, p99Ms);
+    return Fields.note(
+        WORD,
+        issuer,
+        acceptor,
+        links,
+        answers,
+        declines,
+        timeOuts,
+        medianMs,
+        p99Ms,
+        address.isEmpty() ? List.of() : address);
   }
 
   @Override

@@ -19,7 +19,7 @@ import java.util.Optional;
 public record OwedEnded(Id owed, Way way, String detail) implements Event {
   private static final String WORD = "owed_ended";
 
-  /** A file lists a message only if its card number is lost. */
+  /** A file lists a message only if its card number is lost, or it was set aside. */
   public enum Way {
     ACKNOWLEDGED,
 

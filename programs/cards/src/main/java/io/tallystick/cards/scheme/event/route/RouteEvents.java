@@ -15,6 +15,7 @@ public final class RouteEvents {
         .or(() -> OwedEnded.read(row))
         .or(() -> OwedDropped.read(row))
         .or(() -> NumberLost.read(row))
+        .or(() -> OwedSetAside.read(row))
         .or(() -> IssuerReported.read(row))
         .or(() -> FolderReported.read(row))
         .or(() -> RequestsDecided.read(row));
