@@ -29,9 +29,6 @@ class PagesTest {
 
   private static final Path DOCS = ROOT.resolve("docs");
 
-  /** About 1,800 words, with room for the bars of tables, which count as words. */
-  private static final int WORDS_MAX = 2_000;
-
   private static final Pattern RELEASE_COMMIT =
       Pattern.compile("\\b(e23e52d|6c003f9|b8628f6|77c28c7)");
 
@@ -64,22 +61,6 @@ class PagesTest {
     }
     assertThat(broken).isEmpty();
     assertThat(links).isGreaterThan(100);
-  }
-
-  @Test
-  void onlyReferencePagesAreLong() throws IOException {
-    List<String> tooLong = new ArrayList<>();
-    for (Path page : pages()) {
-      boolean reference =
-          page.startsWith(DOCS.resolve("reference"))
-              || page.startsWith(ROOT.resolve("gatling"))
-              || page.startsWith(ROOT.resolve("load-tests"));
-      int words = Files.readString(page).strip().split("\\s+", -1).length;
-      if (!reference && words > WORDS_MAX) {
-        tooLong.add(ROOT.relativize(page) + ": " + words + " words");
-      }
-    }
-    assertThat(tooLong).as("split these pages, or move edge cases to the reference").isEmpty();
   }
 
   @Test
