@@ -4,7 +4,6 @@ import io.tallystick.fx.app.console.DeskDay;
 import io.tallystick.fx.app.console.own.OwnDay;
 import io.tallystick.fx.app.console.own.OwnPages;
 import io.tallystick.fx.app.console.own.OwnTerms;
-import io.tallystick.fx.bilateral.book.FixedTrades;
 import io.tallystick.fx.bilateral.desk.BilateralDesk;
 import io.tallystick.fx.bilateral.messages.IncomingAdvices;
 import io.tallystick.fx.bilateral.pay.BilateralBank;
@@ -26,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Commands and pages of a bank's own desk. */
 final class OwnKind implements DeskKind {
@@ -74,8 +74,11 @@ final class OwnKind implements DeskKind {
 
   @Override
   public void addSettlement(Desk desk, TradeId trade, TextTable terms) {
-    FixedTrades.Position fixed = Desks.own(desk).settlements().trades().positions().get(trade);
-    terms.fact("fixing", fixed == null ? "" : fixed.fixing().toString());
+    terms.fact(
+        "fixing",
+        Desks.own(desk).settlements().trades().fixingsOf(trade).stream()
+            .map(Object::toString)
+            .collect(Collectors.joining(" ")));
   }
 
   @Override

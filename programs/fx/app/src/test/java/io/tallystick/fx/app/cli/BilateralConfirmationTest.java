@@ -306,11 +306,11 @@ class BilateralConfirmationTest extends OwnDesk {
 
   @ParameterizedTest
   @CsvSource({
-    "amend, 2000, 'C/T1-2 EUR 1000 expected', C/USD/T1-1-C 1250",
-    "cancel, 1000, 'C/T1-1 USD -1250 fixing_offset', ''"
+    "amend, 800, C/T1-2 EUR 800 received, C/USD/T1-2-C 1000",
+    "cancel, 1000, C/T1-1 USD -1250 void, ''"
   })
-  void ourChangeHoldsTheOrdersUntilItIsAffirmed(
-      String action, long euros, String difference, String paid) throws IOException {
+  void ourChangeHoldsTheOrdersUntilItIsAffirmed(String action, long euros, String leg, String paid)
+      throws IOException {
     confirmed("C", "T1", 1000);
     ok("fixing run");
     ours("C", "T2", euros, action + ",T1");
@@ -319,18 +319,20 @@ class BilateralConfirmationTest extends OwnDesk {
     assertThat(tasks()).containsExactly("change_unconfirmed A/T1", "fixing_held C/T1-1 USD");
     approved("trade affirm A/T1");
     assertThat(String.join(", ", pay())).isEqualTo(paid);
-    assertThat(legs()).contains(difference);
+    assertThat(legs()).contains(leg);
+    assertThat(ok("fixing run")).contains("fx receipt repay");
   }
 
   @Test
-  void theirChangeHoldsNothingAndTwoPeopleEndIt() throws IOException {
+  void theirChangeHoldsTheOrdersUntilTwoPeopleOverrideIt() throws IOException {
     confirmed("C", "T1", 1000);
     theirs("C", "T2", 1000, "cancel,T1");
     ok("fixing run");
     receive("C", "EUR", 1000, "");
-    assertThat(pay()).containsExactly("C/USD/T1-1-C 1250");
-    assertThat(tasks()).containsExactly("change_requested A/T1");
+    assertThat(pay()).isEmpty();
+    assertThat(tasks()).containsExactly("change_requested A/T1", "fixing_held C/T1-1 USD");
     approved("trade affirm A/T1");
+    assertThat(pay()).containsExactly("C/USD/T1-1-C 1250");
     assertThat(tasks()).isEmpty();
   }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Step 3 at a bank's own desk: fix and agree. */
 class BilateralFixingTest extends OwnDesk {
   @Test
-  void netsAreFixedAtTheEarlierCutOffAndAdvised() throws IOException {
+  void netsAreFixedAtTheCutOffAndAdvised() throws IOException {
     confirmed("B", "T1", 1000);
     confirmed("B", "T2", -400);
     at(DAY, "09:59");
@@ -115,18 +115,15 @@ class BilateralFixingTest extends OwnDesk {
   }
 
   @Test
-  void aVoidCarriesTheReceiptOfAnAmendedGrossTradeOver() throws IOException {
+  void theReplacementOfAnAmendedGrossTradeInheritsItsReceipt() throws IOException {
     confirmed("C", "T1", 1000);
     ok("fixing run");
     receive("C", "EUR", 1000, "");
     confirmed("C", "T2", 1200, "amend,T1");
     ok("fixing run");
 
-    approved("fixing void C/T1-1 C/T1-2");
-    ok("fixing run");
-
     assertThat(items()).isEmpty();
-    assertThat(rows(json("fixing list"), "fixing", "open")).contains("C/T1-3 20000");
+    assertThat(rows(json("fixing list"), "fixing", "open")).contains("C/T1-2 20000");
   }
 
   @Test

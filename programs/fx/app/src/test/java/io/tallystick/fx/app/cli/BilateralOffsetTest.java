@@ -24,26 +24,23 @@ class BilateralOffsetTest extends OwnDesk {
     confirmed("C", "T2", 1000, "cancel,T1");
 
     assertThat(pay()).isEmpty();
-    assertThat(tasks())
-        .containsExactlyInAnyOrder("fixing_offset C/T1-1 USD", "fixing_offset C/T1-2 EUR");
-    assertThat(ok("fixing run")).contains("fx fixing void C/T1-1 C/T1-2");
-    approved("fixing void C/T1-1 C/T1-2");
-    assertThat(pay()).isEmpty();
+
     assertThat(tasks()).isEmpty();
   }
 
   @Test
-  void aReducedTradeIsPaidAtItsNewAmountAfterAVoid() throws IOException {
+  void anAmendedTradeIsPaidAtItsNewAmountAfterANewApproval() throws IOException {
+    ledger.approveAll();
     confirmed("C", "T2", 800, "amend,T1");
-    assertThat(pay()).isEmpty();
+    ok("fixing run");
 
-    approved("fixing void C/T1-1 C/T1-2");
-
-    assertThat(pay()).containsExactly("C/USD/T1-3-C 1000");
+    assertThat(orders()).isEmpty();
+    assertThat(pay()).containsExactly("C/USD/T1-2-C 1000");
   }
 
   @Test
   void anIncreaseOffsetsNothing() throws IOException {
+    pay();
     confirmed("C", "T2", 1200, "amend,T1");
 
     assertThat(pay()).containsExactly("C/USD/T1-1-C 1250", "C/USD/T1-2-C 250");
@@ -78,13 +75,13 @@ class BilateralOffsetTest extends OwnDesk {
 
   @Test
   void twoPeopleCanAgreeThatEachFixingIsPaid() throws IOException {
+    pay();
     confirmed("C", "T2", 800, "amend,T1");
-    ok("fixing run");
-
-    approved("fixing agree C/T1-1");
-
-    assertThat(pay()).containsExactly("C/USD/T1-1-C 1250");
     assertThat(tasks()).containsExactly("fixing_offset C/T1-2 EUR");
+
+    approved("fixing agree C/T1-2");
+
+    assertThat(pay()).containsExactlyInAnyOrder("C/USD/T1-1-C 1250", "C/EUR/T1-2-C 200");
   }
 
   @Test

@@ -70,7 +70,7 @@ abstract class OwnDesk {
     limitOfB("");
     table("currencies", "currency,cut_off,zone,instalments", "EUR,16:00,UTC,\nUSD,16:00,UTC,");
     table("rates", "currency,usd_rate,haircut_ppm,valid_from", "EUR,1.25,30000,2026-01-01");
-    table("netting", "member,currency,cut_off,zone", "B,EUR,10:00,UTC\nB,USD,11:00,UTC");
+    table("netting", "member,currency,cut_off,zone", "B,EUR,10:00,UTC\nB,USD,10:00,UTC");
     nostros(1_000_000);
     table(
         "settlement-instructions",
@@ -129,8 +129,7 @@ abstract class OwnDesk {
     assertThat(restored.fixings()).containsExactlyElementsOf(book.fixings().toList());
     assertThat(restored.of("B").receipts()).containsExactlyElementsOf(book.of("B").receipts());
     assertThat(restored.of("B").advices()).containsExactlyElementsOf(book.of("B").advices());
-    assertThat(restored.trades().positions().keySet())
-        .isEqualTo(book.trades().positions().keySet());
+    assertThat(restored.trades().all()).isEqualTo(book.trades().all());
     assertThat(restored.messages().progress()).isEqualTo(book.messages().progress());
     assertThat(restored.messages().of("A")).isEqualTo(book.messages().of("A"));
   }

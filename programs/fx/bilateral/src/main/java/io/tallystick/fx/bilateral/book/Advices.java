@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Pairs one counterparty's advices with the equal amounts of our nets, whichever comes first. */
 final class Advices {
@@ -66,7 +67,9 @@ final class Advices {
             event.valueDate(),
             event.amount(),
             Advice.State.OPEN,
-            atNs);
+            atNs,
+            event.netting(),
+            event.trades());
     Key key = Key.of(advice);
     if (!event.replaces().isEmpty() && !event.replaces().equals(event.reference())) {
       cancel(event.counterparty(), new Key(event.replaces(), key.valueDate, key.currency), atNs);
@@ -82,7 +85,9 @@ final class Advices {
   private void cancel(String counterparty, Key key, long atNs) {
     unpair(key);
     Amount none = new Amount(key.currency, 0, 0);
-    put(new Advice(counterparty, key.reference, key.valueDate, none, Advice.State.CANCELLED, atNs));
+    put(
+        new Advice(
+            counterparty, key.reference, key.valueDate, none, Advice.State.CANCELLED, atNs, "", 0));
     pair(key.valueDate);
   }
 
@@ -121,15 +126,15 @@ final class Advices {
     fixings.put(name, fixings.get(name).with(leg.advisedBy(advice.reference())));
   }
 
-  /**
-   * A void ends an agreement. The advices of a net that they had not agreed may fit its successor.
-   */
-  void voiding(Fixing fixing) {
-    if (!fixing.isAdvised()) {
-      for (Leg leg : fixing.legs()) {
-        advices.computeIfPresent(
-            new Key(leg.advice(), fixing.valueDate(), leg.currency()),
-            (key, advice) -> advice.in(Advice.State.OPEN));
+  Optional<Advice> agreeing(Fixing net, Leg leg) {
+    return Optional.ofNullable(advices.get(new Key(leg.advice(), net.valueDate(), leg.currency())));
+  }
+
+  /** Frees the advices of some currencies for the successor of a void net. */
+  void voiding(Fixing net, Predicate<String> keepsAdvice) {
+    for (Leg leg : net.legs()) {
+      if (keepsAdvice.test(leg.currency())) {
+        agreeing(net, leg).ifPresent(advice -> put(advice.in(Advice.State.OPEN)));
       }
     }
   }

@@ -10,6 +10,7 @@ import io.tallystick.fx.bilateral.event.MessagesEvent;
 import io.tallystick.fx.bilateral.event.PaymentEvent;
 import io.tallystick.fx.bilateral.event.ReceiptEvent;
 import io.tallystick.fx.bilateral.event.StoredJson;
+import io.tallystick.fx.trades.book.TradeId;
 import io.tallystick.fx.trades.history.SettlementBook;
 import io.tallystick.fx.trades.ledger.TableVersions;
 import io.tallystick.fx.trades.tables.RowsInUse;
@@ -22,12 +23,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The state of a bank's own desk beyond its trades. A club's is empty. Not thread-safe. */
 public final class BilateralBook implements SettlementBook {
   private final Map<String, CounterpartyBook> counterparties = new TreeMap<>();
   private final FixedTrades trades = new FixedTrades();
+  private final ConfirmationTimes confirmations = new ConfirmationTimes();
   private final UnwrittenMessages messages = new UnwrittenMessages();
 
   /** Those that have ever had a fixing, an advice or a receipt, by name. */
@@ -67,6 +70,10 @@ public final class BilateralBook implements SettlementBook {
 
   public FixedTrades trades() {
     return trades;
+  }
+
+  public ConfirmationTimes confirmations() {
+    return confirmations;
   }
 
   public UnwrittenMessages messages() {
@@ -110,28 +117,40 @@ public final class BilateralBook implements SettlementBook {
       trades.add(listed, fixing.orElseThrow().has(Fixing.Mark.VOID));
     } else if (event instanceof FixingEvent.Agreed) {
       fixing.ifPresent(one -> book.put(one.marked(Fixing.Mark.AGREED_BY_OPERATORS, atNs)));
-    } else if (event instanceof FixingEvent.Voided voided) {
-      messages.addAdvice(voided.terms(), atNs);
-      book.voidFixing(fixing.orElseThrow(), atNs);
-      trades.voidFixing(event.fixing());
+    } else if (event instanceof FixingEvent.Voided) {
+      trades.of(event.fixing()).forEach(line -> confirmations.waive(line.trade()));
+      // A void ends an agreement. The advices of a net that was not agreed may fit its successor.
+      voidFixing(fixing.orElseThrow(), any -> !fixing.orElseThrow().isAdvised(), atNs);
+    } else if (event instanceof FixingEvent.Replaced replaced) {
+      voidFixing(fixing.orElseThrow(), currency -> !replaced.currencies().contains(currency), atNs);
     } else if (event instanceof FixingEvent.Retired retired) {
       book.retire(event.fixing().series(), retired.changedNs(), atNs)
           .forEach(one -> trades.retire(one.name()));
     }
   }
 
+  private void voidFixing(Fixing fixing, Predicate<String> keepsAdvice, long atNs) {
+    messages.addAdvice(fixing.terms(), atNs);
+    open(fixing.name().counterparty()).voidFixing(fixing, keepsAdvice, atNs);
+    trades.voidFixing(fixing.name());
+  }
+
   /** The state as lines of a snapshot, each a word and a JSON object. */
   @Override
   public Stream<String> lines() {
     Stream<String> progress = messages.stored().map(stored -> line("messages", stored)).stream();
-    return Stream.concat(progress, counterparties.values().stream().flatMap(this::lines));
+    return Stream.of(
+            progress,
+            counterparties.values().stream().flatMap(this::lines),
+            confirmations.lines().map(line -> "confirmed " + line))
+        .flatMap(lines -> lines);
   }
 
   private Stream<String> lines(CounterpartyBook book) {
     List<String> lines = new ArrayList<>();
     for (Fixing fixing : book.fixings()) {
       lines.add(line("fixing", fixing));
-      trades.listed(fixing.name()).ifPresent(listed -> lines.add(line("trades", listed)));
+      trades.listed(fixing.name()).forEach(listed -> lines.add(line("trades", listed)));
     }
     book.advices().forEach(advice -> lines.add(line("advice", advice)));
     book.receipts().forEach(receipt -> lines.add(line("receipt", receipt)));
@@ -148,6 +167,7 @@ public final class BilateralBook implements SettlementBook {
     switch (parts[0]) {
       case "messages" ->
           messages.restore(StoredJson.read(parts[1], UnwrittenMessages.Stored.class));
+      case "confirmed" -> confirmations.restore(parts[1]);
       case "trades" -> apply(StoredJson.read(parts[1], FixingEvent.TradesListed.class), 0);
       case "fixing" -> {
         Fixing fixing = StoredJson.read(parts[1], Fixing.class);
@@ -170,6 +190,18 @@ public final class BilateralBook implements SettlementBook {
     if (tables.byTable().containsKey(TableVersions.OWN_BANK)) {
       messages.add(bank, atNs);
     }
+  }
+
+  @Override
+  public void matched(TradeId side, long atNs, TableVersions tables) {
+    if (tables.byTable().containsKey(TableVersions.OWN_BANK)) {
+      confirmations.put(side, atNs);
+    }
+  }
+
+  @Override
+  public void retain(Predicate<TradeId> isInMemory) {
+    confirmations.retain(isInMemory);
   }
 
   @Override

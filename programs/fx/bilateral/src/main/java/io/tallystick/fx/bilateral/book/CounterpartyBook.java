@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -65,6 +66,14 @@ public final class CounterpartyBook {
     return advices.all();
   }
 
+  /** The counterparty's reference of a net: field 20C::NETT of the advice that agrees it. */
+  public Optional<String> theirNetting(Fixing net, String currency) {
+    return net.leg(currency)
+        .flatMap(leg -> advices.agreeing(net, leg))
+        .map(Advice::netting)
+        .filter(reference -> !reference.isEmpty());
+  }
+
   public Collection<Receipt> receipts() {
     return receipts.all();
   }
@@ -93,9 +102,9 @@ public final class CounterpartyBook {
     }
   }
 
-  void voidFixing(Fixing fixing, long atNs) {
+  void voidFixing(Fixing fixing, Predicate<String> keepsAdvice, long atNs) {
     Checks.that(!fixing.has(Fixing.Mark.BEGUN), "a void competes with the first order for one id");
-    advices.voiding(fixing);
+    advices.voiding(fixing, keepsAdvice);
     receipts.change(fixing.name(), receipt -> receipt.carriedFrom(fixing.name(), atNs));
     put(fixing.marked(Fixing.Mark.VOID, atNs));
     advices.pair(fixing.valueDate());

@@ -72,6 +72,11 @@ public record Fixing(
     return legs.stream().anyMatch(Leg::isPaidOut);
   }
 
+  /** Whether it stands, and nothing of it is ordered, paid or written off. */
+  public boolean isReplaceable() {
+    return !has(Mark.VOID) && !has(Mark.BEGUN) && !isPaidOut();
+  }
+
   public boolean isOpen() {
     return legs.stream().anyMatch(Leg::isOpen);
   }

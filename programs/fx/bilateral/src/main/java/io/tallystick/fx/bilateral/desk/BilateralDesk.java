@@ -145,8 +145,14 @@ public final class BilateralDesk extends Desk {
   /** A fixing's trades. */
   public List<Draft.Line> lines(FixingName fixing) {
     return settlements.trades().of(fixing).stream()
-        .map(line -> new Draft.Line(trade(line.trade()).trade(), line.sign()))
+        .map(line -> new Draft.Line(trade(line.trade()).trade(), line.sign(), line.currency()))
         .toList();
+  }
+
+  /** How many trades a fixing lists in a currency. */
+  public int tradeCount(FixingName fixing, String currency) {
+    return (int)
+        lines(fixing).stream().filter(line -> line.currencies().contains(currency)).count();
   }
 
   public FixingRules fixingRules() {

@@ -9,6 +9,7 @@ import io.tallystick.fx.bilateral.event.FixingEvent;
 import io.tallystick.fx.bilateral.event.FixingName;
 import io.tallystick.fx.bilateral.event.ReceiptEvent;
 import io.tallystick.fx.bilateral.rules.Draft;
+import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.ledger.Accounts;
 import io.tallystick.fx.trades.ledger.Code;
 import io.tallystick.fx.trades.ledger.Ids;
@@ -19,6 +20,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The transfers of a bank's own desk, apart from its events.
@@ -46,14 +49,38 @@ final class BilateralRows {
    */
   static List<Posting> fixing(FixingEvent.Made terms, List<Draft.Line> lines, String key) {
     List<Posting> rows = new ArrayList<>(List.of(terms.posting(idOf(terms.fixing()))));
-    for (int from = 0; from < lines.size(); from += TRADES_OF_NOTE) {
-      List<Draft.Line> part = lines.subList(from, Math.min(lines.size(), from + TRADES_OF_NOTE));
-      String bank = part.get(0).trade().party();
-      rows.add(
-          new FixingEvent.TradesListed(terms.fixing(), bank, ids(part, 1), ids(part, -1))
-              .posting(key));
+    for (List<Draft.Line> some :
+        lines.stream()
+            .collect(Collectors.groupingBy(Draft.Line::currency, TreeMap::new, Collectors.toList()))
+            .values()) {
+      for (int from = 0; from < some.size(); from += TRADES_OF_NOTE) {
+        List<Draft.Line> part = some.subList(from, Math.min(some.size(), from + TRADES_OF_NOTE));
+        Draft.Line first = part.get(0);
+        rows.add(
+            new FixingEvent.TradesListed(
+                    terms.fixing(),
+                    first.trade().party(),
+                    ids(part, 1),
+                    ids(part, -1),
+                    first.currency())
+                .posting(key));
+      }
     }
     rows.addAll(amounts(terms, 1, key));
+    return rows;
+  }
+
+  /** Voids a fixing whose trades have changed. It competes with the first order for one id. */
+  static List<Posting> replacing(Fixing fixing, List<Trade> changed, String key) {
+    List<String> currencies =
+        fixing.terms().amounts().stream()
+            .map(Amount::currency)
+            .filter(one -> changed.stream().anyMatch(trade -> trade.terms().pair().has(one)))
+            .toList();
+    List<Posting> rows = new ArrayList<>();
+    rows.add(new FixingEvent.Replaced(fixing.terms(), currencies).posting(key));
+    rows.addAll(claimFirst(fixing));
+    rows.addAll(amounts(fixing.terms(), -1, key));
     return rows;
   }
 

@@ -1,11 +1,14 @@
 package io.tallystick.fx.bilateral.desk;
 
 import io.tallystick.base.Checks;
+import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.event.FixingEvent;
 import io.tallystick.fx.bilateral.event.FixingName;
 import io.tallystick.fx.bilateral.event.ReceiptEvent;
 import io.tallystick.fx.bilateral.rules.Draft;
+import io.tallystick.fx.bilateral.rules.FixingRules;
 import io.tallystick.fx.bilateral.rules.ReceiptRules;
+import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.history.Steps;
 import io.tallystick.program.ledger.Lookup;
 import io.tallystick.program.ledger.Posting;
@@ -41,13 +44,17 @@ public final class FixingSteps {
   }
 
   private List<Posting> plan(String key, List<FixingEvent.Made> planned) {
+    planned.clear();
+    List<Posting> voids = voidOutdated(key);
+    if (!voids.isEmpty()) {
+      return desk.ledger().holdsPayOuts() ? List.of() : voids;
+    }
     Instant now = desk.clock().instant();
     List<Draft> due =
         desk.fixingRules().drafts().stream()
             .filter(draft -> draft.isSettledHere() && !draft.dueAt().isAfter(now))
             .limit(Steps.ROWS_MAX / 4)
             .toList();
-    planned.clear();
     if (due.isEmpty() || desk.ledger().holdsPayOuts()) {
       return List.of();
     }
@@ -64,6 +71,19 @@ public final class FixingSteps {
         planned.add(terms);
       } else {
         Checks.that(at > 0, "a chain holds the largest fixing");
+        break;
+      }
+    }
+    return step.rows();
+  }
+
+  /** Comes before any new fixing, so that a difference is only fixed once an order is booked. */
+  private List<Posting> voidOutdated(String key) {
+    FixingRules rules = desk.fixingRules();
+    StepRows step = new StepRows();
+    for (Fixing fixing : desk.settlements().fixings().filter(Fixing::isReplaceable).toList()) {
+      List<Trade> changed = rules.outdatedIn(fixing);
+      if (!changed.isEmpty() && !step.add(BilateralRows.replacing(fixing, changed, key))) {
         break;
       }
     }

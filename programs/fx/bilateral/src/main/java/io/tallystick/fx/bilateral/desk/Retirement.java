@@ -1,6 +1,5 @@
 package io.tallystick.fx.bilateral.desk;
 
-import io.tallystick.fx.bilateral.book.FixedTrades;
 import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.event.FixingEvent;
 import io.tallystick.fx.bilateral.event.FixingName;
@@ -93,7 +92,7 @@ public final class Retirement {
                             one.isOpen()
                                 || !one.valueDate().isBefore(day(horizon))
                                 || Instant.ofEpochSecond(0, one.changedNs()).isAfter(horizon)
-                                || rules.changedTrade(one).isPresent()));
+                                || rules.hold(one).isPresent()));
     if (!all.isEmpty()) {
       rules.drafts().forEach(draft -> all.remove(new Series(draft.counterparty(), draft.series())));
     }
@@ -102,15 +101,15 @@ public final class Retirement {
 
   private List<Posting> endTrades(Instant horizon) {
     Set<Series> finished = finished(horizon).keySet();
-    Map<TradeId, FixedTrades.Position> positions = desk.settlements().trades().positions();
+
     TradeRows rows = new TradeRows();
     return desk.fixingRules()
         .confirmed()
         .filter(
             ours ->
-                positions.containsKey(ours.id())
-                    ? finished.contains(Series.of(positions.get(ours.id()).fixing()))
-                    : isSettledElsewhere(ours, horizon))
+                seriesOf(ours.id())
+                    .map(finished::contains)
+                    .orElseGet(() -> isSettledElsewhere(ours, horizon)))
         .limit(Steps.ROWS_MAX / 2)
         .flatMap(
             ours -> {
@@ -149,10 +148,12 @@ public final class Retirement {
 
   /** Whether a trade has not ended, and counts as fixed only by this fixing's series. */
   private boolean isFixedIn(TradeId trade, Fixing fixing) {
-    FixedTrades.Position position = desk.settlements().trades().positions().get(trade);
-    return position != null
-        && Series.of(position.fixing()).equals(Series.of(fixing.name()))
+    return seriesOf(trade).equals(Optional.of(Series.of(fixing.name())))
         && !desk.trade(trade).state().isEnd();
+  }
+
+  private Optional<Series> seriesOf(TradeId trade) {
+    return desk.settlements().trades().fixingsOf(trade).stream().findFirst().map(Series::of);
   }
 
   /**

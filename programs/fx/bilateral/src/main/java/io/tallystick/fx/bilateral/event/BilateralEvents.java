@@ -17,6 +17,7 @@ public final class BilateralEvents {
           Map.entry("trades", FixingEvent.TradesListed.class),
           Map.entry("agreed", FixingEvent.Agreed.class),
           Map.entry("voided", FixingEvent.Voided.class),
+          Map.entry("replaced", FixingEvent.Replaced.class),
           Map.entry("retired", FixingEvent.Retired.class),
           Map.entry("advised", AdviceEvent.Received.class),
           Map.entry("advice-cancelled", AdviceEvent.Cancelled.class),

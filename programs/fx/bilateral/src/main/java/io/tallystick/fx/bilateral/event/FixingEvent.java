@@ -1,9 +1,11 @@
 package io.tallystick.fx.bilateral.event;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** The life of a fixing, apart from its payments. */
@@ -58,13 +60,19 @@ public sealed interface FixingEvent extends BilateralEvent {
    * @param bank the desk's own bank
    * @param added ids of the bank's trades that the fixing includes
    * @param removed ids of trades that an earlier fixing included, and that this one takes out
+   * @param currency the only leg of these trades that is meant; empty for both
    */
   record TradesListed(
       @JsonProperty("fixing") FixingName fixing,
       @JsonProperty("bank") String bank,
       @JsonProperty("added") List<String> added,
-      @JsonProperty("removed") List<String> removed)
+      @JsonProperty("removed") List<String> removed,
+      @JsonProperty("currency") @JsonInclude(JsonInclude.Include.NON_EMPTY) String currency)
       implements FixingEvent {
+    public TradesListed {
+      currency = Objects.requireNonNullElse(currency, "");
+    }
+
     @Override
     public String text() {
       return "Fixing %s includes %d trades and takes out %d."
@@ -100,6 +108,26 @@ public sealed interface FixingEvent extends BilateralEvent {
     @Override
     public String text() {
       return "Voids the fixing %s, by which we %s. Its trades are fixed again, and need a new agreement and new approvals."
+          .formatted(fixing(), terms.payments());
+    }
+  }
+
+  /**
+   * Voids a fixing without an order, because some of its trades no longer settle as it has them.
+   *
+   * @param currencies those of the changed trades, whose advices agree no successor
+   */
+  record Replaced(
+      @JsonProperty("terms") Made terms, @JsonProperty("currencies") List<String> currencies)
+      implements FixingEvent {
+    @Override
+    public FixingName fixing() {
+      return terms.fixing();
+    }
+
+    @Override
+    public String text() {
+      return "Voids %s, by which we %s, because a trade has changed. What remains needs a new agreement and approval."
           .formatted(fixing(), terms.payments());
     }
   }

@@ -72,7 +72,13 @@ public final class IncomingAdvices implements AdviceReceiver {
             position.amount().abs().stripTrailingZeros().toPlainString(), scale, "19A::NETT");
     Amount amount = new Amount(currency, -position.amount().signum() * size, scale);
     return new AdviceEvent.Received(
-        counterparty, advice.reference(), advice.relatedReference(), advice.valueDate(), amount);
+        counterparty,
+        advice.reference(),
+        advice.relatedReference(),
+        advice.valueDate(),
+        amount,
+        position.netting(),
+        position.trades());
   }
 
   private static TallystickException unknown(String field, String bic, String rule) {
@@ -89,7 +95,7 @@ public final class IncomingAdvices implements AdviceReceiver {
               .formatted(ADVICES_MAX, event.counterparty()));
     }
     RowResult result = desk.history().submit(List.of(row)).get(0);
-    if (!result.isSettled()) {
+    if (!result.isSettled() && !result.isTakenOtherwise()) {
       throw Refusals.error("netting advice", result);
     }
     return !result.isCreated();

@@ -69,6 +69,10 @@ final class MessageTexts {
         && voided.terms().basis() == FixingEvent.Basis.NET) {
       return Optional.of(() -> advice(voided.terms(), NetAdvice.Function.CANCEL, atNs));
     }
+    if (event instanceof FixingEvent.Replaced replaced
+        && replaced.terms().basis() == FixingEvent.Basis.NET) {
+      return Optional.of(() -> advice(replaced.terms(), NetAdvice.Function.CANCEL, atNs));
+    }
     return Optional.empty();
   }
 
@@ -126,7 +130,7 @@ final class MessageTexts {
                     new NetAdvice.Position(
                         amount.currency(),
                         amount.units(),
-                        0,
+                        desk.tradeCount(terms.fixing(), amount.currency()),
                         payee(amount.minor() < 0 ? counterparty : ownBank, amount.currency())))
             .toList();
     NetAdvice advice =

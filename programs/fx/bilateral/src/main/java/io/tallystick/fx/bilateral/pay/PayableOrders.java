@@ -73,7 +73,11 @@ public final class PayableOrders implements PayOutSchedule {
   public Due since(PayOut payOut) {
     return desk.orders()
         .find(payOut)
-        .map(one -> Due.at(TimeUnit.SECONDS.toNanos(one.fixing().terms().dueAt().getEpochSecond())))
+        .map(
+            one ->
+                Due.at(
+                    TimeUnit.SECONDS.toNanos(
+                        desk.fixingRules().dueSince(one.fixing()).getEpochSecond())))
         .orElse(Due.at(0));
   }
 

@@ -27,17 +27,34 @@ public record Draft(
     List<Line> lines) {
   /**
    * @param sign 1 to include our trade, -1 to take it out again
+   * @param currency the only leg that is meant; empty for both
    */
-  public record Line(Trade trade, int sign) {
-    /** The two amounts that it adds. */
+  public record Line(Trade trade, int sign, String currency) {
+    /** Both legs. */
+    public Line(Trade trade, int sign) {
+      this(trade, sign, "");
+    }
+
+    /** Of its legs, the received one first. */
+    public List<String> currencies() {
+      return currency.isEmpty()
+          ? List.of(trade.receivedCurrency(), trade.paidCurrency())
+          : List.of(currency);
+    }
+
+    /** The amounts that it adds, in the same order. */
     public List<Amount> amounts(Scales scales) {
-      return List.of(
-          new Amount(
-              trade.receivedCurrency(),
-              sign * trade.receivedAmount(),
-              scales.of(trade.receivedCurrency())),
-          new Amount(
-              trade.paidCurrency(), -sign * trade.paidAmount(), scales.of(trade.paidCurrency())));
+      return currencies().stream()
+          .map(
+              one ->
+                  new Amount(
+                      one,
+                      sign
+                          * (one.equals(trade.paidCurrency())
+                              ? -trade.paidAmount()
+                              : trade.receivedAmount()),
+                      scales.of(one)))
+          .toList();
     }
   }
 

@@ -20,14 +20,17 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Finds what is left to fix: the difference between our confirmed trades and the fixings that are
- * not void. A confirmed trade belongs in them once, and one whose cancellation is confirmed not at
- * all.
+ * Finds what is left to fix, as of one state of the book: the difference between our confirmed
+ * trades and the fixings that are not void. Each leg of a confirmed trade belongs in them once, and
+ * that of a cancelled one not at all.
+ *
+ * <p>A currency has one net for a counterparty and value date, made at its cut-off. Currencies with
+ * the same cut-off share a fixing.
  */
 public final class FixingRules {
   /** The ids of this many trades fit into one chain. The rest makes a further fixing. */
@@ -36,13 +39,17 @@ public final class FixingRules {
   private static final DateTimeFormatter NET_SERIES =
       DateTimeFormatter.ofPattern("'N'uuMMdd", Locale.ROOT);
 
-  /** Both banks group by the cut-off, so their nets agree even if one of them fixes late. */
+  /**
+   * Both banks group by the cut-off, so their nets agree even if one of them fixes late.
+   *
+   * @param cutOff empty for supplementary nets, which are due at once
+   */
   private record Group(
       String counterparty,
       String series,
       FixingEvent.Basis basis,
       LocalDate valueDate,
-      Instant dueAt,
+      Optional<Instant> cutOff,
       boolean isSettledHere) {}
 
   private final TradeBook trades;
@@ -74,24 +81,25 @@ public final class FixingRules {
 
   /** All that is not fixed, whether it is due or not, earliest first. */
   public List<Draft> drafts() {
+
     Map<Group, List<Draft.Line>> groups = new LinkedHashMap<>();
-    Consumer<Draft.Line> add =
-        line -> groups.computeIfAbsent(group(line.trade()), any -> new ArrayList<>()).add(line);
-    book.trades()
-        .positions()
-        .forEach(
-            (id, position) -> {
-              TradeView view = versions.apply(id);
-              if (isCancelledByBoth(view)) {
-                add.accept(new Draft.Line(view.trade(), -Integer.signum(position.count())));
-              }
-            });
-    confirmed()
-        .filter(ours -> book.trades().count(ours.id()) < 1)
-        .forEach(ours -> add.accept(new Draft.Line(ours, 1)));
+    book.trades().all().stream()
+        .map(versions)
+        .filter(this::isCancelledByBoth)
+        .forEach(view -> add(view.trade(), 0, groups));
+    confirmed().forEach(ours -> add(ours, 1, groups));
     List<Draft> drafts = new ArrayList<>();
     groups.forEach(
         (group, lines) -> {
+          Instant dueAt =
+              group
+                  .cutOff
+                  .or(
+                      () ->
+                          lines.stream()
+                              .map(line -> timetable.fixingTime(line.trade()))
+                              .min(Comparator.naturalOrder()))
+                  .orElseThrow();
           for (int from = 0; from < lines.size(); from += TRADES_MAX) {
             List<Draft.Line> part = lines.subList(from, Math.min(lines.size(), from + TRADES_MAX));
             drafts.add(
@@ -100,13 +108,29 @@ public final class FixingRules {
                     group.series,
                     group.basis,
                     group.valueDate,
-                    group.dueAt,
+                    dueAt,
                     group.isSettledHere,
                     part));
           }
         });
     drafts.sort(Comparator.comparing(Draft::dueAt));
     return drafts;
+  }
+
+  /** Adds the legs that are not fixed as often as they should be. */
+  private void add(Trade ours, int wantedCount, Map<Group, List<Draft.Line>> groups) {
+    Map<Map.Entry<Group, Integer>, Draft.Line> lines = new LinkedHashMap<>();
+    for (String currency : Timetable.currencies(ours).toList()) {
+      int sign = Integer.signum(wantedCount - book.trades().count(ours.id(), currency));
+      if (sign != 0) {
+        lines.merge(
+            Map.entry(group(ours, currency), sign),
+            new Draft.Line(ours, sign, currency),
+            (one, other) -> new Draft.Line(ours, sign));
+      }
+    }
+    lines.forEach(
+        (key, line) -> groups.computeIfAbsent(key.getKey(), any -> new ArrayList<>()).add(line));
   }
 
   /** Our sides of the matches on the ledger. Another desk could still override any other match. */
@@ -133,9 +157,35 @@ public final class FixingRules {
     return latest;
   }
 
-  private Group group(Trade ours) {
+  /** Our trade and the versions that it has replaced, latest first. */
+  private Stream<TradeView> lineage(TradeId ours) {
+    return Stream.iterate(
+            Optional.of(versions.apply(ours)),
+            Optional::isPresent,
+            view -> view.flatMap(one -> one.trade().replaces()).map(versions))
+        .flatMap(Optional::stream);
+  }
+
+  /** Empty if the trade has missed the earlier of two cut-offs: both legs net, or neither. */
+  private Optional<Instant> cutOff(Trade ours, String currency) {
+    Instant first = timetable.fixingTime(ours);
+    Function<String, Instant> cutOffOf =
+        one -> timetable.nettingCutOff(ours.counterparty(), one, ours.terms().valueDate());
+    if (!timetable.nets(ours) || Timetable.currencies(ours).map(cutOffOf).allMatch(first::equals)) {
+      return Optional.of(first);
+    }
+    // An amendment takes the place of the version that it replaces.
+    boolean isInTime =
+        lineage(ours.id())
+            .filter(
+                one -> one.match().isPresent() && timetable.fixingTime(one.trade()).equals(first))
+            .anyMatch(one -> !book.confirmations().isAfter(one.id(), first));
+    return isInTime ? Optional.of(cutOffOf.apply(currency)) : Optional.empty();
+  }
+
+  private Group group(Trade ours, String currency) {
     LocalDate valueDate = ours.terms().valueDate();
-    Instant dueAt = timetable.fixingTime(ours);
+    Optional<Instant> dueAt = cutOff(ours, currency);
     Optional<FixingEvent.Made> fixed = fixingOf(ours.id());
     if (fixed.isPresent()) {
       return new Group(
@@ -153,8 +203,7 @@ public final class FixingRules {
   }
 
   private Optional<FixingEvent.Made> fixingOf(TradeId ours) {
-    return Optional.ofNullable(book.trades().positions().get(ours))
-        .map(position -> book.get(position.fixing()).terms());
+    return book.trades().fixingsOf(ours).stream().findFirst().map(name -> book.get(name).terms());
   }
 
   /**
@@ -178,15 +227,91 @@ public final class FixingRules {
     return SwiftReferences.of(ours.id());
   }
 
-  /**
-   * A trade of the fixing that we have amended or cancelled, and whose difference is not fixed yet.
-   * It holds the fixing's orders.
-   */
-  public Optional<TradeView> changedTrade(Fixing fixing) {
+  /** The trades of a fixing that no other fixing has taken out again. */
+  private Stream<TradeView> included(Fixing fixing) {
     return book.trades().of(fixing.name()).stream()
-        .filter(line -> line.sign() > 0 && book.trades().count(line.trade()) > 0)
-        .map(line -> versions.apply(line.trade()))
-        .filter(view -> view.change().isRequested() || view.state() == TradeState.CANCELLED)
-        .findFirst();
+        .filter(
+            line ->
+                line.sign() > 0
+                    && Timetable.currencies(versions.apply(line.trade()).trade())
+                        .anyMatch(
+                            one -> line.covers(one) && book.trades().count(line.trade(), one) > 0))
+        .map(line -> versions.apply(line.trade()));
+  }
+
+  /** The trades of a fixing that no longer settle as it has them. */
+  public List<Trade> outdatedIn(Fixing fixing) {
+    return included(fixing).filter(this::isOutdated).map(TradeView::trade).toList();
+  }
+
+  private boolean isOutdated(TradeView ours) {
+    return isCancelledByBoth(ours);
+  }
+
+  /** Why a trade holds the unbooked orders of its fixing. */
+  public Optional<String> hold(Fixing fixing) {
+    Stream<String> changed =
+        included(fixing)
+            .filter(view -> view.state() == TradeState.CANCELLED || isOutdated(view))
+            .map(
+                view ->
+                    "the trade %s has changed, and what replaces it is not confirmed or not booked yet"
+                        .formatted(view.trade().label()));
+    Stream<String> disputed =
+        book.trades().of(fixing.name()).stream()
+            .flatMap(line -> dispute(latest(versions.apply(line.trade()))).stream());
+    Stream<String> takenOut =
+        book.trades().of(fixing.name()).stream()
+            .flatMap(line -> book.trades().history(line.trade()))
+            .filter(line -> line.sign() < 0 && line.fixing().number() > fixing.name().number())
+            .map(line -> book.get(line.fixing()))
+            .filter(difference -> difference.isOpen() && !difference.isAgreed())
+            .map(
+                difference ->
+                    "a trade has changed, and its difference %s is not agreed"
+                        .formatted(difference.name()));
+    return Stream.of(changed, disputed, takenOut).flatMap(reasons -> reasons).findFirst();
+  }
+
+  private Optional<String> dispute(TradeView view) {
+    Trade ours = view.trade();
+    if (view.state().isEnd()) {
+      return Optional.empty();
+    }
+    if (view.change().isRequested() || view.match().isEmpty()) {
+      return Optional.of(
+          "we have changed the trade %s, and %s has not confirmed that"
+              .formatted(ours.label(), ours.counterparty()));
+    }
+    if (versions.apply(view.match().get()).change().isRequested()) {
+      return Optional.of(
+          "%s has changed the trade %s, and we have not confirmed that"
+              .formatted(ours.counterparty(), ours.label()));
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * The earliest time at which any version of a fixing's trades can have been ordered. So a
+   * replacement inherits a recovery's holds.
+   */
+  public Instant dueSince(Fixing fixing) {
+    Stream<Instant> earlier =
+        book.trades().of(fixing.name()).stream()
+            .flatMap(line -> lineage(line.trade()))
+            .flatMap(
+                view ->
+                    Stream.concat(
+                        book.trades()
+                            .history(view.id())
+                            .map(line -> book.get(line.fixing()))
+                            .filter(one -> one.has(Fixing.Mark.VOID))
+                            .map(one -> one.terms().dueAt()),
+                        view
+                            .change()
+                            .successor()
+                            .map(any -> timetable.fixingTime(view.trade()))
+                            .stream()));
+    return earlier.reduce(fixing.terms().dueAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
   }
 }

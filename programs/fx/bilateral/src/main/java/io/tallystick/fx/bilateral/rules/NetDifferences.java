@@ -9,7 +9,9 @@ import java.util.List;
 public final class NetDifferences {
   private NetDifferences() {}
 
-  /** A sentence for each advice that agrees no fixing; empty while the advice is only missing. */
+  /**
+   * A sentence for each unused advice in its currencies; empty while the advice is only missing.
+   */
   public static List<String> of(Fixing net, CounterpartyBook book) {
     return book.advices().stream()
         .filter(
@@ -20,15 +22,16 @@ public final class NetDifferences {
         .filter(
             advice ->
                 net.leg(advice.amount().currency())
-                    .filter(leg -> !leg.advice().isEmpty())
-                    .isEmpty())
+                    .map(leg -> leg.advice().isEmpty())
+                    .orElseGet(() -> net.terms().amounts().contains(advice.amount().with(0))))
         .map(
             advice ->
                 "%s advises that we %s (%s), and by our net we %s"
                     .formatted(
                         book.counterparty(),
                         advice.amount().directed(),
-                        advice.reference(),
+                        advice.reference()
+                            + (advice.trades() == 0 ? "" : ", trades: " + advice.trades()),
                         net.leg(advice.amount().currency())
                             .map(leg -> leg.amount().directed())
                             .orElse("settle nothing in that currency")))

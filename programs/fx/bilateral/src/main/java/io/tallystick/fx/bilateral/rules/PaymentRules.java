@@ -6,7 +6,6 @@ import io.tallystick.fx.bilateral.book.Leg;
 import io.tallystick.fx.bilateral.book.Receipt;
 import io.tallystick.fx.bilateral.event.FixingEvent;
 import io.tallystick.fx.bilateral.event.OrderReference;
-import io.tallystick.fx.trades.book.TradeView;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -30,13 +29,9 @@ public final class PaymentRules {
           counterparty,
           fixing.name());
     }
-    Optional<TradeView> changed = fixings.changedTrade(fixing);
-    if (changed.isPresent()) {
-      return waits(
-          Wait.Reason.FIXING_HELD,
-          "we have changed the trade %s, and %s has not confirmed that",
-          changed.get().trade().label(),
-          counterparty);
+    Optional<String> hold = fixings.hold(fixing);
+    if (hold.isPresent()) {
+      return Optional.of(new Wait(Wait.Reason.FIXING_HELD, hold.get()));
     }
     Optional<Fixing> opposite = offsetting(fixing, payable);
     if (opposite.isPresent()) {

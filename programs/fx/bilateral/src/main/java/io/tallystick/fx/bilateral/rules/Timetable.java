@@ -32,9 +32,9 @@ public record Timetable(DeskTables tables, BankTables banks, Calendars calendars
   }
 
   /**
-   * When our trade is due to be fixed: at the earlier netting cut-off of its currencies. A gross
-   * trade is fixed when the settlement day before its value date begins, so that its order can be
-   * approved during that day.
+   * When the first leg of our trade is due to be fixed: at the earlier netting cut-off of its
+   * currencies. A gross trade is fixed when the settlement day before its value date begins, so
+   * that its order can be approved during that day.
    */
   public Instant fixingTime(Trade ours) {
     LocalDate valueDate = ours.terms().valueDate();
@@ -49,7 +49,7 @@ public record Timetable(DeskTables tables, BankTables banks, Calendars calendars
         .orElseThrow();
   }
 
-  private Instant nettingCutOff(String counterparty, String currency, LocalDate valueDate) {
+  Instant nettingCutOff(String counterparty, String currency, LocalDate valueDate) {
     OwnBank.Netting netting = ownBank().netting(counterparty, currency).orElseThrow();
     return netting.cutOff().on(before(currency, valueDate, netting.daysBefore()));
   }
@@ -125,7 +125,7 @@ public record Timetable(DeskTables tables, BankTables banks, Calendars calendars
     return day.atStartOfDay(tables.cutOffs().get(currency).zone()).toInstant();
   }
 
-  private static Stream<String> currencies(Trade trade) {
+  static Stream<String> currencies(Trade trade) {
     return Stream.of(trade.receivedCurrency(), trade.paidCurrency());
   }
 }

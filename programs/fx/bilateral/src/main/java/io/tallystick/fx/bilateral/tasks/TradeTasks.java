@@ -169,7 +169,7 @@ final class TradeTasks {
       add(
           DeskError.CHANGE_REQUESTED,
           ours,
-          "%s has sent its %s of %s%s. The trade settles as it stands until we send the same"
+          "%s has sent its %s of %s%s. Its unbooked orders are held until we send the same, or affirm our version"
               .formatted(ours.counterparty(), kind(theirs), describe(ours), terms),
           affirm(ours, "it has withdrawn the change by telephone"));
     }

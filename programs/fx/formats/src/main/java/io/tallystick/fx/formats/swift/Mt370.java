@@ -102,7 +102,11 @@ final class Mt370 {
           "contradicts the amount " + text + ": ask the sender which bank pays");
     }
     return new Position(
-        parts.group(2), direction.equals("PAYO") ? amount.negate() : amount, trades(), NO_PAYEE);
+        parts.group(2),
+        direction.equals("PAYO") ? amount.negate() : amount,
+        trades(),
+        NO_PAYEE,
+        values("20C::NETT").filter(FinText::isReference).findFirst().orElse(""));
   }
 
   private int trades() {

@@ -72,7 +72,7 @@ final class DeskState implements Projection.State {
       case Code.REPORT_REFUSED -> take(ReportRefusal.of(settled));
       case Code.REQUEST -> takeRequest(ChangeRequested.of(settled));
       case Code.TRADE, Code.REPLACEMENT -> takeTrade(trade.orElseThrow(), settled.timestampNs());
-      case Code.MATCH -> takeMatch(TradeMatched.of(settled));
+      case Code.MATCH -> takeMatch(TradeMatched.of(settled), settled.timestampNs());
       case Code.END -> takeEnd(TradeEnded.of(settled));
       case Code.TABLES -> turns.take(TablesChanged.of(settled).versions());
 
@@ -123,6 +123,7 @@ final class DeskState implements Projection.State {
     }
     if (turns.closed().size() > closed) {
       past.forget(book, turns.closed(), turn.timestampNs());
+      books.forEach(one -> one.retain(id -> book.state(id).isPresent()));
     }
   }
 
@@ -134,8 +135,11 @@ final class DeskState implements Projection.State {
     trades.forEach(one -> book.unadmitted().admit(one.first().side(), one::is));
   }
 
-  private void takeMatch(TradeMatched matched) {
-    matched.match().ifPresent(match -> book.record(matched.trade(), match));
+  private void takeMatch(TradeMatched matched, long timestampNs) {
+    if (matched.match().isPresent()) {
+      book.record(matched.trade(), matched.match().get());
+      books.forEach(one -> one.matched(matched.trade(), timestampNs, turns.tables()));
+    }
   }
 
   private void takeEnd(TradeEnded end) {

@@ -1,9 +1,11 @@
 package io.tallystick.fx.trades.history;
 
+import io.tallystick.fx.trades.book.TradeId;
 import io.tallystick.fx.trades.ledger.TableVersions;
 import io.tallystick.program.ledger.Settled;
 import java.time.LocalDate;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The part of the history's state that belongs to one kind of desk. Not thread-safe. */
@@ -19,6 +21,12 @@ public interface SettlementBook {
 
   /** Follows a bank's trade, amendment or cancellation, under the tables then in force. */
   default void captured(String bank, long atNs, TableVersions tables) {}
+
+  /** Follows the match of one side of a trade, under the tables then in force. */
+  default void matched(TradeId side, long atNs, TableVersions tables) {}
+
+  /** Drops what it knows of the trades that have left the desk's memory. */
+  default void retain(Predicate<TradeId> isInMemory) {}
 
   /** Follows the close of a value date. */
   default void closed(LocalDate valueDate) {}

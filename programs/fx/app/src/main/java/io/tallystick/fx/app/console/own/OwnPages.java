@@ -3,7 +3,6 @@ package io.tallystick.fx.app.console.own;
 import io.tallystick.fx.app.console.DeskPages;
 import io.tallystick.fx.app.console.Links;
 import io.tallystick.fx.app.console.TradeViews;
-import io.tallystick.fx.bilateral.book.FixedTrades;
 import io.tallystick.fx.bilateral.event.FixingName;
 import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.book.TradeView;
@@ -75,8 +74,8 @@ public final class OwnPages {
     Cell received = own.money(trade.receivedAmount(), trade.receivedCurrency());
     Optional<FixingName> fixing =
         (isOurs ? Optional.of(view.id()) : view.match())
-            .map(own.desk().settlements().trades().positions()::get)
-            .map(FixedTrades.Position::fixing);
+            .flatMap(
+                side -> own.desk().settlements().trades().fixingsOf(side).stream().findFirst());
     return new PageContent(trade.label(), own.clock())
         .state(new TradeViews(own).badge(view.state()))
         .subtitle(
