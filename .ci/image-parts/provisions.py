@@ -125,7 +125,7 @@ class Operator:
         self.tallystick('cards acceptor key add', self.client('acceptor') / 'key.pem', signer='cards')
         secret('tallystick-card-keys', keys, password=PASSWORD)
         secret('tallystick-acceptor', self.folder / 'acceptor')
-        secret('tallystick-acceptor-links', self.certificate('tallystick-acceptor'))
+        secret('tallystick-acceptor-links', self.certificate('acceptor-links', 'tallystick-acceptor-1'))
         secret('tallystick-fx-fix', self.certificate('tallystick-fix'))
 
     def admit_bank(self) -> None:

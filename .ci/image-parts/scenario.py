@@ -100,7 +100,7 @@ def runs_the_programs(operator: Operator, pods: Pods) -> None:
         pods.run_until_ready(app, 2)
     for app in ('tallystick-cards', 'tallystick-fx'):
         await_active(pods, app)
-    sample = 'cards authorisation sample 80.00 --host tallystick-acceptor --link-tls'
+    sample = 'cards authorisation sample 80.00 --host tallystick-acceptor-1 --link-tls'
     response = operator.tallystick(sample, operator.folder / 'bank')
     require('00 approved' in response, f'the acceptor responded: {response}')
     say('two pods of each program passed their probes, and an acceptor approved a sale')

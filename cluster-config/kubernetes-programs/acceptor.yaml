@@ -1,6 +1,6 @@
 # Two acceptors for ISO 8583. Both work at once.
 apiVersion: apps/v1
-kind: Deployment
+kind: StatefulSet
 metadata:
   name: tallystick-acceptor
   labels:
@@ -10,12 +10,10 @@ spec:
   selector:
     matchLabels:
       app: tallystick-acceptor
-  # Two machines have no room for a third pod.
-  strategy:
-    type: RollingUpdate
-    rollingUpdate:
-      maxUnavailable: 1
-      maxSurge: 0
+  serviceName: tallystick-acceptor
+  podManagementPolicy: Parallel
+  # Issuers sign on to a new pod before the other one stops.
+  minReadySeconds: 30
   template:
     metadata:
       labels:
@@ -165,7 +163,36 @@ spec:
     requests:
       storage: 10Gi
 ---
-# For acquirers and issuers.
+# For issuers, which sign on to each acceptor. A further replica requires a further Service.
+apiVersion: v1
+kind: Service
+metadata:
+  name: tallystick-acceptor-0
+  labels:
+    app: tallystick-acceptor
+spec:
+  selector:
+    statefulset.kubernetes.io/pod-name: tallystick-acceptor-0
+  ports:
+    - name: iso-8583
+      port: 8583
+      targetPort: iso-8583
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: tallystick-acceptor-1
+  labels:
+    app: tallystick-acceptor
+spec:
+  selector:
+    statefulset.kubernetes.io/pod-name: tallystick-acceptor-1
+  ports:
+    - name: iso-8583
+      port: 8583
+      targetPort: iso-8583
+---
+# For acquirers, which may use either acceptor.
 apiVersion: v1
 kind: Service
 metadata:
