@@ -19,6 +19,7 @@ import io.tallystick.system.TestCluster;
 import io.tallystick.system.TestNode;
 import io.tallystick.traffic.card.AcquirerLink;
 import io.tallystick.traffic.card.SimulatedIssuer;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +55,7 @@ final class RoutedDayTest {
 
   private final List<Sale> sales = new ArrayList<>();
   private int stan;
+  private int windows;
   private Scheme scheme;
   private Ledger ledger;
 
@@ -61,7 +63,7 @@ final class RoutedDayTest {
   Path folder;
 
   @Test
-  void positionsAreExactThroughASilentIssuerAndAKilledAcceptor() throws Exception {
+  void positionsAreExactThroughOutagesOfIssuersFolderAndAcceptors() throws Exception {
     Path nodes = folder.resolve("nodes");
     try (TestCluster group = TestCluster.launch(nodes, 3, (number, node) -> {})) {
       TestNode leader = group.node(group.awaitLeader());
@@ -74,6 +76,8 @@ final class RoutedDayTest {
         authorise(group);
         clear();
         assertPositions();
+        assertThat(holdsInFiles(Bank.ISS1)).isEmpty();
+        assertThat(holdsInFiles(Bank.ISS2)).isEmpty();
       }
       Files.write(
           folder.resolve("nodes.log"),
@@ -88,9 +92,9 @@ final class RoutedDayTest {
     assertThat(FileSearch.containing(folder, CARD_PREFIXES)).isEmpty();
   }
 
-  private void authorise(TestCluster group) {
+  private void authorise(TestCluster group) throws IOException {
     Running victim = scheme.startAcceptor(KILLED, group.node(1).url());
-    scheme.startAcceptor(SURVIVOR, group.node(2).url());
+    Running survivor = scheme.startAcceptor(SURVIVOR, group.node(2).url());
     for (Bank issuer : Bank.ISSUERS) {
       change(sell(issuer, KILLED, 2_000, "00"), SURVIVOR);
       sell(issuer, SURVIVOR, SimulatedIssuer.TEST_AMOUNTS + 10, "10");
@@ -99,6 +103,7 @@ final class RoutedDayTest {
     List<Sale> beforeSilence = sell(Bank.ISS2, SURVIVOR, 3_100, "00");
     awaitAgreement();
 
+    closeWindow();
     scheme.silence(Bank.ISS2);
     sell(Bank.ISS2, KILLED, 4_300, "91");
     sell(Bank.ISS1, KILLED, 4_700, "00");
@@ -113,7 +118,55 @@ final class RoutedDayTest {
 
     scheme.startAcceptor(KILLED, group.node(3).url());
     Bank.ISSUERS.forEach(issuer -> change(sell(issuer, KILLED, 7_900, "00"), KILLED));
+    stall(Bank.ISS1);
+    try (Closeable blocked = scheme.blockFolder()) {
+      Bank.ISSUERS.forEach(issuer -> change(sell(issuer, SURVIVOR, 9_100, "00"), SURVIVOR));
+      awaitAgreement();
+      assertThat(survivor.out() + survivor.err()).contains("card_numbers_blocked");
+    }
+    survivor.kill();
+    scheme.startAcceptor(SURVIVOR, group.node(2).url());
+    stall(Bank.ISS2);
+    closeWindow();
+  }
+
+  private void stall(Bank issuer) throws IOException {
+    List<Sale> before = sell(issuer, KILLED, 8_300, "00");
+    try (Closeable stalled = scheme.stall(issuer)) {
+      sell(issuer, SURVIVOR, 8_500, "91");
+      change(before, SURVIVOR);
+    }
+    Instant resumed = Instant.now();
+    sell(issuer, SURVIVOR, 8_700, "00");
+    assertThat(Instant.now()).isBefore(resumed.plusSeconds(15));
     awaitAgreement();
+  }
+
+  /** Each issuer then rebuilds its holds from its files. */
+  private void closeWindow() throws IOException {
+    scheme.run("cards window close");
+    scheme.run("cards window report " + ++windows);
+    for (Bank issuer : Bank.ISSUERS) {
+      assertThat(holdsInFiles(issuer)).isEqualTo(scheme.holds(issuer));
+    }
+  }
+
+  private Map<Long, Long> holdsInFiles(Bank issuer) throws IOException {
+    Map<Long, Long> holds = new HashMap<>();
+    for (int window = 1; window <= windows; window++) {
+      Path file =
+          folder.resolve(
+              "data/cards/out/%s/%1$s-window-%d.authorisations.csv".formatted(issuer, window));
+      List<List<String>> rows =
+          Files.readAllLines(file).stream().map(line -> List.of(line.split(",", -1))).toList();
+      int id = rows.get(0).indexOf("network_id");
+      int held = rows.get(0).indexOf("held");
+      rows.stream()
+          .filter(row -> row.get(0).equals("authorisation"))
+          .forEach(row -> holds.put(Long.valueOf(row.get(id)), Long.valueOf(row.get(held))));
+    }
+    holds.values().removeIf(amount -> amount == 0);
+    return holds;
   }
 
   private Map<Sale, CompletableFuture<ReceivedMessage>> send(
@@ -299,7 +352,8 @@ final class RoutedDayTest {
             row ->
                 positions.put(row.required("member").asText(), row.required("position").asLong()));
     assertThat(positions).isEqualTo(expected);
-    assertThat(scheme.run("cards window close").out()).contains("window 1 EUR NETTED");
+    assertThat(scheme.run("cards window close").out()).contains("window 3 EUR NETTED");
+    scheme.run("cards window report " + ++windows);
     scheme.run("cards posting check");
   }
 }

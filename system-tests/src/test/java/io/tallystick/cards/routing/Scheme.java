@@ -1,5 +1,7 @@
 package io.tallystick.cards.routing;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tallystick.config.tls.ClientTls;
 import io.tallystick.iso8583.Dialect;
 import io.tallystick.iso8583.MessageDraft;
@@ -10,11 +12,14 @@ import io.tallystick.system.Patience;
 import io.tallystick.system.Ran;
 import io.tallystick.system.Running;
 import io.tallystick.traffic.card.AcquirerLink;
+import io.tallystick.traffic.card.HostQueue;
 import io.tallystick.traffic.card.IssuerLink;
 import io.tallystick.traffic.card.SimulatedIssuer;
 import io.tallystick.traffic.link.Connector;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.RandomAccessFile;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
@@ -31,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 
@@ -38,6 +44,9 @@ import javax.net.ssl.SSLContext;
 final class Scheme implements AutoCloseable {
   /** Of each sale, in minor units. */
   static final long INTERCHANGE = 7;
+
+  /** Of each issuer's host, in messages a second. */
+  private static final int CAPACITY = 100;
 
   private final Path folder;
   private final Launcher tallystick;
@@ -47,6 +56,7 @@ final class Scheme implements AutoCloseable {
   private final Map<Bank, SimulatedIssuer> hosts = new EnumMap<>(Bank.class);
   private final Map<Route, IssuerLink> issuerLinks = new HashMap<>();
   private final Map<Route, AcquirerLink> acquirerLinks = new HashMap<>();
+  private final Map<Bank, HostQueue> queues = new EnumMap<>(Bank.class);
   private final Set<Bank> silent = ConcurrentHashMap.newKeySet();
 
   private record Route(Bank bank, int acceptor) {}
@@ -75,6 +85,7 @@ final class Scheme implements AutoCloseable {
         tables.resolve("interchange.csv"),
         List.of("kind,currency,ppm,fixed", "sale,EUR,0," + INTERCHANGE));
     run("cards table import tables");
+    Bank.ISSUERS.forEach(issuer -> queues.put(issuer, new HostQueue(CAPACITY, System::nanoTime)));
     Bank.ISSUERS.forEach(
         issuer -> hosts.put(issuer, new SimulatedIssuer(card -> false, message -> {})));
   }
@@ -118,7 +129,11 @@ final class Scheme implements AutoCloseable {
         connector,
         address(route.acceptor()),
         new IssuerLink.Host(
-            bank.bin, tls(bank), Dialect.parse(bank.dialect), message -> answer(bank, message)));
+            bank.bin,
+            tls(bank),
+            Dialect.parse(bank.dialect),
+            message -> answer(bank, message),
+            queues.get(bank)));
   }
 
   /** A silent issuer holds what it is asked for, but loses every advice and reversal. */
@@ -144,6 +159,32 @@ final class Scheme implements AutoCloseable {
     return acquirerLinks.get(new Route(acquirer, acceptor));
   }
 
+  /** Stops an issuer's queue until the result is closed. Its links stay up. */
+  Closeable stall(Bank issuer) {
+    CompletableFuture<Void> resumed = new CompletableFuture<>();
+    queues.get(issuer).execute(resumed::join);
+    return () -> resumed.complete(null);
+  }
+
+  /**
+   * Replaces the folder of card numbers with a named pipe until the result is closed. Opening it
+   * blocks in the kernel.
+   */
+  Closeable blockFolder() throws IOException {
+    Path shared = folder.resolve("card-numbers");
+    Path pipe = folder.resolve("pipe");
+    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().onExit().join().exitValue())
+        .isZero();
+    Path away = Files.move(shared, folder.resolve("away"));
+    Files.move(pipe, shared);
+    return () -> {
+      Files.move(shared, pipe);
+      Files.move(away, shared);
+      new RandomAccessFile(pipe.toFile(), "rw").close();
+      Files.delete(pipe);
+    };
+  }
+
   void silence(Bank issuer) {
     silent.add(issuer);
   }
@@ -159,6 +200,7 @@ final class Scheme implements AutoCloseable {
   /** Kills the acceptors, so that they leave all their files, and adds their logs to the folder. */
   @Override
   public void close() throws IOException {
+    queues.values().forEach(HostQueue::close);
     connector.close();
     processes.forEach(Running::close);
     Files.write(

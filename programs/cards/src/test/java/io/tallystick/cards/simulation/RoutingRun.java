@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tallystick.cards.authorisation.AcceptorEvents;
 import io.tallystick.cards.authorisation.link.SimulatedNetwork;
 import io.tallystick.cards.authorisation.routed.log.OwedLimits;
+import io.tallystick.cards.authorisation.routed.log.PeriodChange;
 import io.tallystick.cards.clearing.booking.Clearer;
 import io.tallystick.cards.scheme.file.Arn;
 import io.tallystick.cards.scheme.file.Field;
@@ -36,6 +37,7 @@ import java.util.concurrent.CompletableFuture;
  */
 final class RoutingRun implements AcceptorEvents {
   private static final int SALES_OF_EACH = 12;
+  private static final int WINDOWS = 8;
   private static final int FAULTS_MS = 40_000;
   private static final Map<String, String> ACQUIRERS = Map.of("541333", "A", "520000", "C");
   private static final List<String> CARDS =
@@ -106,8 +108,9 @@ final class RoutingRun implements AcceptorEvents {
   Set<String> play() {
     int variant = random.nextInt(8);
     if (variant == 0) {
-      traffic.limitOwed(new OwedLimits(4));
+      traffic.limitOwed(new OwedLimits(4, 2));
     }
+    long begunNs = ledger.newestNs();
     traffic.start(FAULTS_MS);
     planSales();
     if (random.nextInt(4) == 0) {
@@ -134,6 +137,7 @@ final class RoutingRun implements AcceptorEvents {
     traffic.abandonOpenSales();
     traffic.runUntilQuiet();
     traffic.checkBooks();
+    traffic.issuers().forEach(issuer -> checkPeriods(issuer, begunNs));
     traffic.checkNumbersAreErased();
     traffic.issuers().forEach(this::checkAccounts);
     assertThat(complaints).isEmpty();
@@ -190,6 +194,32 @@ final class RoutingRun implements AcceptorEvents {
             .set(Field.CARD, terms.card())
             .set(Field.NETWORK_ID, sale.networkId());
     return Samples.file(acquirer, files.merge(acquirer, 1, Integer::sum), List.of(record));
+  }
+
+  /** Windows that close amid the faults still add up to the issuer's own book. */
+  private void checkPeriods(IssuerHost issuer, long begunNs) {
+    Map<String, Long> differences = new HashMap<>();
+    issuer.book.holds().forEach(hold -> differences.put(hold.networkId, -hold.total));
+    long periodNs = Duration.ofMillis(FAULTS_MS).toNanos() / WINDOWS;
+    for (int window = 0; window <= WINDOWS; window++) {
+      long afterNs = begunNs + window * periodNs;
+      PeriodChange.read(
+          ledger,
+          afterNs,
+          window == WINDOWS ? ledger.newestNs() : afterNs + periodNs,
+          change -> {
+            if (change.after().issuer().equals(issuer.member)) {
+              differences.merge(
+                  Long.toString(change.after().key().networkId()),
+                  change.authorisedChange(),
+                  Long::sum);
+            }
+          });
+    }
+    differences.forEach(
+        (id, amount) ->
+            RoutingCheck.ISSUERS_HOLDS_ARE_KNOWN.that(
+                amount == 0, "the windows of %s differ by %d for %s", issuer.member, amount, id));
   }
 
   /** An issuer pays for exactly those presentments whose network ids are in its own book. */

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What a simulated issuer holds, by network id. A message is identified by its network id and trace
- * number, and takes effect once. Amounts are minor units. Not thread-safe.
+ * What a simulated issuer holds, by network id. A message is identified by its network id and step,
+ * and takes effect once. Amounts are minor units. Not thread-safe.
  */
 final class IssuerBook {
   private static final Decision ALREADY_REVERSED = new Decision("12", 0);
@@ -21,10 +21,10 @@ final class IssuerBook {
   record Decision(String code, long amount) {}
 
   private static final class Hold {
-    /** By trace number. Nearly all holds have one. */
+    /** By step. Nearly all holds have one. */
     final Map<Long, Decision> decisions = new HashMap<>(2);
 
-    /** What a reversal can still release of each increment, by trace number. */
+    /** What a reversal can still release of each increment, by step. */
     final Map<Long, Long> increments = new HashMap<>(2);
 
     long total;
@@ -36,21 +36,21 @@ final class IssuerBook {
   }
 
   /** Holds the decided amount. Returns the earlier decision instead, if there is one. */
-  Decision request(long networkId, long stan, boolean isIncrement, Decision decision) {
+  Decision request(long networkId, long step, boolean isIncrement, Decision decision) {
     Hold hold = hold(networkId);
-    if (record(hold, stan, decision)) {
+    if (record(hold, step, decision)) {
       hold.total += decision.amount();
       if (isIncrement) {
-        hold.increments.put(stan, decision.amount());
+        hold.increments.put(step, decision.amount());
       }
     }
-    return hold.decisions.get(stan);
+    return hold.decisions.get(step);
   }
 
   /** Sets the total, which absorbs the earlier increments. */
-  void advise(long networkId, long stan, long total) {
+  void advise(long networkId, long step, long total) {
     Hold hold = hold(networkId);
-    if (record(hold, stan, ACKNOWLEDGED)) {
+    if (record(hold, step, ACKNOWLEDGED)) {
       hold.total = total;
       hold.increments.replaceAll((increment, amount) -> 0L);
     }
@@ -61,16 +61,16 @@ final class IssuerBook {
    *
    * @param remaining of the original if that is an increment, and otherwise of the whole hold
    */
-  void reverse(long networkId, long stan, long originalStan, long remaining) {
+  void reverse(long networkId, long step, long originalStep, long remaining) {
     Hold hold = hold(networkId);
-    if (!record(hold, stan, ACKNOWLEDGED)) {
+    if (!record(hold, step, ACKNOWLEDGED)) {
       return;
     }
-    if (record(hold, originalStan, ALREADY_REVERSED)) {
-      hold.increments.put(originalStan, 0L);
+    if (record(hold, originalStep, ALREADY_REVERSED)) {
+      hold.increments.put(originalStep, 0L);
     }
-    long released = Math.max(0, hold.increments.getOrDefault(originalStan, hold.total) - remaining);
-    hold.increments.computeIfPresent(originalStan, (increment, amount) -> amount - released);
+    long released = Math.max(0, hold.increments.getOrDefault(originalStep, hold.total) - remaining);
+    hold.increments.computeIfPresent(originalStep, (increment, amount) -> amount - released);
     hold.total = Math.max(0, hold.total - released);
   }
 
@@ -82,8 +82,8 @@ final class IssuerBook {
   }
 
   /** Returns whether the message is new. */
-  private boolean record(Hold hold, long stan, Decision decision) {
-    boolean isNew = hold.decisions.putIfAbsent(stan, decision) == null;
+  private boolean record(Hold hold, long step, Decision decision) {
+    boolean isNew = hold.decisions.putIfAbsent(step, decision) == null;
     messages += isNew ? 1 : 0;
     return isNew;
   }

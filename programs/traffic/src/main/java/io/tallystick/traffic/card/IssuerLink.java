@@ -11,6 +11,7 @@ import io.tallystick.traffic.link.LinkException;
 import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 
@@ -25,13 +26,23 @@ public final class IssuerLink {
    * What all links of an issuer share.
    *
    * @param bin one of the issuer's, which identifies it in the sign-on
-   * @param answers runs on the connector's thread, for each request, advice and reversal
+   * @param answers runs in the queue, for each request, advice and reversal
    */
   public record Host(
       String bin,
       Optional<SSLContext> tls,
       Dialect dialect,
-      Function<ReceivedMessage, Optional<MessageDraft>> answers) {}
+      Function<ReceivedMessage, Optional<MessageDraft>> answers,
+      Executor queue) {
+    /** A host without a queue, which answers on the connector's thread. */
+    public Host(
+        String bin,
+        Optional<SSLContext> tls,
+        Dialect dialect,
+        Function<ReceivedMessage, Optional<MessageDraft>> answers) {
+      this(bin, tls, dialect, answers, Runnable::run);
+    }
+  }
 
   /** A link that is not connected yet. It ends when the connector is closed. */
   public IssuerLink(Connector connector, InetSocketAddress acceptor, Host host) {
@@ -81,7 +92,17 @@ public final class IssuerLink {
       } else if (message.type() >= Management.REQUEST) {
         super.channelRead0(context, message);
       } else {
-        host.answers().apply(message).ifPresent(response -> context.write(frame(response)));
+        host.queue()
+            .execute(
+                () ->
+                    host.answers().apply(message).ifPresent(response -> reply(context, response)));
+      }
+    }
+
+    private void reply(ChannelHandlerContext context, MessageDraft response) {
+      context.write(frame(response));
+      if (!context.executor().inEventLoop()) {
+        context.flush();
       }
     }
 

@@ -6,17 +6,21 @@ import io.tallystick.iso8583.MessageDraft;
 import io.tallystick.iso8583.ReceivedMessage;
 import io.tallystick.traffic.card.IssuerBook.Decision;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
- * An issuer's host for tests. It approves every card at once, except for the test amounts: 900.51
- * gets the response code 51, and so on up to 900.99. 900.10 is approved by half if the acquirer
- * allows that, and 900.68 is held but never answered. Thread-safe.
+ * An issuer's host for tests. It approves every card, except for the test amounts: 900.51 gets the
+ * response code 51, and so on up to 900.99. 900.10 is approved by half if the acquirer allows that,
+ * and 900.68 is held but never answered. Thread-safe.
  */
 public final class SimulatedIssuer {
   /** Messages that it remembers, to recognise their repeats and reversals. */
@@ -32,7 +36,12 @@ public final class SimulatedIssuer {
   private static final String UNANSWERED = "68";
   private static final Set<String> APPROVALS =
       Set.of(AcquirerLink.APPROVED, "08", PARTIAL, "11", "16", "87", "Y1", "Y3");
-  private static final int REFUND = 20;
+  private static final String DUPLICATE = "94";
+  private static final int STEP = 119;
+
+  /** Transaction types from here on are credits and enquiries. */
+  private static final int FIRST_CREDIT = 20;
+
   private static final int AUTHORISATION_CODES = 1_000_000;
 
   /** EMV tag 91, issuer authentication data. No real card accepts it. */
@@ -48,7 +57,32 @@ public final class SimulatedIssuer {
           Elements.RRN,
           Elements.TERMINAL,
           Elements.CURRENCY,
-          Elements.NETWORK_ID);
+          Elements.NETWORK_ID,
+          STEP);
+
+  private static final List<Integer> REQUIRED =
+      List.of(
+          Elements.PROCESSING_CODE,
+          Elements.TRANSMITTED,
+          Elements.ACQUIRER,
+          Elements.RRN,
+          Elements.TERMINAL);
+
+  /** A PIN block, security data and MACs belong to the acquirer's link. */
+  private static final List<Integer> FORBIDDEN = List.of(Elements.PIN_BLOCK, 53, 64, 96, 128);
+
+  /** With the card, what a bank compares to find duplicates. It trusts no id of the network. */
+  private static final List<Integer> SALE =
+      List.of(
+          Elements.ACQUIRER,
+          Elements.STAN,
+          Elements.RRN,
+          Elements.TERMINAL,
+          Elements.LOCAL_DATE,
+          Elements.LOCAL_TIME);
+
+  /** A hash of each recent request's identity and amount, by its sale; oldest first. */
+  private final Map<String, Integer> requests = new LinkedHashMap<>();
 
   private final IssuerBook book = new IssuerBook(MESSAGES_MAX);
   private final Predicate<String> lacksFunds;
@@ -100,21 +134,36 @@ public final class SimulatedIssuer {
         || !message.isDigits(Elements.CARD_NUMBER)
         || !message.isDigits(Elements.AMOUNT)
         || networkId(message) < 0
-        || stan(message) < 0) {
+        || message.number(Elements.STAN) < 0
+        || step(message) < 0
+        || !REQUIRED.stream().allMatch(message::has)
+        || FORBIDDEN.stream().anyMatch(message::has)) {
       return FORMAT_ERROR;
     }
     return switch (type) {
-      case 100 -> request(message, response);
+      case 100 -> isDuplicate(message) ? DUPLICATE : request(message, response);
       case 120 -> advise(message);
       case 420 -> reverse(message);
       default -> FORMAT_ERROR;
     };
   }
 
+  /** Whether the same sale has come before under another identity, or for another amount. */
+  private boolean isDuplicate(ReceivedMessage request) {
+    String sale =
+        SALE.stream().map(request::text).collect(Collectors.joining("/"))
+            + Arrays.hashCode(request.bytes(Elements.CARD_NUMBER));
+    int content = Objects.hash(networkId(request), step(request), request.number(Elements.AMOUNT));
+    if (requests.size() > MESSAGES_MAX) {
+      requests.remove(requests.keySet().iterator().next());
+    }
+    return requests.computeIfAbsent(sale, any -> content) != content;
+  }
+
   private String request(ReceivedMessage message, MessageDraft response) {
     Decision decision =
         book.request(
-            networkId(message), stan(message), message.has(Elements.ORIGINAL), decide(message));
+            networkId(message), step(message), message.has(Elements.ORIGINAL), decide(message));
     if (APPROVALS.contains(decision.code())) {
       response.set(Elements.AUTHORISATION_CODE, networkId(message) % AUTHORISATION_CODES);
     }
@@ -145,27 +194,30 @@ public final class SimulatedIssuer {
   private String advise(ReceivedMessage advice) {
     if (advice.text(Elements.RESPONSE_CODE).isBlank()
         || APPROVALS.contains(advice.text(Elements.RESPONSE_CODE))) {
-      book.advise(networkId(advice), stan(advice), debit(advice));
+      book.advise(networkId(advice), step(advice), debit(advice));
     }
     return AcquirerLink.APPROVED;
   }
 
   private String reverse(ReceivedMessage reversal) {
     // Element 90 begins with the original's type and trace number, element 95 with the new amount.
-    long originalStan = reversal.number(Elements.ORIGINAL, 4, 10);
+    long originalStep =
+        reversal.has(STEP)
+            ? reversal.number(STEP, 6, 12)
+            : reversal.number(Elements.ORIGINAL, 4, 10);
     long remaining =
         reversal.has(Elements.REPLACEMENT_AMOUNTS)
             ? reversal.number(Elements.REPLACEMENT_AMOUNTS, 0, 12)
             : 0;
-    if (originalStan < 0 || remaining < 0) {
+    if (!reversal.isDigits(Elements.ORIGINAL) || originalStep < 0 || remaining < 0) {
       return FORMAT_ERROR;
     }
-    book.reverse(networkId(reversal), stan(reversal), originalStan, remaining);
+    book.reverse(networkId(reversal), step(reversal), originalStep, remaining);
     return AcquirerLink.APPROVED;
   }
 
   private static long debit(ReceivedMessage message) {
-    return message.number(Elements.PROCESSING_CODE, 0, 2) == REFUND
+    return message.number(Elements.PROCESSING_CODE, 0, 2) >= FIRST_CREDIT
         ? 0
         : message.number(Elements.AMOUNT);
   }
@@ -174,8 +226,9 @@ public final class SimulatedIssuer {
     return message.number(Elements.NETWORK_ID);
   }
 
-  private static long stan(ReceivedMessage message) {
-    return message.number(Elements.STAN);
+  /** Tells the messages of an authorisation apart: the step, or else the trace number. */
+  private static long step(ReceivedMessage message) {
+    return message.has(STEP) ? message.number(STEP, 0, 6) : message.number(Elements.STAN);
   }
 
   /** Minor units by network id, of the holds that it remembers. Clearing does not end them. */

@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tallystick.iso8583.Elements;
 import io.tallystick.iso8583.MessageDraft;
 import io.tallystick.iso8583.ReceivedMessage;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +48,11 @@ class SimulatedIssuerTest {
           a completion absorbs        | 100 1 80, 100 2 20 of=1, 120 3 95 of=1, 420 4 0 of=2  | 00 00 00 00 | 95
           an advice counts once       | 120 1 80, 420 2 0 of=1, 121 1 80                      | 00 00 00    | 0
           an advice of a decline      | 120 1 80 39=05                                        | 00          | 0
+          a sale under two ids        | 100 1 80, 100 1 80 63=100000000000001, 101 1 81       | 00 94 94    | 80
+          steps with one trace number | 100 1 80 119=000000, 120 1 70 of=1 119=000002000000   | 00 00       | 70
+          a reversal names a step     | 100 7 80 119=000000, 420 2 0 of=7 119=000002000000    | 00 00       | 0
+          an enquiry                  | 100 1 80 3=310000                                     | 00          | 0
+          a PIN block                 | 100 1 80 52=0123456789ABCDEF                          | 30          | 0
           malformed messages          | 100 1 80, 420 2 0, 200 3 80, 100 4 80 63=none         | 00 30 30 30 | 80
           """)
   void messagesChangeTheHold(String rule, String messages, String codes, long held) {
@@ -70,6 +80,18 @@ class SimulatedIssuerTest {
   }
 
   @Test
+  void theQueueKeepsItsOrderAndCapacity() {
+    List<Integer> done = new ArrayList<>();
+    AtomicLong nowNs = new AtomicLong();
+    try (HostQueue queue = new HostQueue(1_000, () -> nowNs.addAndGet(100_000))) {
+      IntStream.range(0, 100).forEach(number -> queue.execute(() -> done.add(number)));
+      assertThat(CompletableFuture.supplyAsync(nowNs::get, queue).join())
+          .isBetween(90_000_000L, 102_000_000L);
+    }
+    assertThat(done).hasSize(100).isSorted();
+  }
+
+  @Test
   void theBookForgetsItsOldestHolds() {
     IssuerBook book = new IssuerBook(2);
     for (long networkId = 1; networkId <= 100; networkId++) {
@@ -85,6 +107,11 @@ class SimulatedIssuerTest {
         new MessageDraft(Integer.parseInt(words.get(0)))
             .set(Elements.CARD_NUMBER, "4111111111111111")
             .set(Elements.AMOUNT, amount)
+            .set(Elements.PROCESSING_CODE, 0)
+            .sentAt(Instant.EPOCH)
+            .set(Elements.ACQUIRER, "541333")
+            .set(Elements.RRN, "R-1")
+            .set(Elements.TERMINAL, "T-1")
             .set(Elements.STAN, Long.parseLong(words.get(1)))
             .set(Elements.NETWORK_ID, Long.toString(NETWORK_ID));
     if (text.startsWith("42") && amount > 0) {

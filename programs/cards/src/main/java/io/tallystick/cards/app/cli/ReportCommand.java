@@ -1,5 +1,6 @@
 package io.tallystick.cards.app.cli;
 
+import io.tallystick.cards.app.mailbox.AuthorisationFiles;
 import io.tallystick.cards.app.mailbox.ReportPage;
 import io.tallystick.cards.app.mailbox.Statements;
 import io.tallystick.cards.app.mailbox.Statements.Written;
@@ -7,6 +8,7 @@ import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.ledger.Ledger;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -48,7 +50,9 @@ final class ReportCommand extends LedgerCommand {
   protected int run(Ledger ledger) throws IOException {
     List<Written> statements = new Statements(ledger, out, spreadsheet).write(window);
     Path page = new ReportPage(ledger, out).write(window, statements, reports);
-    List<Path> files = statements.stream().flatMap(one -> one.files().stream()).toList();
+    List<Path> files = new ArrayList<>();
+    statements.forEach(one -> files.addAll(one.files()));
+    files.addAll(new AuthorisationFiles(ledger, out, spreadsheet).write(window, any -> true));
     printJson(new Answer(page, files));
     print(files.size() + " files in " + out + ", charts in " + page);
     return DONE;

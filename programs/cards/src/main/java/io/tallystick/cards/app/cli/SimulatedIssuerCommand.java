@@ -6,6 +6,7 @@ import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.ProgramCommand;
 import io.tallystick.program.cli.ServerLog;
 import io.tallystick.program.cli.ServerTasks;
+import io.tallystick.traffic.card.HostQueue;
 import io.tallystick.traffic.card.IssuerLink;
 import io.tallystick.traffic.card.SimulatedIssuer;
 import io.tallystick.traffic.link.Connector;
@@ -59,20 +60,33 @@ final class SimulatedIssuerCommand extends ProgramCommand {
           "Mutual TLS on the links: the issuer's tls.crt and tls.key, and ca.crt for the acceptors.")
   Path tls;
 
+  @Option(
+      names = "--capacity",
+      paramLabel = "N",
+      description = "Messages a second that it works off, in order (default: ${DEFAULT-VALUE}).")
+  int capacity = HostQueue.USUAL_CAPACITY;
+
   @Option(names = "--quiet", description = "Do not log each message, as for a load test.")
   boolean isQuiet;
 
   @Override
   public Integer call() throws InterruptedException {
     require(bin.matches("[0-9]{6,8}"), "a BIN has 6 to 8 digits");
+    require(capacity > 0, "--capacity is at least 1");
     List<InetSocketAddress> addresses = acceptors.stream().map(this::address).toList();
     ServerLog log = new ServerLog(context, "cards", /* json= */ false);
     SimulatedIssuer issuer = new SimulatedIssuer(card -> false, message -> log(message, log));
+    HostQueue queue = new HostQueue(capacity, System::nanoTime);
     IssuerLink.Host host =
         new IssuerLink.Host(
-            bin, Optional.ofNullable(tls).map(ClientTls::of), dialect.dialect(), issuer::answer);
+            bin,
+            Optional.ofNullable(tls).map(ClientTls::of),
+            dialect.dialect(),
+            issuer::answer,
+            queue);
     // A thread for each acceptor, so that an unreachable one delays no other.
     try (Connector connector = new Connector();
+        queue;
         ServerTasks tasks = new ServerTasks(addresses.size(), log::failure)) {
       for (InetSocketAddress address : addresses) {
         IssuerLink link = new IssuerLink(connector, address, host);

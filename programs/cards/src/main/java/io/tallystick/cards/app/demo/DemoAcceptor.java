@@ -15,6 +15,7 @@ import io.tallystick.program.cli.ServerTasks;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.projection.Projection;
 import io.tallystick.traffic.card.CardTraffic;
+import io.tallystick.traffic.card.HostQueue;
 import io.tallystick.traffic.card.IssuerLink;
 import io.tallystick.traffic.card.SimulatedIssuer;
 import io.tallystick.traffic.link.Connector;
@@ -30,6 +31,7 @@ final class DemoAcceptor implements AutoCloseable {
   private final Ledger ledger;
   private final InstantSource clock;
   private final SimulatedIssuer issuer = new SimulatedIssuer(DemoCards::lacksFunds, message -> {});
+  private final HostQueue queue = new HostQueue(HostQueue.USUAL_CAPACITY, System::nanoTime);
   private final Connector connector = new Connector();
   private final Optional<CardNumberFolder> cardNumbers;
   private final Optional<IssuerLink> issuerLink;
@@ -63,7 +65,7 @@ final class DemoAcceptor implements AutoCloseable {
             events);
     IssuerLink.Host host =
         new IssuerLink.Host(
-            DemoCards.ROUTED_BIN, Optional.empty(), Dialect.DEFAULT, issuer::answer);
+            DemoCards.ROUTED_BIN, Optional.empty(), Dialect.DEFAULT, issuer::answer, queue);
     issuerLink =
         isRouted
             ? Optional.of(new IssuerLink(connector, acceptor.address(), host))
@@ -103,6 +105,7 @@ final class DemoAcceptor implements AutoCloseable {
     acceptor.close();
     isClosed = true;
     tasks.close();
+    queue.close();
     connector.close();
     cardNumbers.ifPresent(CardNumberFolder::close);
   }

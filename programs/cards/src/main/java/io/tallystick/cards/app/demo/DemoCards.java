@@ -4,6 +4,7 @@ import io.tallystick.cards.app.drive.Schedule;
 import io.tallystick.cards.authorisation.AcceptorEvents;
 import io.tallystick.cards.scheme.card.CardEntry;
 import io.tallystick.cards.scheme.card.CardLoading;
+import io.tallystick.cards.scheme.error.CardError;
 import io.tallystick.cards.scheme.file.Arn;
 import io.tallystick.cards.scheme.file.Field;
 import io.tallystick.cards.scheme.file.FileWriter;
@@ -147,6 +148,10 @@ final class DemoCards implements AcceptorEvents {
         new CardTraffic(cards, ACQUIRER.bin(), random, clock.instant(), approved::add);
     try (DemoAcceptor acceptor = startAcceptor()) {
       acceptor.drive(schedule, traffic).lines().forEach(screen);
+      if (approved.isEmpty()) {
+        throw CardError.CARD_DEMO_FAILED.error(
+            "no purchase was approved: see the responses above. If they are 91, try again on a less busy machine");
+      }
       if (isRouted) {
         int owed = acceptor.awaitDelivery();
         long authorised = approved.stream().mapToLong(CardTraffic.Purchase::authorised).sum();

@@ -39,13 +39,14 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Sends members their funding notices, decisions and statements after each close. Members may
- * delete what they have fetched, so progress is kept in a file of the program's own. Not
- * thread-safe.
+ * Sends members their funding notices, decisions, statements and authorisations after each close.
+ * Members may delete what they have fetched, so progress is kept in a file of the program's own.
+ * Not thread-safe.
  */
 public final class WindowReports {
   /** The last window up to which all were reported, and the time of its close. */
@@ -199,6 +200,7 @@ public final class WindowReports {
   private boolean report(int window) {
     try {
       List<Written> written = statements(window);
+      authorisations(window);
       if (!written.isEmpty()) {
         results.written(window, written);
       }
@@ -218,6 +220,17 @@ public final class WindowReports {
       return statements.write(window, head -> window > checkedTo || isMissing(head));
     } catch (IOException reportedInTheMembersTurn) {
       return new Statements(ledger, outboxes.kept()).write(window, this::isMissing);
+    }
+  }
+
+  private void authorisations(int window) throws IOException {
+    Predicate<String> lacksFile =
+        member -> isMissing(member, AuthorisationFiles.name(member, window));
+    try {
+      new AuthorisationFiles(ledger, out, false)
+          .write(window, member -> window > checkedTo || lacksFile.test(member));
+    } catch (IOException reportedInTheMembersTurn) {
+      new AuthorisationFiles(ledger, outboxes.kept(), false).write(window, lacksFile);
     }
   }
 

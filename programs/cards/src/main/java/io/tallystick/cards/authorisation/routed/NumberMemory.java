@@ -3,6 +3,7 @@ package io.tallystick.cards.authorisation.routed;
 import io.tallystick.cards.authorisation.routed.log.CardNumberStore;
 import io.tallystick.cards.scheme.error.CardError;
 import io.tallystick.cards.scheme.token.CardCipher;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -25,8 +26,6 @@ import java.util.stream.Collectors;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A number stays unwritten until a write succeeds.
 final class NumberMemory {
-  /** About 45 MB, and 100 seconds at 2,000 cards a second. */
-  static final int UNWRITTEN_MAX = 200_000;
 
   private static final Duration WAIT_MAX = Duration.ofMillis(200);
   private static final int WRITTEN_AT_ONCE = 10_000;
@@ -41,13 +40,14 @@ final class NumberMemory {
   private final RouterHost host;
   private final CardNumberStore folder;
   private final CardCipher cipher;
+  private final int unwrittenMax;
   private final Map<String, byte[]> unwritten = new LinkedHashMap<>();
   private final Map<String, byte[]> fetched = new HashMap<>();
   private final Map<String, Missing> missing = new HashMap<>();
   private final AtomicInteger writing = new AtomicInteger();
   private Instant alarmed = Instant.EPOCH;
 
-  /** From a write that is overdue to the next one that succeeds. */
+  /** From a write that is overdue or has failed, to the next one that succeeds. */
   private volatile boolean isBlocked;
 
   /** The first and the latest search in vain. */
@@ -56,6 +56,7 @@ final class NumberMemory {
   NumberMemory(RouterHost host, RouterSettings settings) {
     this.host = host;
     this.folder = settings.numbers();
+    this.unwrittenMax = settings.limits().unwrittenNumbers();
     this.cipher = new CardCipher(settings.keys(), "memory/" + settings.acceptor());
   }
 
@@ -73,8 +74,8 @@ final class NumberMemory {
           .whenComplete(
               (done, thrown) -> {
                 cancelTimer.run();
-                if (thrown == null) {
-                  written.complete(true);
+                if (thrown == null || thrown.getCause() instanceof IOException) {
+                  written.complete(thrown == null);
                 } else {
                   written.completeExceptionally(thrown);
                 }
@@ -97,7 +98,7 @@ final class NumberMemory {
           CardError.CARD_NUMBERS_BLOCKED.code(),
           "the --card-numbers folder is slow or blocked, so card numbers wait in memory: check its file server, and keep this acceptor running");
     }
-    if (unwritten.size() >= UNWRITTEN_MAX && !unwritten.containsKey(token)) {
+    if (unwritten.size() >= unwrittenMax && !unwritten.containsKey(token)) {
       throw CardError.CARD_NUMBERS_BLOCKED.error(
           "the memory for card numbers is full, so routed messages get 91: restore the --card-numbers folder");
     }

@@ -29,8 +29,10 @@ public enum CardError implements ErrorCode {
       UNPROCESSABLE,
       "A member's debit position has reached 95 % of its cap. This alarm is urgent."),
   CARD_CURRENCY_DIFFERS(INVALID, "A row gives an existing card another currency."),
+  CARD_DEMO_FAILED(UNPROCESSABLE, "The demonstration has approved no purchase."),
   CARD_EXPIRY_DIFFERS(INVALID, "Two rows of a file give one card different expiry dates."),
   CARD_EXPIRY_MISSING(INVALID, "A row for a new card has no expiry date."),
+
   CARD_KEY_MISSING(INVALID, "The file of token keys lacks the network's key."),
   CARD_KEY_NOT_WRITTEN(INTERNAL, "The file of token keys could not be saved."),
   CARD_KEY_UNREADABLE(INVALID, "The file of token keys cannot be opened with this password."),

@@ -232,6 +232,17 @@ class RoutingRulesTest {
       r 0420 500 of=a -> 00; issuer 0420 2=4111111111111111 -> 00; wait 90; numbers 0; ready true
       unblock; numbers 1; approved b 1 2=4111110000000005; numbers 2
 
+      once the memory is full, further cards get 91 without a record
+      block; a 0100 1; wait 1; alarm card_numbers_blocked; issuer 0100 -> 00; a gets 00
+      approved b 1 2=4111110000000005; c 0100 1 2=4111110000000013 -> 91; alarm full; approved d 1
+      unblock; numbers 2; approved c 1 2=4111110000000013
+
+      after three time-outs only probes are forwarded or owed, until one is answered
+      kill @2; a 0100 1; b 0100 1 2=4111110000000005; c 0100 1 2=4111110000000013
+      issuer 0100; issuer 0100; issuer 0100; wait 3; a gets 91; b gets 91; c gets 91; issuer 0420; quiet
+      d 0100 1 32=520000; issuer 0100; e 0100 1 32=520000 2=4111110000000005 -> 91; owed 3; failed B:SILENT:1 B:TIME_OUT:3
+      answer 5 00; d gets 00; issuer 0420 -> 00; issuer 0420 -> 00; approved f 1
+
       a number that dies with its acceptor's memory is lost ten minutes later
       block; a 0120 1; wait 1; alarm card_numbers_blocked; a gets 00; issuer 0120; kill; unblock
       wait 599; quiet; wait 1; alarm card_numbers_lost

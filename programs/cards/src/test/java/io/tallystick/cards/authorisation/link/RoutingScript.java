@@ -70,6 +70,9 @@ import java.util.stream.Stream;
  * </pre>
  */
 final class RoutingScript implements AcceptorEvents {
+  /** The example of docs/reference/routed-clearing.md. */
+  private static final String TOKEN_OF_B = "tok:41111111:3acce036e24fa90a0b060b5655621b33:1111";
+
   private static final Duration TICK = Duration.ofMillis(500);
 
   final InMemoryLedger ledger = InMemoryLedger.signed(Code::isOurs);
@@ -130,7 +133,12 @@ final class RoutingScript implements AcceptorEvents {
               clock,
               events,
               new RouterSettings(
-                  folder, Acceptor.DEADLINE, new OwedLimits(4), number, Clearer.KEYS, ""));
+                  folder,
+                  Acceptor.DEADLINE,
+                  new OwedLimits(4, 2),
+                  number,
+                  Clearer.KEYS.with("B", new byte[32]),
+                  ""));
       Deadlines deadlines =
           new Deadlines(
               new Authoriser(this, directory, clock, events),
@@ -259,7 +267,9 @@ final class RoutingScript implements AcceptorEvents {
       case "owed" ->
           assertThat(OwedMessages.of(ledger).catchUp().all().size()).hasToString(subject);
       case "aside" ->
-          assertThat(OwedMessages.of(ledger).catchUp().setAside().size()).hasToString(subject);
+          assertThat(OwedMessages.of(ledger).catchUp().setAside().values())
+              .hasSize(Integer.parseInt(subject))
+              .allMatch(one -> one.cause().issuerToken().equals(TOKEN_OF_B));
       case "numbers" -> assertThat(numbers.size()).hasToString(subject);
       case "alarm" -> assertThat(alarms.remove(0)).isEqualTo(subject);
       case "quiet" -> {
@@ -444,7 +454,7 @@ final class RoutingScript implements AcceptorEvents {
   @Override
   public void failure(String text) {
     if (!text.contains("stale")) {
-      alarms.add(text);
+      alarms.add(text.contains("is full") ? "full" : text);
     }
   }
 }

@@ -2,9 +2,14 @@ package io.tallystick.cards.authorisation.routed.log;
 
 import java.util.Map;
 
-/** How much one issuer may be owed before its new requests and advices get 91. */
-public record OwedLimits(int count) {
-  public static final OwedLimits DEFAULT = new OwedLimits(10_000);
+/**
+ * How much one issuer may be owed before its new requests and advices get 91.
+ *
+ * @param unwrittenNumbers card numbers that may wait in an acceptor's memory for a blocked folder,
+ *     at about 220 bytes each
+ */
+public record OwedLimits(int count, int unwrittenNumbers) {
+  public static final OwedLimits DEFAULT = new OwedLimits(10_000, 200_000);
 
   /** All issuers together may be owed this many times {@code count}, which bounds the heap. */
   private static final int FULL_BACKLOGS_MAX = 4;
