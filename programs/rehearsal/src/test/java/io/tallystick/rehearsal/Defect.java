@@ -109,7 +109,9 @@ enum Defect {
                       owed.original(),
                       owed.originalTransmitted(),
                       owed.authorisationCode(),
-                      owed.message()))
+                      owed.message(),
+                      owed.forwardedStan(),
+                      owed.details()))
           .map(owed -> row.with(owed.note()))
           .orElse(row);
     }

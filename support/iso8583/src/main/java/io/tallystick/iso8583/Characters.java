@@ -11,15 +11,26 @@ enum Characters implements Encoding {
   /** A class of its own, so that only EBCDIC requires the module jdk.charsets. */
   private static final class CodePage037 {
     private static final Charset CHARSET = Charset.forName("IBM037");
-    private static final byte[] DECODED = table(CHARSET, StandardCharsets.ISO_8859_1);
-    private static final byte[] ENCODED = table(StandardCharsets.ISO_8859_1, CHARSET);
+    private static final byte[] DECODED = decoded();
+    private static final byte[] ENCODED = inverse(DECODED);
 
-    private static byte[] table(Charset from, Charset to) {
+    private static byte[] decoded() {
       byte[] all = new byte[1 << Byte.SIZE];
       for (int code = 0; code < all.length; code++) {
         all[code] = (byte) code;
       }
-      return new String(all, from).getBytes(to);
+      byte[] table = new String(all, CHARSET).getBytes(StandardCharsets.ISO_8859_1);
+      // The JDK reads both NL (15) and LF (25) as a line feed, which would corrupt binary data.
+      table[0x15] = (byte) 0x85;
+      return table;
+    }
+
+    private static byte[] inverse(byte[] table) {
+      byte[] inverse = new byte[table.length];
+      for (int code = 0; code < table.length; code++) {
+        inverse[Byte.toUnsignedInt(table[code])] = (byte) code;
+      }
+      return inverse;
     }
   }
 

@@ -1,8 +1,11 @@
 package io.tallystick.iso8583;
 
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * How a link writes its messages, such as {@code bitmap=binary numbers=bcd text=ebcdic}. It is
@@ -22,6 +25,8 @@ public final class Dialect {
   private final LengthPrefix length;
   private final byte[] header;
   private final int networkId;
+  private final int step;
+  private final Set<Integer> binaryElements;
 
   private Dialect(Map<DialectSetting, String> given) {
     words = DialectSetting.print(given);
@@ -35,6 +40,17 @@ public final class Dialect {
     length = LengthPrefix.valueOf(DialectSetting.LENGTH.in(given).toUpperCase(Locale.ROOT));
     header = HexFormat.of().parseHex(DialectSetting.HEADER.in(given));
     networkId = Integer.parseInt(DialectSetting.NETWORK_ID.in(given));
+    step = Integer.parseInt(DialectSetting.STEP.in(given));
+    binaryElements =
+        Arrays.stream(DialectSetting.BINARY.in(given).split("\\+", -1))
+            .filter(number -> !number.isEmpty())
+            .map(Integer::valueOf)
+            .collect(Collectors.toUnmodifiableSet());
+    if (step == networkId || binaryElements.contains(step) || binaryElements.contains(networkId)) {
+      throw new IllegalArgumentException(
+          "network_id=%d, step=%d and binary= must name different elements"
+              .formatted(networkId, step));
+    }
   }
 
   /**
@@ -74,13 +90,39 @@ public final class Dialect {
     return element == networkId && networkId != Elements.NETWORK_ID;
   }
 
+  /** The element in which an issuer gets the step of a message, and echoes it. */
+  public int stepElement() {
+    return step;
+  }
+
+  /** Whether it has {@code step=} or {@code binary=}. */
+  public boolean hasForwardingSettings() {
+    return words.contains("step=") || !binaryElements.isEmpty();
+  }
+
+  /** Whether an element that arrived in another dialect can be written without a loss. */
+  boolean carries(int element, byte[] value, Dialect source) {
+    return !displaces(element)
+        && value.length <= Elements.lengthMax(element)
+        && binaryElements.contains(element) == source.binaryElements.contains(element)
+        && encoding(element).carries(value, Elements.signLength(element));
+  }
+
+  /** The size of an element on the wire, with its length. */
+  int bytes(int element, byte[] value) {
+    int sign = Elements.signLength(element);
+    return numbers.bytes(Elements.prefixDigits(element))
+        + sign
+        + encoding(element).bytes(value.length - sign);
+  }
+
   /** The encoding of an element, after its sign if it has one. */
   Encoding encoding(int element) {
     return switch (Elements.content(element)) {
       case BITMAP -> bitmap;
       case DIGITS, SIGNED, TRACK -> Elements.prefixDigits(element) > 0 ? variableNumbers : numbers;
       case CURRENCY -> currency;
-      case TEXT -> text;
+      case TEXT -> binaryElements.contains(element) ? binary : text;
       case BINARY -> binary;
     };
   }

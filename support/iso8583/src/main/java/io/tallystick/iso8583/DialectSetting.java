@@ -19,7 +19,11 @@ enum DialectSetting {
   TEXT("ascii|ebcdic", "ascii or ebcdic"),
   LENGTH("binary2|binary4|ascii4|bcd2", "binary2, binary4, ascii4 or bcd2"),
   HEADER("([0-9a-f]{2}){1,64}", "1 to 64 bytes in hexadecimal, such as 6000010000"),
-  NETWORK_ID("4[67]|5[6-9]|6[0-3]|10[4-9]|11[0-9]|12[0-7]", "46, 47, 56 to 63, or 104 to 127");
+  NETWORK_ID("4[67]|5[6-9]|6[0-3]|10[4-9]|11[0-9]|12[0-7]", "46, 47, 56 to 63, or 104 to 127"),
+  STEP("4[67]|5[6-9]|6[0-2]|10[4-9]|11[0-9]|12[0-7]", "46, 47, 56 to 62, or 104 to 127"),
+  BINARY(
+      "((4[6-8]|5[6-9]|6[0-2]|10[4-9]|11[0-9]|12[0-7])(\\+(?!$)|$)){1,34}",
+      "elements among 46 to 48, 56 to 62 and 104 to 127, such as 62+126");
 
   private final String pattern;
   private final String rule;
@@ -83,7 +87,8 @@ enum DialectSetting {
       case CURRENCY -> "number";
       case TEXT -> "ascii";
       case LENGTH -> "binary2";
-      case HEADER -> "";
+      case HEADER, BINARY -> "";
+      case STEP -> NETWORK_ID.in(given).equals("119") ? "118" : "119";
       case NETWORK_ID -> Integer.toString(Elements.NETWORK_ID);
     };
   }

@@ -37,7 +37,7 @@ final class FrameWriter {
     int at = dialect.length().bytes() + dialect.headerBytes();
     int size = at;
     for (int number = Elements.TYPE; number <= Elements.LAST; number++) {
-      size += sent[number] == null ? 0 : bytes(number);
+      size += sent[number] == null ? 0 : dialect.bytes(number, sent[number]);
     }
     byte[] frame = new byte[size];
     dialect.length().write(frame);
@@ -45,17 +45,10 @@ final class FrameWriter {
     for (int number = Elements.TYPE; number <= Elements.LAST; number++) {
       if (sent[number] != null) {
         writeElement(number, frame, at);
-        at += bytes(number);
+        at += dialect.bytes(number, sent[number]);
       }
     }
     return frame;
-  }
-
-  private int bytes(int number) {
-    int sign = Elements.signLength(number);
-    return dialect.numbers().bytes(Elements.prefixDigits(number))
-        + sign
-        + dialect.encoding(number).bytes(sent[number].length - sign);
   }
 
   private void writeElement(int number, byte[] frame, int at) {

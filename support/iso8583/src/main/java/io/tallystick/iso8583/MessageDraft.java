@@ -19,6 +19,8 @@ public final class MessageDraft {
   /** By element; null for an absent one. */
   private final byte[][] values = new byte[Elements.LAST + 1][];
 
+  private String step = "";
+
   /**
    * An empty message.
    *
@@ -48,6 +50,11 @@ public final class MessageDraft {
     return set(element, digits(number, Elements.length(element)));
   }
 
+  /** Sets the text of {@link Dialect#stepElement}, whichever element that is. */
+  public void setStep(String text) {
+    step = text;
+  }
+
   /** Sets the time of transmission. */
   public MessageDraft sentAt(Instant time) {
     return set(Elements.TRANSMITTED, TRANSMITTED.format(time));
@@ -70,7 +77,12 @@ public final class MessageDraft {
    * such as spaces in BCD: see {@link ReceivedMessage#isPortable}.
    */
   public byte[] frame(Dialect dialect) {
-    return new FrameWriter(dialect, values).write();
+    byte[][] all = values;
+    if (!step.isEmpty()) {
+      all = values.clone();
+      all[dialect.stepElement()] = step.getBytes(StandardCharsets.ISO_8859_1);
+    }
+    return new FrameWriter(dialect, all).write();
   }
 
   /** Overwrites the elements with zeros and removes them. The caller erases its frames. */

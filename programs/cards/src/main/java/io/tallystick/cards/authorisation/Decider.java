@@ -2,6 +2,7 @@ package io.tallystick.cards.authorisation;
 
 import io.tallystick.cards.scheme.card.CardRequest;
 import io.tallystick.cards.scheme.card.CardResponse;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
@@ -22,4 +23,9 @@ public interface Decider {
 
   /** Called in place of {@link #respond}. */
   default void discard() {}
+
+  /** By how much a message may exceed the deadline of kept cards. */
+  default Duration extraTime(CardRequest request) {
+    return Duration.ZERO;
+  }
 }

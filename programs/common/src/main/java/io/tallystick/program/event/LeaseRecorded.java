@@ -52,6 +52,14 @@ public record LeaseRecorded(int code, LeaseNote content) implements Event {
         : Optional.empty();
   }
 
+  /**
+   * The id of the probe that a card server books before its first lease. A server of 0.7 books
+   * none, and accepts no mark in the lease itself.
+   */
+  public static Id announcement(LeaseNote.Server server) {
+    return IDS.of("announcement/" + server.host() + '/' + server.nonce());
+  }
+
   public Posting posting(Id id) {
     return Posting.of(id, code, Ops.none(SharedAccounts.ANCHOR, SharedAccounts.ANCHORED))
         .with(note());

@@ -31,6 +31,7 @@ final class LeaseLog {
   private long lastNumber;
   private Optional<Holder> holder = Optional.empty();
   private long probes;
+  private boolean isAnnounced;
 
   /** The writer of the latest numbered transfer, and that transfer's time. */
   record Holder(LeaseNote note, Instant time) {}
@@ -57,6 +58,7 @@ final class LeaseLog {
     ledger.open(SharedAccounts.anchors());
     Series current = new Series(program, restoreEpoch());
     lastNumber = 0;
+    isAnnounced = false;
     holder = Optional.empty();
     ledger
         .latest(Query.of(program.code()).with(current.key()))
@@ -81,6 +83,11 @@ final class LeaseLog {
       // A recovery may have discarded numbers that were read, so each recovery begins a new series.
       open();
       return false;
+    }
+    if (program == LeasedProgram.CARDS && !isAnnounced) {
+      LeaseNote probe = new LeaseNote(LeaseNote.Kind.PROBE, note.priority(), note.server());
+      submit(event(probe).posting(LeaseRecorded.announcement(note.server())));
+      isAnnounced = true;
     }
     long number = lastNumber + 1;
     RowResult result = submit(event(note).numbered(series, number));

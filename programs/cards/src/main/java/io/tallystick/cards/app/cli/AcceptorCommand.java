@@ -6,6 +6,7 @@ import io.tallystick.cards.authorisation.CardDirectory;
 import io.tallystick.cards.authorisation.link.Acceptor;
 import io.tallystick.cards.authorisation.link.ResponseCounts;
 import io.tallystick.cards.authorisation.routed.IssuerFailure;
+import io.tallystick.cards.authorisation.routed.RouterSettings;
 import io.tallystick.cards.authorisation.routed.log.CardNumberFolder;
 import io.tallystick.cards.scheme.error.CardError;
 import io.tallystick.cards.scheme.event.cardholder.ResponseCode;
@@ -40,6 +41,7 @@ import picocli.CommandLine.Option;
     footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} --port 8583"})
 final class AcceptorCommand extends LedgerCommand {
   private static final int ECHO_SECONDS_MAX = 3_600;
+  private static final int ISSUER_SECONDS_MAX = 30;
 
   /** Failed responses are logged as totals, since an outage causes thousands a second. */
   private static final Duration FAILURES_EVERY = Duration.ofSeconds(5);
@@ -68,9 +70,17 @@ final class AcceptorCommand extends LedgerCommand {
           "Folder for routed cards' encrypted numbers, which all acceptors share. Routed ranges require it.")
   Path cardNumbers;
 
+  @Option(
+      names = "--issuer-time-out",
+      paramLabel = "SECONDS",
+      description =
+          "Time that a routed issuer has to answer, up to 30 (default: ${DEFAULT-VALUE}).")
+  long issuerSeconds = RouterSettings.defaultTimeOut(Acceptor.DEADLINE).toSeconds();
+
   @Override
   protected int run(Ledger ledger) throws IOException, InterruptedException {
     within("--echo-every", echoSeconds, 1, ECHO_SECONDS_MAX);
+    within("--issuer-time-out", issuerSeconds, 1, ISSUER_SECONDS_MAX);
     if (holdsMax != null) {
       within("--holds-max", holdsMax, 1, Integer.MAX_VALUE);
     }
@@ -78,10 +88,11 @@ final class AcceptorCommand extends LedgerCommand {
     Optional<ServerTls> tls = link.serverTls();
     Acceptor.Settings settings =
         new Acceptor.Settings(
-            address,
-            tls.map(engines -> engines),
-            Duration.ofSeconds(echoSeconds),
-            Acceptor.DEADLINE);
+                address,
+                tls.map(engines -> engines),
+                Duration.ofSeconds(echoSeconds),
+                Acceptor.DEADLINE)
+            .withIssuerTimeOut(Duration.ofSeconds(issuerSeconds));
     CardKeys keys = cardKeys.keys(context, ledger);
     ServerLog log = new ServerLog(context, "cards", isJson());
     ProgramHealth health = new ProgramHealth("acceptor", log.counts(), context.clock());

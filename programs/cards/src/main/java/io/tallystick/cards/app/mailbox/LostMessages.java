@@ -107,9 +107,9 @@ public final class LostMessages {
     return String.join(
             ",",
             Long.toString(key.networkId()),
-            stan(key, owed.step()),
+            owed.stan(),
             owed.isReversal() ? "reversal" : WireNames.of(message.type()),
-            owed.original() == owed.step() ? "" : stan(key, owed.original()),
+            owed.original() == owed.step() ? "" : owed.originalStan(),
             WireNames.of(message.kind()),
             Long.toString(message.amount()),
             owed.isReversal() ? Long.toString(owed.remains()) : "",
@@ -127,9 +127,5 @@ public final class LostMessages {
                 .map(OwedSetAside::response)
                 .orElse(""))
         + '\n';
-  }
-
-  private static String stan(RouteKey key, int step) {
-    return String.format(Locale.ROOT, "%06d", key.stan(step));
   }
 }

@@ -77,7 +77,8 @@ public final class Acceptor implements AutoCloseable {
       Optional<Supplier<SSLEngine>> tls,
       Duration echoAfter,
       Duration deadline,
-      CardNumberStore numbers) {
+      CardNumberStore numbers,
+      Duration issuerTimeOut) {
     public Settings {
       Checks.that(
           tls.isPresent() || address.getAddress().isLoopbackAddress(),
@@ -90,11 +91,21 @@ public final class Acceptor implements AutoCloseable {
         Optional<Supplier<SSLEngine>> tls,
         Duration echoAfter,
         Duration deadline) {
-      this(address, tls, echoAfter, deadline, new NoCardNumbers());
+      this(
+          address,
+          tls,
+          echoAfter,
+          deadline,
+          new NoCardNumbers(),
+          RouterSettings.defaultTimeOut(deadline));
     }
 
     public Settings routing(CardNumberStore store) {
-      return new Settings(address, tls, echoAfter, deadline, store);
+      return new Settings(address, tls, echoAfter, deadline, store, issuerTimeOut);
+    }
+
+    public Settings withIssuerTimeOut(Duration timeOut) {
+      return new Settings(address, tls, echoAfter, deadline, numbers, timeOut);
     }
 
     /** Plain TCP on a free port. */
@@ -183,7 +194,9 @@ public final class Acceptor implements AutoCloseable {
                 OwedLimits.DEFAULT,
                 new SecureRandom().nextInt(),
                 keys,
-                name(settings.address())));
+                name(settings.address()),
+                settings.issuerTimeOut(),
+                directory::isUpgraded));
     Runnable poll =
         () -> {
           try {

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -36,6 +37,7 @@ final class Deadlines implements AutoCloseable {
   private final AtomicInteger copies;
   private final Semaphore places = new Semaphore(UNFINISHED_MAX);
   private final FailureLog log;
+  private final LongAccumulator longestMs;
   private volatile boolean isClosing;
 
   /** By token, the response to the card's latest message, until that is answered. */
@@ -56,6 +58,7 @@ final class Deadlines implements AutoCloseable {
     this.authoriser = authoriser;
     this.timers = timers;
     this.deadline = deadline;
+    this.longestMs = new LongAccumulator(Math::max, deadline.toMillis());
     this.copies = new AtomicInteger(firstCopy);
     this.failures = failures;
     this.log = new FailureLog(failures);
@@ -81,9 +84,11 @@ final class Deadlines implements AutoCloseable {
     String card = request.key().token();
     CompletableFuture<CardResponse> answer = new CompletableFuture<>();
     CompletableFuture<CardResponse> previous = latest.put(card, answer);
+    Duration allowed = deadline.plus(decider.extraTime(request));
+    longestMs.accumulate(allowed.toMillis());
     Runnable cancelTimer =
         timers.after(
-            deadline, () -> answer.complete(CardResponse.of(ResponseCode.LEDGER_UNAVAILABLE)));
+            allowed, () -> answer.complete(CardResponse.of(ResponseCode.LEDGER_UNAVAILABLE)));
     answer.thenAccept(
         response -> {
           cancelTimer.run();
@@ -140,7 +145,7 @@ final class Deadlines implements AutoCloseable {
   public void close() {
     isClosing = true;
     try {
-      if (!places.tryAcquire(UNFINISHED_MAX, deadline.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!places.tryAcquire(UNFINISHED_MAX, longestMs.get(), TimeUnit.MILLISECONDS)) {
         failures.accept(
             (UNFINISHED_MAX - places.availablePermits())
                 + " requests are unfinished: their holds last until they are reversed or expire");

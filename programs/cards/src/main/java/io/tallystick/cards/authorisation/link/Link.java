@@ -15,6 +15,7 @@ import io.tallystick.cards.authorisation.routed.Router;
 import io.tallystick.cards.scheme.card.CardRequest;
 import io.tallystick.cards.scheme.card.CardResponse;
 import io.tallystick.cards.scheme.event.cardholder.ResponseCode;
+import io.tallystick.cards.scheme.event.route.Way;
 import io.tallystick.cards.scheme.table.LinkRow;
 import io.tallystick.cards.scheme.table.Tables;
 import io.tallystick.cards.scheme.token.CardKeys;
@@ -153,12 +154,12 @@ final class Link extends ChannelInboundHandlerAdapter {
   private void answer(ChannelHandlerContext context, ReceivedMessage message) {
     RequestRules.hideCardNumber(message);
     ResponseDraft draft = new ResponseDraft(message);
-    OptionalInt fault = RequestRules.fault(message);
+    OptionalInt fault = RequestRules.fault(message, Way.REBUILT);
     boolean isManagement = RequestRules.type(message) == Management.REQUEST;
     if (!isManagement && !isSignedOn) {
       respond(context, draft, CardResponse.of(ResponseCode.ACQUIRER_NOT_PERMITTED));
-    } else if (fault.isPresent()) {
-      refuseFormat(context, draft, fault.getAsInt());
+    } else if (fault.isPresent() && RequestRules.fault(message, Way.FORWARDED).isPresent()) {
+      refuseFormat(context, draft, RequestRules.fault(message, chosenWay()).orElseThrow());
     } else if (isManagement) {
       int code = (int) message.number(Elements.MANAGEMENT_CODE);
       send(context, draft.frame(CardResponse.of(manage(code))));
@@ -166,8 +167,16 @@ final class Link extends ChannelInboundHandlerAdapter {
         signOnIssuers(context, message);
       }
     } else {
-      authorise(context, message, draft);
+      authorise(context, message, draft, fault);
     }
+  }
+
+  private Way chosenWay() {
+    Tables tables = directory.tables();
+    return tables.links(certificate).stream()
+            .anyMatch(row -> row.isAcquirer() && tables.members().get(row.member()).forwards())
+        ? Way.FORWARDED
+        : Way.REBUILT;
   }
 
   private ResponseCode manage(int code) {
@@ -252,12 +261,17 @@ final class Link extends ChannelInboundHandlerAdapter {
   }
 
   private void authorise(
-      ChannelHandlerContext context, ReceivedMessage message, ResponseDraft draft) {
+      ChannelHandlerContext context,
+      ReceivedMessage message,
+      ResponseDraft draft,
+      OptionalInt unlessForwarded) {
     Tables tables = directory.tables();
     Optional<LinkRow> link =
         RequestReader.acquirer(message, tables.links(certificate), tables.bins());
     if (link.isEmpty()) {
-      respond(context, draft, CardResponse.of(ResponseCode.ACQUIRER_NOT_PERMITTED));
+      unlessForwarded.ifPresentOrElse(
+          element -> refuseFormat(context, draft, element),
+          () -> respond(context, draft, CardResponse.of(ResponseCode.ACQUIRER_NOT_PERMITTED)));
       return;
     }
     CardRequest request =
@@ -265,9 +279,8 @@ final class Link extends ChannelInboundHandlerAdapter {
             message, link.get(), tables, LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC));
     Optional<String> issuer = directory.everRoutedTo(request);
     boolean isRouted = issuer.isPresent() && tables.bins().isRouted(request.first());
-    OptionalInt fault = isRouted ? Payload.fault(message) : OptionalInt.empty();
-    if (fault.isPresent()) {
-      refuseFormat(context, draft, fault.getAsInt());
+    if (issuer.isEmpty() && unlessForwarded.isPresent()) {
+      refuseFormat(context, draft, unlessForwarded.getAsInt());
       return;
     }
     AtomicInteger unanswered =
@@ -282,7 +295,10 @@ final class Link extends ChannelInboundHandlerAdapter {
     unanswered.incrementAndGet();
     deadlines.respond(
         request,
-        kept -> issuer.isPresent() ? router.decider(Payload.of(message), kept) : kept,
+        kept ->
+            issuer.isPresent()
+                ? router.decider(new Payload(message, unlessForwarded, isRouted), kept)
+                : kept,
         response -> {
           unanswered.decrementAndGet();
           respond(context, draft, response);
@@ -290,8 +306,7 @@ final class Link extends ChannelInboundHandlerAdapter {
   }
 
   private void refuseFormat(ChannelHandlerContext context, ResponseDraft draft, int element) {
-    events.responded(ResponseCode.FORMAT_ERROR);
-    send(context, draft.formatError(element));
+    respond(context, draft, CardResponse.formatError(dialect.renumbered(element)));
   }
 
   private void respond(ChannelHandlerContext context, ResponseDraft draft, CardResponse response) {

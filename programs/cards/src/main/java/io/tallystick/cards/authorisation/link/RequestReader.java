@@ -115,7 +115,7 @@ final class RequestReader {
         message.cardNumber(Luhn::holds) ? card.first() : "",
         link.member(),
         kind,
-        type.isReversal() ? remains : message.number(Elements.AMOUNT),
+        type.isReversal() ? remains : RequestRules.amount(message),
         currency(message, tables.members().get(link.member())),
         type == MessageType.ADVICE || type.isReversal()
             ? printable(message, Elements.AUTHORISATION_CODE)
@@ -125,7 +125,7 @@ final class RequestReader {
             .read(
                 key,
                 type.isReversal() && !message.has(Elements.REPLACEMENT_AMOUNTS)
-                    ? OptionalLong.of(message.number(Elements.AMOUNT))
+                    ? OptionalLong.of(RequestRules.amount(message))
                     : OptionalLong.empty(),
                 bin -> owner(bin, List.of(link), tables.bins()).isPresent()),
         acceptance(message, link, tables.bins()),
@@ -142,7 +142,7 @@ final class RequestReader {
         if (RequestRules.refersByNetworkId(message)) {
           yield MessageType.INCREMENT;
         }
-        if (kind == Kind.REFUND || message.number(Elements.AMOUNT) == 0) {
+        if (kind == Kind.REFUND || RequestRules.amount(message) == 0) {
           yield MessageType.CHECK;
         }
         boolean allowsPartial =

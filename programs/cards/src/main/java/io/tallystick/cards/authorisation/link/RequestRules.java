@@ -1,5 +1,7 @@
 package io.tallystick.cards.authorisation.link;
 
+import io.tallystick.cards.scheme.card.ProcessingCode;
+import io.tallystick.cards.scheme.event.route.Way;
 import io.tallystick.cards.scheme.file.Kind;
 import io.tallystick.iso8583.Elements;
 import io.tallystick.iso8583.Management;
@@ -110,8 +112,10 @@ final class RequestRules {
     }
   }
 
-  /** The first element that is missing or malformed. */
-  static OptionalInt fault(ReceivedMessage message) {
+  /**
+   * The first element that is missing or malformed. Kept cards have the rules of {@code REBUILT}.
+   */
+  static OptionalInt fault(ReceivedMessage message, Way way) {
     List<Integer> mandatory = MANDATORY.get(type(message));
     if (mandatory == null) {
       return OptionalInt.of(Elements.TYPE);
@@ -120,7 +124,9 @@ final class RequestRules {
       return message.fault();
     }
     for (int element : mandatory) {
-      if (message.has(element) ? !isValid(message, element) : !mayLack(message, element)) {
+      if (message.has(element)
+          ? !isValid(message, element, way)
+          : !mayLack(message, element, way)) {
         return OptionalInt.of(element);
       }
     }
@@ -133,9 +139,12 @@ final class RequestRules {
         : OptionalInt.empty();
   }
 
-  private static boolean mayLack(ReceivedMessage message, int element) {
+  private static boolean mayLack(ReceivedMessage message, int element, Way way) {
     return switch (element) {
-      case Elements.EXPIRY -> !message.expiry().isEmpty();
+      case Elements.EXPIRY ->
+          !message.expiry().isEmpty()
+              || (way == Way.FORWARDED
+                  && (message.length(Elements.TRACK_1) > 0 || type(message) == ADVICE));
       case Elements.AUTHORISATION_CODE -> isDeclineAdvice(message);
       default -> false;
     };
@@ -177,15 +186,17 @@ final class RequestRules {
     }
     return isReversal(message)
         ? message.number(Elements.ORIGINAL, ORIGINAL_STAN_FROM, ORIGINAL_STAN_TO) == 0
-        : type(message) == AUTHORISATION && kind(message).filter(Kind::isDebit).isPresent();
+        : type(message) == AUTHORISATION
+            && kind(message).filter(Kind::isDebit).isPresent()
+            && !isEnquiry(message);
   }
 
-  private static boolean isValid(ReceivedMessage message, int element) {
+  private static boolean isValid(ReceivedMessage message, int element, Way way) {
     int length = message.length(element);
     return switch (element) {
       case Elements.CARD_NUMBER ->
           message.isDigits(element) && length >= CARD_DIGITS_MIN && length <= CARD_DIGITS_MAX;
-      case Elements.PROCESSING_CODE -> message.isDigits(element) && kind(message).isPresent();
+      case Elements.PROCESSING_CODE -> message.isDigits(element) && isKnownCode(message, way);
       case Elements.LOCAL_DATE -> localDate(message).isPresent();
       case Elements.ACQUIRER -> !acquirerDigits(message).isEmpty();
       case Elements.ORIGINAL -> message.number(element, 0, ORIGINAL_STAN_TO) >= 0;
@@ -202,13 +213,24 @@ final class RequestRules {
     };
   }
 
+  private static boolean isKnownCode(ReceivedMessage message, Way way) {
+    // As a completion, an enquiry would lower its original to 0.
+    return way == Way.FORWARDED
+        ? kind(message).isPresent() && !(type(message) == ADVICE && isEnquiry(message))
+        : ProcessingCode.isBasic(message.text(Elements.PROCESSING_CODE));
+  }
+
+  private static boolean isEnquiry(ReceivedMessage message) {
+    return ProcessingCode.ENQUIRY.includes(message.text(Elements.PROCESSING_CODE));
+  }
+
+  /** Element 4 in minor units; 0 for an enquiry. */
+  static long amount(ReceivedMessage message) {
+    return isEnquiry(message) ? 0 : message.number(Elements.AMOUNT);
+  }
+
   static Optional<Kind> kind(ReceivedMessage message) {
-    return switch ((int) message.number(Elements.PROCESSING_CODE, 0, 2)) {
-      case 0 -> Optional.of(Kind.SALE);
-      case 1 -> Optional.of(Kind.CASH);
-      case 20 -> Optional.of(Kind.REFUND);
-      default -> Optional.empty();
-    };
+    return ProcessingCode.of(message.text(Elements.PROCESSING_CODE)).map(ProcessingCode::kind);
   }
 
   static Optional<MonthDay> localDate(ReceivedMessage message) {

@@ -8,8 +8,9 @@ import io.tallystick.iso8583.Management;
 import io.tallystick.iso8583.MessageDraft;
 import io.tallystick.iso8583.ReceivedMessage;
 import java.util.List;
+import java.util.regex.Pattern;
 
-/** A response, begun while its request is still readable. It never contains the card number. */
+/** A response, begun while its request is still readable. It never has element 2 or a track. */
 final class ResponseDraft {
   private static final List<Integer> ECHOED =
       List.of(
@@ -29,6 +30,9 @@ final class ResponseDraft {
 
   /** In element 54: the default account, and the amount type of the original amount. */
   private static final String REQUESTED_AMOUNT = "0057";
+
+  /** Up to five amounts of 20 characters, none of which is the original one. Six are allowed. */
+  private static final Pattern LACKS_REQUESTED = Pattern.compile("(..(?!57).{18}){0,5}");
 
   private final MessageDraft message;
   private final Dialect dialect;
@@ -50,24 +54,26 @@ final class ResponseDraft {
         REQUESTED_AMOUNT + request.text(Elements.CURRENCY) + 'C' + request.text(Elements.AMOUNT);
   }
 
-  byte[] formatError(int element) {
-    message.set(Elements.RESPONSE_DATA, MessageDraft.digits(dialect.renumbered(element), 3));
-    return frame(CardResponse.of(ResponseCode.FORMAT_ERROR));
-  }
-
   byte[] frame(CardResponse response) {
     message.set(Elements.RESPONSE_CODE, response.digits());
-    if (!response.chipData().isEmpty()) {
-      message.set(Elements.CHIP_DATA, response.chipData());
-    }
+    List<Integer> lost = response.elements().lostIn(dialect);
+    response.elements().copyTo(message, element -> !lost.contains(element));
     if (response.networkId() != 0) {
       message.set(Elements.AUTHORISATION_CODE, response.authorisationCode());
       message.set(Elements.NETWORK_ID, Long.toString(response.networkId()));
     }
     if (response.code() == ResponseCode.PARTIALLY_APPROVED) {
       message.set(Elements.AMOUNT, response.amount());
-      message.set(Elements.ADDITIONAL_AMOUNTS, requested);
+      message.set(
+          Elements.ADDITIONAL_AMOUNTS,
+          withRequested(response.elements().text(Elements.ADDITIONAL_AMOUNTS)));
+    } else if (response.digits().equals(CardResponse.PURCHASE_ONLY)) {
+      message.set(Elements.AMOUNT, response.amount());
     }
     return message.frame(dialect);
+  }
+
+  private String withRequested(String amounts) {
+    return LACKS_REQUESTED.matcher(amounts).matches() ? amounts + requested : amounts;
   }
 }

@@ -10,13 +10,18 @@ import io.tallystick.cards.authorisation.routed.log.OwedMessages;
 import io.tallystick.cards.authorisation.routed.log.RoutedAuthorisation;
 import io.tallystick.cards.scheme.card.Acceptance;
 import io.tallystick.cards.scheme.card.CardRequest;
+import io.tallystick.cards.scheme.error.CardError;
 import io.tallystick.cards.scheme.event.cardholder.MessageType;
 import io.tallystick.cards.scheme.event.cardholder.ResponseCode;
 import io.tallystick.cards.scheme.event.route.RouteKey;
+import io.tallystick.cards.scheme.event.route.Way;
 import io.tallystick.cards.scheme.table.BinRange;
 import io.tallystick.cards.scheme.table.HoldTerms;
+import io.tallystick.cards.scheme.table.LinkRow;
+import io.tallystick.cards.scheme.table.Member;
 import io.tallystick.cards.scheme.table.Tables;
 import io.tallystick.client.RowResult;
+import io.tallystick.iso8583.Dialect;
 import io.tallystick.program.ledger.CardholderAccounts;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
@@ -42,6 +47,10 @@ final class Routing implements RouterHost {
   private final FailureLog failures;
   private final OwedLimits limits;
   private final Router router;
+  private final boolean hasLongerTimeOut;
+
+  /** Confined to the polling thread. */
+  private boolean isGateReported;
 
   Routing(
       RoutingCalls calls,
@@ -57,6 +66,7 @@ final class Routing implements RouterHost {
     this.events = events;
     this.failures = new FailureLog(events::failure);
     this.limits = settings.limits();
+    this.hasLongerTimeOut = settings.hasLongerTimeOut();
     this.router = new Router(directory.ledger(), this, settings);
   }
 
@@ -67,8 +77,22 @@ final class Routing implements RouterHost {
   /** See {@link Router#poll}. It reads nothing in a network that has never routed. */
   void poll(Executor folderThread) {
     if (directory.hasRouted()) {
+      reportGate();
       router.poll(folderThread);
     }
+  }
+
+  private void reportGate() {
+    boolean waits =
+        !directory.isUpgraded()
+            && (hasLongerTimeOut
+                || directory.tables().members().values().stream().anyMatch(Member::forwards));
+    if (waits && !isGateReported) {
+      alarm(
+          CardError.EARLIER_RELEASE_RUNS.code(),
+          "an acceptor or server of 0.7 ran recently: forwarded messages and a longer --issuer-time-out begin 150 seconds after the last one has stopped");
+    }
+    isGateReported = waits;
   }
 
   RoutingFigures figures() {
@@ -118,6 +142,25 @@ final class Routing implements RouterHost {
     return tables.bins().routedIssuers().stream()
         .filter(issuer -> !tables.members().get(issuer).left())
         .collect(Collectors.toSet());
+  }
+
+  @Override
+  public Function<String, Way> ways(String acquirer) {
+    Map<String, Member> members = directory.tables().members();
+    boolean isUpgraded = directory.isUpgraded();
+    Way chosen = members.get(acquirer).forwards() ? Way.FORWARDED : Way.STEPPED;
+    return issuer ->
+        isUpgraded && members.containsKey(issuer) && members.get(issuer).forwards()
+            ? chosen
+            : Way.REBUILT;
+  }
+
+  @Override
+  public List<Dialect> dialects(String issuer) {
+    return directory.tables().links().stream()
+        .filter(link -> link.isIssuer() && link.member().equals(issuer))
+        .map(LinkRow::dialect)
+        .toList();
   }
 
   @Override

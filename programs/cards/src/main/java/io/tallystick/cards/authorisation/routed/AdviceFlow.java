@@ -161,7 +161,7 @@ final class AdviceFlow {
     List<StepPlan> plans = new ArrayList<>();
     redirected.forEach(
         other -> plans.add(steps.plan(other, new Change.Redirected(log.key().networkId()))));
-    plans.add(steps.plan(log, arrival.received(issuer, refusal, host.terms(advice.acceptance()))));
+    plans.add(steps.plan(log, arrival.received(log, issuer, refusal, router)));
     return acknowledgeIf(
         arrival
             .withNumberStored(() -> steps.write(plans))

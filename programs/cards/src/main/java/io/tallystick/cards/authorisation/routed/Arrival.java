@@ -2,22 +2,28 @@ package io.tallystick.cards.authorisation.routed;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.tallystick.cards.authorisation.routed.log.RoutedAuthorisation;
 import io.tallystick.cards.scheme.card.CardRequest;
 import io.tallystick.cards.scheme.card.CardResponse;
 import io.tallystick.cards.scheme.event.cardholder.MessageKey;
+import io.tallystick.cards.scheme.event.cardholder.MessageType;
 import io.tallystick.cards.scheme.event.route.Change;
 import io.tallystick.cards.scheme.event.route.RouteKey;
+import io.tallystick.cards.scheme.event.route.Way;
 import io.tallystick.cards.scheme.file.WireNames;
 import io.tallystick.cards.scheme.ledger.Ids;
 import io.tallystick.cards.scheme.table.HoldTerms;
 import io.tallystick.protocol.Id;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** One copy of an acquirer's message, while it is being decided. */
 final class Arrival {
   private final CardRequest request;
+  private final Function<String, Way> ways;
   private final Payload payload;
   private final NumberMemory numbers;
   private final Supplier<CompletableFuture<CardResponse>> unrouted;
@@ -26,10 +32,12 @@ final class Arrival {
 
   Arrival(
       CardRequest request,
+      Function<String, Way> ways,
       Payload payload,
       NumberMemory numbers,
       Supplier<CompletableFuture<CardResponse>> unrouted) {
     this.request = request;
+    this.ways = ways;
     this.payload = payload;
     this.numbers = numbers;
     this.unrouted = unrouted;
@@ -62,9 +70,29 @@ final class Arrival {
     return id;
   }
 
-  Change.Received received(String issuer, String refusal, HoldTerms terms) {
+  /** The step that adds it to a log, whose way it keeps. */
+  Change.Received received(RoutedAuthorisation log, String issuer, String refusal, Router router) {
+    HoldTerms terms = router.host().terms(request.acceptance());
+    Way way = log.hasMessage() ? log.first().way() : ways.apply(issuer);
     return new Change.Received(
-        payload.stored(request, id, issuer), refusal, terms.seconds(), terms.tolerancePpm());
+        payload.stored(request, id, issuer),
+        refusal,
+        terms.seconds(),
+        terms.tolerancePpm(),
+        way,
+        (int) router.settings().extraTime().toSeconds(),
+        payload.details(way));
+  }
+
+  /** The way of an authorisation that it begins with an issuer, as of its arrival. */
+  Way way(String issuer) {
+    return ways.apply(issuer);
+  }
+
+  Arrival as(MessageType type) {
+    return type == request.type()
+        ? this
+        : new Arrival(request.as(type), ways, payload, numbers, unrouted);
   }
 
   /** Runs a step that may come to owe a message, once the card number is stored. */
@@ -80,6 +108,9 @@ final class Arrival {
 
   /** Hands it over: its range is no longer routed, and it continues nothing that was. */
   CompletableFuture<CardResponse> decideUnrouted() {
-    return unrouted.get();
+    return payload
+        .refusal(Way.REBUILT, List.of())
+        .map(CompletableFuture::completedFuture)
+        .orElseGet(unrouted);
   }
 }

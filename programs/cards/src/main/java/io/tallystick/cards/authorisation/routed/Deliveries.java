@@ -80,7 +80,7 @@ final class Deliveries {
   }
 
   private static Trace trace(MessageOwed message) {
-    return Trace.of(message.key(), message.step(), message.message());
+    return Trace.of(message);
   }
 
   /** Announces a message that this acceptor is about to record. */

@@ -1,10 +1,15 @@
 package io.tallystick.cards.authorisation.routed;
 
 import io.tallystick.cards.authorisation.routed.log.RoutedRequest;
+import io.tallystick.cards.scheme.card.CardResponse;
+import io.tallystick.cards.scheme.card.ProcessingCode;
 import io.tallystick.cards.scheme.event.cardholder.MessageType;
 import io.tallystick.cards.scheme.event.cardholder.ResponseCode;
 import io.tallystick.cards.scheme.event.route.Change;
 import io.tallystick.cards.scheme.event.route.RoutedMessage;
+import io.tallystick.cards.scheme.event.route.Way;
+import io.tallystick.cards.scheme.file.CardNumbers;
+import io.tallystick.iso8583.CopiedElements;
 import io.tallystick.iso8583.Elements;
 import io.tallystick.iso8583.ReceivedMessage;
 import java.util.Optional;
@@ -12,18 +17,29 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** An issuer's 0110. No record, so that its chip data is never printed. */
+/** An issuer's 0110. No record, so that its elements are never printed. */
 final class IssuerAnswer {
   private static final Set<String> APPROVALS = Set.of("00", "08", "10", "11", "16", "87");
   private static final Set<String> OUTAGES = Set.of("91", "96");
   private static final Pattern RESPONSE_CODE = Pattern.compile("[0-9A-Z]{2}");
+  private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
+
+  /** No reason to decline: an approval only of a forwarded request for an amount of 0. */
+  private static final String VERIFIED = "85";
+
+  /** The card number, the expiry and the tracks. */
+  private static final Set<Integer> CARD_DATA = Set.of(2, 14, 35, 36, 45);
+
+  /** The recorded decision, and the elements by which the acquirer finds its request. */
+  private static final Set<Integer> OF_SWITCH = Set.of(4, 7, 11, 32, 37, 39, 41);
 
   private final boolean isWellFormed;
   private final String response;
   private final String authorisationCode;
   private final OptionalLong amount;
   private final String currency;
-  private final String chipData;
+  private final CopiedElements chipData;
+  private final CopiedElements all;
 
   IssuerAnswer(ReceivedMessage message) {
     response = message.text(Elements.RESPONSE_CODE);
@@ -33,7 +49,17 @@ final class IssuerAnswer {
             ? OptionalLong.of(message.number(Elements.AMOUNT))
             : OptionalLong.empty();
     currency = message.text(Elements.CURRENCY);
-    chipData = message.text(Elements.CHIP_DATA);
+    chipData = CopiedElements.of(Elements.CHIP_DATA, message.text(Elements.CHIP_DATA));
+    // In a malformed message, any element may have a part of another.
+    all =
+        CopiedElements.of(
+            message,
+            element ->
+                message.fault().isEmpty()
+                    && Payload.travels(element)
+                    && !CARD_DATA.contains(element)
+                    && !OF_SWITCH.contains(element)
+                    && element != message.dialect().stepElement());
     isWellFormed =
         message.fault().isEmpty()
             && isResponseCode(response)
@@ -49,26 +75,53 @@ final class IssuerAnswer {
     return isResponseCode(response) && !APPROVALS.contains(response);
   }
 
-  String chipData() {
-    return chipData;
+  private boolean declines(RoutedRequest request) {
+    return isDecline()
+        && !(response.equals(VERIFIED)
+            && request.way() == Way.FORWARDED
+            && request.message().amount() == 0);
+  }
+
+  /** Those that the acquirer gets. */
+  CopiedElements elements(Way way) {
+    return way == Way.FORWARDED ? all : chipData;
+  }
+
+  /** What may be stored of element 44. */
+  private String result(Way way) {
+    String text =
+        CardNumbers.maskAll(
+            CONTROL.matcher(elements(way).text(Elements.RESPONSE_DATA)).replaceAll(" "));
+    return text.substring(0, Math.min(text.length(), Change.Decided.RESULT_LENGTH_MAX));
+  }
+
+  private static boolean isEnquiry(RoutedMessage asked) {
+    return ProcessingCode.ENQUIRY.includes(asked.pointOfSale().processingCode());
   }
 
   /** What it means for a request, of which a copy waits for it. */
   Change.Decided decision(RoutedRequest request, int copy) {
-    if (isDecline()) {
-      return Change.Decided.declined(request.step(), response);
+    if (declines(request)) {
+      return Change.Decided.declined(request.step(), response).withResult(result(request.way()));
     }
-    if (failure(request.message()).isPresent()) {
+    if (failure(request).isPresent()) {
       return Change.Decided.failed(request.step(), Change.Outcome.INVALID);
     }
-    long approved = amount.orElse(request.message().amount());
+    long approved = isEnquiry(request.message()) ? 0 : amount.orElse(request.message().amount());
     return new Change.Decided(
-        request.step(), Change.Outcome.APPROVED, response, authorisationCode, approved, copy);
+        request.step(),
+        Change.Outcome.APPROVED,
+        response,
+        authorisationCode,
+        approved,
+        copy,
+        result(request.way()));
   }
 
   /** Empty for a valid approval and for an ordinary decline. */
-  Optional<IssuerFailure.Cause> failure(RoutedMessage asked) {
-    if (isDecline()) {
+  Optional<IssuerFailure.Cause> failure(RoutedRequest request) {
+    RoutedMessage asked = request.message();
+    if (declines(request)) {
       return OUTAGES.contains(response)
           ? Optional.of(IssuerFailure.Cause.UNAVAILABLE)
           : Optional.empty();
@@ -76,15 +129,23 @@ final class IssuerAnswer {
     if (!isWellFormed) {
       return Optional.of(IssuerFailure.Cause.MALFORMED_ANSWER);
     }
+    if (isEnquiry(asked)) {
+      return Optional.empty();
+    }
     if (!currency.isEmpty() && !currency.equals(IssuerMessages.currency(asked))) {
       return Optional.of(IssuerFailure.Cause.OTHER_CURRENCY);
     }
     boolean isPartial = response.equals(ResponseCode.PARTIALLY_APPROVED.digits());
     long approved = amount.orElse(isPartial ? 0 : asked.amount());
-    boolean fits =
+    boolean mayBeLess =
         isPartial
-            ? asked.type() == MessageType.PARTIAL && approved > 0 && approved <= asked.amount()
-            : approved == asked.amount();
+            ? asked.type() == MessageType.PARTIAL
+            : response.equals(CardResponse.PURCHASE_ONLY)
+                && ProcessingCode.hasCashback(asked.pointOfSale().processingCode());
+    boolean fits =
+        mayBeLess
+            ? approved > 0 && approved <= asked.amount()
+            : !isPartial && approved == asked.amount();
     return fits ? Optional.empty() : Optional.of(IssuerFailure.Cause.OTHER_AMOUNT);
   }
 }

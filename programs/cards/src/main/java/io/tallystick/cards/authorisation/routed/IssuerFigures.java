@@ -10,7 +10,7 @@ import java.util.TreeMap;
 
 /** An issuer's answers since the last report. Thread-safe. */
 final class IssuerFigures {
-  private static final int LATENCY_MS_MAX = 5_000;
+  private static final int LATENCY_MS_MAX = 30_000;
 
   /** The number of answers by their latency in milliseconds. */
   private final NavigableMap<Integer, Integer> latencies = new TreeMap<>();

@@ -3,9 +3,11 @@ package io.tallystick.cards.authorisation.routed;
 import io.tallystick.cards.authorisation.routed.log.OwedMessages;
 import io.tallystick.cards.authorisation.routed.log.RoutedAuthorisation;
 import io.tallystick.cards.authorisation.routed.log.RoutedRequest;
+import io.tallystick.cards.scheme.event.route.Details;
 import io.tallystick.cards.scheme.event.route.MessageOwed;
 import io.tallystick.cards.scheme.event.route.RouteKey;
 import io.tallystick.cards.scheme.event.route.RoutedMessage;
+import io.tallystick.cards.scheme.event.route.Way;
 import io.tallystick.iso8583.Elements;
 import io.tallystick.iso8583.MessageDraft;
 import java.time.Instant;
@@ -28,24 +30,41 @@ final class IssuerMessages {
   private IssuerMessages() {}
 
   static MessageDraft request(
-      RoutedAuthorisation found, RoutedRequest request, Payload payload, boolean isRepeat) {
-    MessageDraft draft =
-        traced(REQUEST + (isRepeat ? 1 : 0), found.key(), request.step(), request.message());
-    payload.copyTo(draft);
+      RoutedAuthorisation found, RoutedRequest request, Arrival arrival, boolean isRepeat) {
+    MessageDraft draft = new MessageDraft(REQUEST + (isRepeat ? 1 : 0));
+    arrival.payload().copyTo(draft, request.way());
+    identify(draft, found.key(), request.stan(found.key()), request.message());
+    String named = "";
+    long quoted = arrival.request().original().networkId();
     if (request.isIncrement()) {
       RoutedMessage.Origin first = found.message().origin();
       draft.set(
           Elements.ORIGINAL,
-          original(found.isAdvised(), found.key().stan(0), first.transmitted(), first.bin()));
+          original(
+              found.isAdvised(),
+              found.first().stan(found.key()),
+              first.transmitted(),
+              first.bin()));
+      named = step(0);
+    } else if (quoted != 0 && request.way() == Way.FORWARDED) {
+      named = step(0) + MessageDraft.digits(quoted, 15);
+    }
+    if (request.way().hasSteps()) {
+      draft.setStep(step(request.step()) + named);
     }
     return draft;
+  }
+
+  private static String step(int number) {
+    return MessageDraft.digits(number, Trace.STEP_DIGITS);
   }
 
   /** Every repeat has the same elements, whichever acceptor sends it. */
   static MessageDraft owed(OwedMessages.Owed due, byte[] cardNumber, boolean isRepeat) {
     MessageOwed owed = due.message();
     RoutedMessage message = owed.message();
-    MessageDraft draft = traced(type(owed) + (isRepeat ? 1 : 0), owed.key(), owed.step(), message);
+    MessageDraft draft = new MessageDraft(type(owed) + (isRepeat ? 1 : 0));
+    identify(draft, owed.key(), owed.stan(), message);
     describe(message, draft);
     setIfPresent(draft, Elements.AUTHORISATION_CODE, owed.authorisationCode());
     if (owed.original() != owed.step()) {
@@ -53,10 +72,7 @@ final class IssuerMessages {
       draft.set(
           Elements.ORIGINAL,
           original(
-              isOfAdvice,
-              owed.key().stan(owed.original()),
-              owed.originalTransmitted(),
-              message.origin().bin()));
+              isOfAdvice, owed.originalStan(), owed.originalTransmitted(), message.origin().bin()));
     }
     if (owed.isReversal()) {
       draft.sentAt(Instant.ofEpochSecond(0, due.sinceNs()));
@@ -66,6 +82,11 @@ final class IssuerMessages {
     } else {
       draft.set(Elements.TRANSMITTED, message.origin().transmitted());
       setIfPresent(draft, Elements.RESPONSE_CODE, message.response());
+    }
+    if (owed.hasSteps()) {
+      draft.setStep(
+          step(owed.step()) + (owed.original() == owed.step() ? "" : step(owed.original())));
+      addDetails(owed.details(), draft);
     }
     if (owed.remains() > 0) {
       draft.set(
@@ -85,9 +106,18 @@ final class IssuerMessages {
         : Currency.getInstance(message.currency()).getNumericCodeAsString();
   }
 
-  private static MessageDraft traced(int type, RouteKey key, int step, RoutedMessage message) {
-    return new MessageDraft(type)
-        .set(Elements.STAN, key.stan(step))
+  private static void addDetails(Details details, MessageDraft draft) {
+    setIfPresent(draft, Elements.RESPONSE_CODE, details.reason());
+    setIfPresent(draft, Elements.ACQUIRER_COUNTRY, details.country());
+    setIfPresent(draft, Elements.CARD_SEQUENCE, details.cardSequence());
+    setIfPresent(draft, Elements.CONDITION_CODE, details.condition());
+    setIfPresent(draft, Elements.FEE, details.fee());
+  }
+
+  private static void identify(
+      MessageDraft draft, RouteKey key, String stan, RoutedMessage message) {
+    draft
+        .set(Elements.STAN, stan)
         .set(Elements.ACQUIRER, message.origin().bin())
         .set(Elements.RRN, message.origin().rrn())
         .set(Elements.NETWORK_ID, Long.toString(key.networkId()));
@@ -115,9 +145,9 @@ final class IssuerMessages {
   }
 
   /** Element 90, without a forwarding institution. */
-  private static String original(boolean isAdvice, int stan, String transmitted, String bin) {
+  private static String original(boolean isAdvice, String stan, String transmitted, String bin) {
     return MessageDraft.digits(isAdvice ? ADVICE : REQUEST, 4)
-        + MessageDraft.digits(stan, 6)
+        + stan
         + transmitted
         + MessageDraft.digits(Long.parseLong(bin), 11)
         + "0".repeat(11);

@@ -179,7 +179,7 @@ public final class Issuers {
             });
     Optional<WatchedSession> link =
         offer(issuer.preferred(issuer.turn.getAndIncrement(), sent), request);
-    link.ifPresent(one -> one.asked(sent));
+    link.ifPresent(one -> one.asked(sent, settings.issuerTimeOut()));
     return counted.thenApply(
         result -> {
           if (result.isPresent()) {

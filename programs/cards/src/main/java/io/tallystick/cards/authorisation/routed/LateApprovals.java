@@ -104,9 +104,7 @@ final class LateApprovals {
                     found
                         .requests()
                         .filter(RoutedRequest::isForwarded)
-                        .filter(
-                            one ->
-                                Trace.of(found.key(), one.step(), one.message()).equals(approval))
+                        .filter(one -> approval.candidates().contains(Trace.of(found.key(), one)))
                         .findFirst();
                 if (asked.isPresent() && found.undecided().isPresent()) {
                   return completedFuture(false);

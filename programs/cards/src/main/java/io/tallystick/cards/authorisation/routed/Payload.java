@@ -1,27 +1,38 @@
 package io.tallystick.cards.authorisation.routed;
 
 import io.tallystick.cards.scheme.card.CardRequest;
+import io.tallystick.cards.scheme.card.CardResponse;
 import io.tallystick.cards.scheme.event.cardholder.MessageKey;
 import io.tallystick.cards.scheme.event.cardholder.MessageType;
 import io.tallystick.cards.scheme.event.cardholder.ResponseCode;
+import io.tallystick.cards.scheme.event.route.Details;
 import io.tallystick.cards.scheme.event.route.RoutedMessage;
+import io.tallystick.cards.scheme.event.route.Way;
+import io.tallystick.iso8583.CopiedElements;
+import io.tallystick.iso8583.Dialect;
 import io.tallystick.iso8583.Elements;
 import io.tallystick.iso8583.MessageDraft;
 import io.tallystick.iso8583.ReceivedMessage;
 import io.tallystick.protocol.Id;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * The elements of an acquirer's message that travel on. They stay in memory until it is decided.
  */
 public final class Payload {
-  /** Others, such as a MAC or a network's private data, concern only the acquirer's link. */
-  private static final List<Integer> FORWARDED =
+  /** The PIN block, keys and MACs concern one link. The switch writes 63, 90 and 95. */
+  private static final Set<Integer> NEVER_COPIED = Set.of(52, 53, 63, 64, 90, 95, 96, 128);
+
+  private static final Pattern DIGITS = Pattern.compile("[0-9]+");
+  private static final Pattern SIGNED = Pattern.compile("[CD][0-9]+");
+
+  /** All that travels unless both members have chosen forwarding. */
+  private static final List<Integer> BASIC =
       List.of(
           Elements.CARD_NUMBER,
           Elements.PROCESSING_CODE,
@@ -45,34 +56,79 @@ public final class Payload {
           Elements.CURRENCY,
           Elements.CHIP_DATA);
 
-  private final Map<Integer, byte[]> elements = new HashMap<>();
+  private final CopiedElements elements;
+  private final Dialect dialect;
   private final boolean hasPin;
+  private final String expiry;
   private final String response;
+  private final OptionalInt basicFault;
 
-  private Payload(ReceivedMessage message) {
-    for (int element : FORWARDED) {
-      if (message.has(element)) {
-        elements.put(element, message.bytes(element));
+  /**
+   * Copies from a message that is well-formed if it is forwarded.
+   *
+   * @param unlessForwarded the element for which it is otherwise refused
+   * @param isRouted whether its range is routed now
+   */
+  public Payload(ReceivedMessage message, OptionalInt unlessForwarded, boolean isRouted) {
+    elements = CopiedElements.of(message, Payload::travels);
+    dialect = message.dialect();
+    hasPin = message.has(Elements.PIN_BLOCK);
+    expiry = message.expiry();
+    response = message.text(Elements.RESPONSE_CODE);
+    basicFault =
+        unlessForwarded.isPresent() || !isRouted
+            ? unlessForwarded
+            : BASIC.stream()
+                .mapToInt(element -> element)
+                .filter(element -> !message.isPortable(element))
+                .findFirst();
+  }
+
+  static boolean travels(int element) {
+    return !NEVER_COPIED.contains(element);
+  }
+
+  /**
+   * The format error of a message that cannot travel in a way, to a link of one of some dialects.
+   */
+  Optional<CardResponse> refusal(Way way, List<Dialect> receivers) {
+    List<Integer> faults = new ArrayList<>();
+    for (Dialect receiver : receivers) {
+      faults.addAll(elements.lostIn(receiver));
+      if (elements.has(receiver.stepElement())) {
+        faults.add(receiver.stepElement());
       }
     }
-    if (!message.expiry().isEmpty()) {
-      elements.putIfAbsent(Elements.EXPIRY, message.expiry().getBytes(StandardCharsets.ISO_8859_1));
+    if (way != Way.FORWARDED) {
+      faults.retainAll(BASIC);
+      basicFault.ifPresent(element -> faults.add(0, element));
     }
-    hasPin = message.has(Elements.PIN_BLOCK);
-    response = message.text(Elements.RESPONSE_CODE);
+    return faults.stream().findFirst().map(dialect::renumbered).map(CardResponse::formatError);
   }
 
-  /** Copies from a well-formed message. */
-  public static Payload of(ReceivedMessage message) {
-    return new Payload(message);
+  /** Whether element 48 begins with the word {@code PA}. The rest never becomes a string. */
+  boolean allowsPartial() {
+    byte[] data = elements.bytes(Elements.PRIVATE_DATA);
+    return data.length >= 2
+        && data[0] == 'P'
+        && data[1] == 'A'
+        && (data.length == 2 || !Character.isLetter(Byte.toUnsignedInt(data[2])));
   }
 
-  /** The first element to be forwarded that some dialect cannot carry. */
-  public static OptionalInt fault(ReceivedMessage message) {
-    return FORWARDED.stream()
-        .mapToInt(element -> element)
-        .filter(element -> message.has(element) && !message.isPortable(element))
-        .findFirst();
+  /** A malformed element is left out, since it must not stop an advice or a reversal. */
+  Details details(Way way) {
+    return way.hasSteps()
+        ? new Details(
+            IssuerAnswer.isResponseCode(response) ? response : "",
+            valid(Elements.ACQUIRER_COUNTRY, DIGITS),
+            valid(Elements.CARD_SEQUENCE, DIGITS),
+            valid(Elements.CONDITION_CODE, DIGITS),
+            valid(Elements.FEE, SIGNED))
+        : Details.NONE;
+  }
+
+  private String valid(int element, Pattern form) {
+    return form.matcher(text(element)).matches() ? text(element) : "";
   }
 
   boolean hasPin() {
@@ -80,11 +136,14 @@ public final class Payload {
   }
 
   byte[] cardNumber() {
-    return elements.get(Elements.CARD_NUMBER);
+    return elements.bytes(Elements.CARD_NUMBER);
   }
 
-  void copyTo(MessageDraft draft) {
-    elements.forEach(draft::set);
+  void copyTo(MessageDraft draft, Way way) {
+    elements.copyTo(draft, element -> way == Way.FORWARDED || BASIC.contains(element));
+    if (way != Way.FORWARDED && !expiry.isEmpty()) {
+      draft.set(Elements.EXPIRY, expiry);
+    }
   }
 
   /** The part of a request or an advice that is stored. */
@@ -119,10 +178,10 @@ public final class Payload {
   }
 
   private String text(int element) {
-    return new String(elements.getOrDefault(element, new byte[0]), StandardCharsets.ISO_8859_1);
+    return elements.text(element);
   }
 
   void erase() {
-    elements.values().forEach(bytes -> Arrays.fill(bytes, (byte) 0));
+    elements.erase();
   }
 }

@@ -4,6 +4,7 @@ import io.tallystick.cards.authorisation.routed.log.RoutedAuthorisation;
 import io.tallystick.cards.authorisation.routed.log.RoutedRequest;
 import io.tallystick.cards.scheme.card.CardResponse;
 import io.tallystick.cards.scheme.event.route.Change;
+import io.tallystick.cards.scheme.event.route.Way;
 import java.util.Optional;
 
 /** One copy's decision on a request, which competes with those of other copies and acceptors. */
@@ -19,12 +20,12 @@ record ProposedDecision(Change.Decided decision, Optional<IssuerAnswer> answer) 
     return answer.filter(one -> !one.isDecline()).isPresent();
   }
 
-  /** Adds the issuer's chip data if the response passes its answer on. */
-  CardResponse withChipData(CardResponse response) {
+  /** Adds the issuer's elements if the response passes its answer on. */
+  CardResponse withElements(CardResponse response, Way way) {
     return answer.isPresent()
             && decision.outcome() != Change.Outcome.INVALID
             && response.digits().equals(decision.response())
-        ? response.withChipData(answer.get().chipData())
+        ? response.with(answer.get().elements(way))
         : response;
   }
 }

@@ -314,15 +314,14 @@ final class RequestFlow {
         .issuers()
         .ask(
             trace(),
-            IssuerMessages.request(
-                found, recorded.request(), arrival.payload(), recorded.isRepeat()))
+            IssuerMessages.request(found, recorded.request(), arrival, recorded.isRepeat()))
         .thenApply(this::answered);
   }
 
   private RequestState answered(Optional<IssuerAnswer> answer) {
     RoutedRequest asked = recorded.request();
     answer
-        .flatMap(one -> one.failure(asked.message()))
+        .flatMap(one -> one.failure(asked))
         .ifPresent(cause -> router.issuers().failed(found.issuer(), cause));
     return propose(
         answer.map(one -> one.decision(asked, request.copy())).orElseGet(this::timedOut), answer);
@@ -366,7 +365,7 @@ final class RequestFlow {
     RoutedRequest decided = found.request(recorded.step()).orElseThrow();
     response = RoutingRules.response(found, decided, request.copy());
     if (proposal.isPresent() && proposal.get().hasWon(found)) {
-      response = proposal.get().withChipData(response);
+      response = proposal.get().withElements(response, decided.way());
     }
     ApprovedCopies copies = decided.copies();
     if (!response.code().isApproval() || !found.isOpen() || copies.isKeptFor(request.copy())) {
@@ -385,7 +384,7 @@ final class RequestFlow {
   }
 
   private Change received(String refusal) {
-    return arrival.received(issuer, refusal, host.terms(request.acceptance()));
+    return arrival.received(found, issuer, refusal, router);
   }
 
   private Change.Decided timedOut() {
@@ -393,6 +392,6 @@ final class RequestFlow {
   }
 
   private Trace trace() {
-    return Trace.of(found.key(), recorded.step(), recorded.request().message());
+    return Trace.of(found.key(), recorded.request());
   }
 }

@@ -10,6 +10,7 @@ import io.tallystick.cards.scheme.card.CardResponse;
 import io.tallystick.cards.scheme.error.CardError;
 import io.tallystick.cards.scheme.event.cardholder.ResponseCode;
 import io.tallystick.cards.scheme.event.route.Change;
+import io.tallystick.cards.scheme.event.route.Details;
 import io.tallystick.cards.scheme.event.route.RouteKey;
 import java.util.List;
 import java.util.Set;
@@ -50,13 +51,13 @@ final class ReversalFlow {
     if (original.decision().isEmpty()) {
       return timeOut(found);
     }
-    if (!original.isApproved()) {
-      return record(found, original, 0);
+    if (!StepPlan.passesReversalOn(found, original)) {
+      return record(found, original);
     }
-    if (!found.isReversible()) {
+    if (original.isApproved() && !found.isReversible()) {
       return respond(ResponseCode.ALREADY_ENDED);
     }
-    if (!RoutingRules.isUnambiguous(reversal, found, named)) {
+    if (original.isApproved() && !RoutingRules.isUnambiguous(reversal, found, named)) {
       return refuse(found);
     }
     if (router.deliveries().stops(reversal, found.issuer())) {
@@ -64,7 +65,7 @@ final class ReversalFlow {
     }
     return found.undecided().isPresent()
         ? timeOut(found)
-        : arrival.withNumberStored(() -> record(found, original, reversal.amount()));
+        : arrival.withNumberStored(() -> record(found, original));
   }
 
   private CompletableFuture<CardResponse> timeOut(RoutedAuthorisation found) {
@@ -72,9 +73,11 @@ final class ReversalFlow {
   }
 
   private CompletableFuture<CardResponse> record(
-      RoutedAuthorisation found, RoutedRequest original, long total) {
+      RoutedAuthorisation found, RoutedRequest original) {
+    long total = original.isApproved() ? reversal.amount() : 0;
+    Details details = arrival.payload().details(original.way());
     return steps
-        .write(found, new Change.Reversed(original.step(), total, reversal.key().stan()))
+        .write(found, new Change.Reversed(original.step(), total, reversal.key().stan(), details))
         .thenCompose(isCreated -> isCreated ? respond(ResponseCode.APPROVED) : decide());
   }
 

@@ -8,6 +8,7 @@ import io.tallystick.cards.scheme.card.CardResponse;
 import io.tallystick.cards.scheme.event.route.Change;
 import io.tallystick.cards.scheme.ledger.Ids;
 import io.tallystick.protocol.Id;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -19,6 +20,9 @@ final class RoutedDecider implements Decider {
   private final Decider unrouted;
   private final StepWriter steps;
   private boolean isHandedOver;
+
+  /** The message as its way reads it. Set before any step is submitted. */
+  private CardRequest judged;
 
   RoutedDecider(Router router, Payload payload, Decider unrouted) {
     this.router = router;
@@ -32,23 +36,40 @@ final class RoutedDecider implements Decider {
     Arrival arrival =
         new Arrival(
             request,
+            router.host().ways(request.acquirer()),
             payload,
             router.numbers(),
             () -> {
               isHandedOver = true;
               return unrouted.respond(request, isLate);
             });
-    return completedFuture(request.type())
+    return completedFuture(new WayCheck(router.host(), steps, arrival))
+        .thenCompose(WayCheck::judge)
         .thenCompose(
-            type ->
-                switch (type) {
-                  case REQUEST, PARTIAL, CHECK, INCREMENT ->
-                      new RequestFlow(router, steps, arrival, isLate).decide();
-                  case ADVICE, DECLINE_ADVICE -> new AdviceFlow(router, steps, arrival).decide();
-                  case REVERSAL, REVERSAL_ADVICE ->
-                      new ReversalFlow(router, steps, arrival).decide();
-                })
+            verdict ->
+                verdict
+                    .refusal()
+                    .map(CompletableFuture::completedFuture)
+                    .orElseGet(() -> decide(arrival.as(verdict.type()), isLate)))
         .whenComplete((response, thrown) -> discard());
+  }
+
+  private CompletableFuture<CardResponse> decide(Arrival arrival, BooleanSupplier isLate) {
+    judged = arrival.request();
+    return switch (judged.type()) {
+      case REQUEST, PARTIAL, CHECK, INCREMENT ->
+          new RequestFlow(router, steps, arrival, isLate).decide();
+      case ADVICE, DECLINE_ADVICE -> new AdviceFlow(router, steps, arrival).decide();
+      case REVERSAL, REVERSAL_ADVICE -> new ReversalFlow(router, steps, arrival).decide();
+    };
+  }
+
+  /** Also for an advice or a reversal, which may wait behind a request of its card. */
+  @Override
+  public Duration extraTime(CardRequest request) {
+    return router.host().routedIssuer(request).isPresent()
+        ? router.settings().extraTime()
+        : Duration.ZERO;
   }
 
   /** Also a refund, which reserves nothing here but may show on the cardholder's account. */
@@ -64,7 +85,7 @@ final class RoutedDecider implements Decider {
     if (isHandedOver) {
       return unrouted.withdraw(request);
     }
-    return steps.hasSubmitted() ? withdraw(request, router.newWriter()) : completedFuture(null);
+    return steps.hasSubmitted() ? withdraw(judged, router.newWriter()) : completedFuture(null);
   }
 
   private static CompletableFuture<Void> withdraw(CardRequest request, StepWriter writer) {

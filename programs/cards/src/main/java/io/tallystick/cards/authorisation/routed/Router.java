@@ -87,13 +87,14 @@ public final class Router {
     // Some hosts answer a repeat with a type that ends in 1.
     int type = response.type() / 10 * 10 - Management.TO_RESPONSE;
     List<Trace> traces = senders.stream().map(issuer -> Trace.of(issuer, response)).toList();
+    List<Trace> candidates = traces.stream().flatMap(one -> one.candidates().stream()).toList();
     if (type != IssuerMessages.REQUEST) {
-      traces.forEach(
+      candidates.forEach(
           trace -> deliveries.answered(trace, type, response.text(Elements.RESPONSE_CODE)));
       return;
     }
     IssuerAnswer answer = new IssuerAnswer(response);
-    for (Trace trace : traces) {
+    for (Trace trace : candidates) {
       if (issuers.answered(trace, answer)) {
         return;
       }

@@ -5,8 +5,10 @@ import io.tallystick.cards.scheme.card.Acceptance;
 import io.tallystick.cards.scheme.card.CardRequest;
 import io.tallystick.cards.scheme.event.cardholder.ResponseCode;
 import io.tallystick.cards.scheme.event.route.RouteKey;
+import io.tallystick.cards.scheme.event.route.Way;
 import io.tallystick.cards.scheme.table.HoldTerms;
 import io.tallystick.client.RowResult;
+import io.tallystick.iso8583.Dialect;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import java.time.Duration;
@@ -51,6 +53,14 @@ public interface RouterHost {
 
   /** The members with a routed range, except those that have left. */
   Set<String> routedIssuers();
+
+  /**
+   * By issuer, the way of an acquirer's new authorisations. Later changes do not affect the result.
+   */
+  Function<String, Way> ways(String acquirer);
+
+  /** Those of an issuer's links. */
+  List<Dialect> dialects(String issuer);
 
   /** Checks a message against the tables, the issuer's limit and the acquirer's share of holds. */
   Admission admit(CardRequest request, String issuer);

@@ -10,6 +10,8 @@ import io.tallystick.cards.scheme.event.cardholder.ResponseCode;
 import io.tallystick.cards.scheme.event.route.Change;
 import io.tallystick.cards.scheme.event.route.RoutedMessage;
 import io.tallystick.cards.scheme.file.Tcf;
+import io.tallystick.iso8583.CopiedElements;
+import io.tallystick.iso8583.Elements;
 import java.util.Optional;
 
 /** What a message means for a routed authorisation as it was read. */
@@ -51,9 +53,10 @@ final class RoutingRules {
   static CardResponse response(RoutedAuthorisation found, RoutedRequest request, int copy) {
     Change.Decided decided = request.decision().orElseThrow();
     String digits = decided.response();
+    CopiedElements result = CopiedElements.of(Elements.RESPONSE_DATA, decided.result());
     if (decided.outcome() != Change.Outcome.APPROVED) {
       return new CardResponse(
-          ResponseCode.of(digits).orElse(ResponseCode.ISSUER_OVER_LIMIT), 0, "", 0, digits, "");
+          ResponseCode.of(digits).orElse(ResponseCode.ISSUER_OVER_LIMIT), 0, "", 0, digits, result);
     }
     boolean isExpired = found.status() == RoutedAuthorisation.Status.EXPIRED;
     if (!stands(found, request) || (isExpired && !request.copies().lists(copy))) {
@@ -65,7 +68,7 @@ final class RoutingRules {
         decided.authorisationCode(),
         decided.amount(),
         digits,
-        "");
+        result);
   }
 
   private static boolean stands(RoutedAuthorisation found, RoutedRequest request) {

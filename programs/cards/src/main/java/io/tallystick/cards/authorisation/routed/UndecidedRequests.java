@@ -101,7 +101,12 @@ final class UndecidedRequests {
   private void apply(RouteStep step, long timeNs) {
     newestStepNs = timeNs;
     if (step.change() instanceof Change.Received received && received.isForwarded()) {
-      byKey.put(step.key(), new Undecided(step.number(), timeNs, host.now().plus(abandonedAfter)));
+      byKey.put(
+          step.key(),
+          new Undecided(
+              step.number(),
+              timeNs,
+              host.now().plus(abandonedAfter).plusSeconds(received.extraSeconds())));
     } else if (step.change() instanceof Change.Decided) {
       byKey.remove(step.key());
     }

@@ -5,7 +5,6 @@ import java.time.Instant;
 
 /** An issuer's link, and whether its requests get answers. Thread-safe. */
 final class WatchedSession {
-  private static final Duration SILENT_AFTER = Duration.ofSeconds(1);
 
   /** A host may answer echoes and nothing else, so only a request shows that it has recovered. */
   private static final Duration TRIED_EVERY = Duration.ofSeconds(30);
@@ -22,10 +21,11 @@ final class WatchedSession {
     return session;
   }
 
-  synchronized void asked(Instant now) {
+  /** It counts as silent after a third of the time-out. */
+  synchronized void asked(Instant now, Duration timeOut) {
     lastAsked = now;
     if (silentFrom.equals(Instant.MAX)) {
-      silentFrom = now.plus(SILENT_AFTER);
+      silentFrom = now.plus(timeOut.dividedBy(3));
     }
   }
 

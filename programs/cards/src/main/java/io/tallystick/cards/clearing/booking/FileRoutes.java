@@ -111,10 +111,12 @@ final class FileRoutes {
     Map<Integer, Route> routes = new HashMap<>();
     named.forEach(
         (record, references) -> {
-          Optional<Route> route =
-              references.networkId() == 0 ? Optional.empty() : route(record, byId.next());
-          route
+          Optional<RoutedAuthorisation> quoted =
+              references.networkId() == 0 ? Optional.empty() : Optional.of(byId.next());
+          quoted
+              .flatMap(log -> route(record, log))
               .or(() -> search(record, references, searches))
+              .or(() -> quoted.flatMap(log -> declined(record, log)))
               .ifPresent(found -> routes.put(record.line(), found));
         });
     return routes;
@@ -134,7 +136,33 @@ final class FileRoutes {
             search -> logs.ofCard(search.token(), search.fromNs(), file.takenNs()));
     List<Route> routes = ofCard.stream().flatMap(log -> route(record, log).stream()).toList();
     return only(routes, references.code(), RoutedRequest::authorisationCode)
-        .or(() -> only(routes, references.rrn(), request -> request.message().origin().rrn()));
+        .or(() -> only(routes, references.rrn(), request -> request.message().origin().rrn()))
+        .or(() -> declinedByRrn(record, references.rrn(), ofCard));
+  }
+
+  /** The newest request with an RRN, unless another attempt with it was approved. */
+  private Optional<Route> declinedByRrn(
+      Presentment record, String rrn, List<RoutedAuthorisation> ofCard) {
+    List<RoutedAuthorisation> attempts =
+        ofCard.stream()
+            .filter(log -> log.key().acquirer().equals(file.member()))
+            .filter(log -> log.message().origin().rrn().strip().equals(rrn))
+            .toList();
+    return rrn.isEmpty() || attempts.stream().anyMatch(log -> route(record, log).isPresent())
+        ? Optional.empty()
+        : attempts.stream().flatMap(log -> declined(record, log).stream()).findFirst();
+  }
+
+  /** A decline only marks a sale. It never gives it another issuer than that of its range. */
+  private Optional<Route> declined(Presentment record, RoutedAuthorisation log) {
+    boolean isDeclined =
+        atAcceptance(log).status() == RoutedAuthorisation.Status.DECLINED
+            && record.kind().isDebit()
+            && log.message().kind().isDebit()
+            && log.message().amount() > 0;
+    return bins.find(record.card().first())
+        .filter(range -> isDeclined && range.isRouted() && range.member().equals(log.issuer()))
+        .map(range -> new Route(log, range));
   }
 
   /** The only authorisation with a reference, or else the only open one. */

@@ -99,6 +99,9 @@ record RoutedSale(
   }
 
   private RecordMatched.Match match() {
+    if (log.status() == RoutedAuthorisation.Status.DECLINED) {
+      return RecordMatched.Match.DECLINED;
+    }
     if (!takesStep()) {
       return RecordMatched.Match.UNMATCHED;
     }

@@ -108,6 +108,22 @@ public record CardRequest(
         && WireNames.of(kind).equals(stored.kind());
   }
 
+  public CardRequest as(MessageType other) {
+    return new CardRequest(
+        other,
+        key,
+        first,
+        acquirer,
+        kind,
+        amount,
+        currency,
+        authorisationCode,
+        transmission,
+        original,
+        acceptance,
+        copy);
+  }
+
   public CardRequest asCopy(int number) {
     return new CardRequest(
         type,

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * @param currencies in which it clears
  * @param left whether it has left the scheme; its open windows still settle
  * @param arnDigits six digits for its ARNs in place of those of its BINs; see {@link ArnDigits}
+ * @param forwards whether it has chosen forwarded messages for all its links
  */
 public record Member(
     String code,
@@ -34,7 +35,9 @@ public record Member(
     String bic,
     SortedSet<String> currencies,
     boolean left,
-    Optional<String> arnDigits) {
+    Optional<String> arnDigits,
+    boolean forwards) {
+  private static final String FORWARDED = "forwarded";
   private static final String LEFT = "left";
 
   private static final Pattern BIC =
@@ -63,8 +66,18 @@ public record Member(
     if (arnDigits.isPresent() && !ARN_DIGITS.matcher(arnDigits.get()).matches()) {
       throw row.malformed("arn_digits", "empty, or 6 digits, with the zeros in front");
     }
+    String messages = row.text("messages").toLowerCase(Locale.ROOT);
+    if (!List.of("", "rebuilt", FORWARDED).contains(messages)) {
+      throw row.malformed("messages", "forwarded, rebuilt, or empty for rebuilt");
+    }
     return new Member(
-        row.member("member"), row.text("name"), bic, currencies, !state.isEmpty(), arnDigits);
+        row.member("member"),
+        row.text("name"),
+        bic,
+        currencies,
+        !state.isEmpty(),
+        arnDigits,
+        messages.equals(FORWARDED));
   }
 
   /** The names of some kinds of accounts, of these members in all their currencies. */
@@ -97,7 +110,21 @@ public record Member(
 
   String[] texts() {
     return new String[] {
-      code, name, bic, String.join(" ", currencies), left ? LEFT : "", arnDigits.orElse("")
+      code,
+      name,
+      bic,
+      String.join(" ", currencies),
+      left ? LEFT : "",
+      arnDigits.orElse(""),
+      forwards ? FORWARDED : ""
     };
+  }
+
+  /** How many of the table's last columns are empty in its row, of those that may be left out. */
+  int unusedColumns() {
+    if (forwards) {
+      return 0;
+    }
+    return arnDigits.isEmpty() ? 2 : 1;
   }
 }

@@ -46,6 +46,7 @@ public final class TableFiles {
           "bic",
           "state",
           "arn_digits",
+          "messages",
           "product",
           "routed",
           "kind",

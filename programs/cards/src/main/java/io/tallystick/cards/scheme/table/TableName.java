@@ -8,7 +8,7 @@ import java.util.Set;
 
 /** The tables and their columns. */
 public enum TableName {
-  MEMBERS(1, "members", "member", "name", "bic", "currencies", "state", "arn_digits"),
+  MEMBERS(1, "members", "member", "name", "bic", "currencies", "state", "arn_digits", "messages"),
   BINS(2, "bins", "from", "to", "member", "product", "country", "routed"),
   INTERCHANGE(
       3,

@@ -134,7 +134,8 @@ public final class Tables {
   private static Member networkOf(Collection<Member> members) {
     SortedSet<String> currencies = new TreeSet<>();
     members.forEach(member -> currencies.addAll(member.currencies()));
-    return new Member(MemberName.NETWORK, "The network", "", currencies, false, Optional.empty());
+    return new Member(
+        MemberName.NETWORK, "The network", "", currencies, false, Optional.empty(), false);
   }
 
   private static List<Row> rows(Map<TableName, List<Row>> rows, TableName name) {
@@ -372,7 +373,7 @@ public final class Tables {
     int unused =
         switch (table) {
           case MEMBERS ->
-              members.values().stream().allMatch(one -> one.arnDigits().isEmpty()) ? 1 : 0;
+              members.values().stream().mapToInt(Member::unusedColumns).min().orElseThrow();
           case BINS -> bins.routedIssuers().isEmpty() ? 1 : 0;
           case LINKS -> links.stream().allMatch(LinkRow::hasDefaults) ? 2 : 0;
           case NOSTROS ->

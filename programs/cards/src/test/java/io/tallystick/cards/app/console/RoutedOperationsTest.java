@@ -13,6 +13,7 @@ import io.tallystick.cards.scheme.card.CardEntry;
 import io.tallystick.cards.scheme.card.CardLoading;
 import io.tallystick.cards.scheme.event.cardholder.MessageType;
 import io.tallystick.cards.scheme.event.route.Change;
+import io.tallystick.cards.scheme.event.route.Details;
 import io.tallystick.cards.scheme.event.route.IssuerReported;
 import io.tallystick.cards.scheme.event.route.MessageOwed;
 import io.tallystick.cards.scheme.event.route.NumberLost;
@@ -194,7 +195,7 @@ class RoutedOperationsTest {
     MessageOwed other = steps.timeOut(2, 100);
     submit(new OwedSetAside(advice.id(), "30", token).posting());
     new LostMessages(ledger, folder).run();
-    steps.add(1, new Change.Reversed(0, 0, "000002"));
+    steps.add(1, new Change.Reversed(0, 0, "000002", Details.NONE));
     new LostMessages(ledger, folder).run();
 
     assertThat(owed()).containsExactly(other);
@@ -253,7 +254,7 @@ class RoutedOperationsTest {
   void aReleaseThatAReversalHasOvertakenCanBeRequestedAgain() {
     steps.approve(1, 800);
     run("authorisation release " + FIRST);
-    steps.add(1, new Change.Reversed(0, 300, "000002"));
+    steps.add(1, new Change.Reversed(0, 300, "000002", Details.NONE));
     ledger.approveAll();
     assertThat(steps.read(1).reserved()).isEqualTo(300);
     run("authorisation release " + FIRST);

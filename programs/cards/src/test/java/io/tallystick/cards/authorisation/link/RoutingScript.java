@@ -22,6 +22,7 @@ import io.tallystick.cards.authorisation.routed.log.OwedMessages;
 import io.tallystick.cards.clearing.booking.Clearer;
 import io.tallystick.cards.scheme.ledger.Code;
 import io.tallystick.cards.scheme.table.TableName;
+import io.tallystick.cards.scheme.table.TableSamples;
 import io.tallystick.client.RowResult;
 import io.tallystick.iso8583.Elements;
 import io.tallystick.iso8583.FrameDecoder;
@@ -57,7 +58,7 @@ import java.util.stream.Stream;
  * be owed 4 messages. It plays scripts of these lines; {@code @2} selects the second acceptor:
  *
  * <pre>
- * NAME TYPE AMOUNT [DE=VALUE] [id=NAME] [of=NAME] [-> CODE]   an acquirer sends
+ * NAME TYPE AMOUNT [DE=VALUE] [-DE] [id=NAME] [of=NAME] [-> CODE]   an acquirer sends
  * NAME gets CODE [DE=VALUE]
  * issuer TYPE [DE=VALUE] [of=N] [id=N] [newid] [-> CODE]      the issuers' next message; N counts from 1
  * answer N CODE [DE=VALUE] [by=C]
@@ -67,6 +68,7 @@ import java.util.stream.Stream;
  * stray (restart with another folder) | unmount | mount | ready BOOLEAN | failed ISSUER:CAUSE:COUNT...
  * deaf (a further link of B that never answers) | swallowed COUNT | stall-reads | resume-reads
  * block | unblock (the folder) | aside COUNT (of authorisations)
+ * forwarding MEMBERS | time-out SECONDS (restarts) | old-acceptor | old-server (0.7 writes a row)
  * </pre>
  */
 final class RoutingScript implements AcceptorEvents {
@@ -86,6 +88,7 @@ final class RoutingScript implements AcceptorEvents {
   private final List<ReceivedMessage> responses = new ArrayList<>();
   private final List<ReceivedMessage> forwarded = new ArrayList<>();
   private final List<String> alarms = new ArrayList<>();
+  private Duration timeOut = Duration.ofSeconds(3);
   private int expected;
   private int swallowed;
   private boolean isMounted = true;
@@ -138,7 +141,9 @@ final class RoutingScript implements AcceptorEvents {
                   new OwedLimits(4, 2),
                   number,
                   Clearer.KEYS.with("B", new byte[32]),
-                  ""));
+                  "",
+                  timeOut,
+                  directory::isUpgraded));
       Deadlines deadlines =
           new Deadlines(
               new Authoriser(this, directory, clock, events),
@@ -308,6 +313,18 @@ final class RoutingScript implements AcceptorEvents {
       case "deaf" -> node.routing.router().issuers().signOn("B", message -> ++swallowed > 0);
       case "wait" -> IntStream.range(0, 2 * Integer.parseInt(subject)).forEach(tick -> pass(TICK));
       case "pass" -> pass(Duration.parse(subject));
+      case "forwarding" ->
+          Clearer.load(
+              ledger,
+              Map.of(
+                  TableName.MEMBERS,
+                  TableSamples.MEMBERS.replaceAll("(?m)^[" + subject + "],.*", "$0,,,forwarded")));
+      case "time-out" -> {
+        timeOut = Duration.ofSeconds(Long.parseLong(subject));
+        nodes.set(nodes.indexOf(node), start(5));
+      }
+      case "old-acceptor" -> EarlierRelease.reportFolder(ledger, now);
+      case "old-server" -> EarlierRelease.renewLease(ledger, now);
       case "kill" -> node.isDead = true;
       case "restart" -> nodes.set(nodes.indexOf(node), start(3));
       case "unlink" -> node.links.get("B").finishAndReleaseAll();
@@ -374,7 +391,12 @@ final class RoutingScript implements AcceptorEvents {
   private void send(Node node, List<String> words) {
     MessageDraft message = new MessageDraft(Integer.parseInt(words.get(1)));
     Switch.purchase(stan(words.get(0)), Long.parseLong(words.get(2)))
-        .forEach((element, text) -> set(message, element, text));
+        .forEach(
+            (element, text) -> {
+              if (!words.contains("-" + element)) {
+                set(message, element, text);
+              }
+            });
     if (words.get(1).startsWith("012")) {
       message.set(38, "STANDI");
     }
@@ -440,6 +462,9 @@ final class RoutingScript implements AcceptorEvents {
             .set(38, "ISS" + words.get(1))
             .set(39, words.get(2));
     List.of(4, 11, 32, 37, 49, 63).forEach(element -> answer.set(element, request.text(element)));
+    if (request.has(119)) {
+      answer.set(119, request.text(119));
+    }
     Map<String, String> options = options(words);
     String issuer = Objects.requireNonNullElse(options.remove("by"), "B");
     options.forEach((element, value) -> set(answer, Integer.parseInt(element), value));

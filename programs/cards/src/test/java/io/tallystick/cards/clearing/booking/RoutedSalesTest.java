@@ -8,6 +8,7 @@ import io.tallystick.cards.authorisation.routed.log.RoutedSteps;
 import io.tallystick.cards.clearing.dispute.Disputes;
 import io.tallystick.cards.scheme.event.cardholder.MessageType;
 import io.tallystick.cards.scheme.event.route.Change;
+import io.tallystick.cards.scheme.event.route.Details;
 import io.tallystick.cards.scheme.event.route.RouteAccounts;
 import io.tallystick.cards.scheme.file.Arn;
 import io.tallystick.cards.scheme.file.Field;
@@ -64,7 +65,9 @@ class RoutedSalesTest {
       another card or acquirer: approve 1 800; A 5:id=1:code=1:other -> B:unmatched; C 5:id=1:code=1 -> B:unmatched; reserved 800
       another currency: approve 1 800; A 800:id=1:usd -> B:unmatched:1; reserved 800
       in parts: approve 1 800; A 100:id=1:more 200:code=1:more -> B:matched:1 B:matched:1; reserved 500; A 1:id=1 1:id=1 -> B:matched:1 B:unmatched:1; reserved 0
-      a reservation is no approval: request 1 800; timeout 2 50; A 800:id=1 50:id=2 -> B:unmatched B:unmatched; reserved 800
+      a reservation is no approval: request 1 800; timeout 2 50; A 800:id=1 50:id=2 -> B:unmatched B:declined:2; reserved 800
+      declined, by RRN: timeout 1 50; A 50:rrn=1 5:rrn=2 -> B:declined:1 B:unmatched; owes B 55
+      a decline names no issuer: timeout 1 50; range C,,AT,yes; A 50:id=1:rrn=1 -> C:unmatched
       reversed: approve 1 800; reverse 1 0; A 800:id=1 -> B:unmatched:1
       a reversal overtakes the sale: approve 1 800; meanwhile reverse 1 300; A 800:id=1 -> B:over:1; reserved 0
       expired: approve 1 800; pass P2D; A 800:id=1 -> B:late:1; reserved 0
@@ -163,7 +166,7 @@ class RoutedSalesTest {
       case "reverse" ->
           steps.add(
               Integer.parseInt(words[1]),
-              new Change.Reversed(0, Integer.parseInt(words[2]), "000002"));
+              new Change.Reversed(0, Integer.parseInt(words[2]), "000002", Details.NONE));
       case "meanwhile" -> meanwhile.add(line.substring("meanwhile ".length()));
       case "pass" -> ledger.pass(Duration.parse(words[1]));
       case "range" ->

@@ -40,7 +40,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StatementTest {
   private static final StatementHead HEAD =
       new StatementHead(
-          new Member("A", "Bank A & Söhne", "AAAAATWW", new TreeSet<>(), false, Optional.empty()),
+          new Member(
+              "A", "Bank A & Söhne", "AAAAATWW", new TreeSet<>(), false, Optional.empty(), false),
           "EUR",
           new StatementHead.Period(
               7,

@@ -3,7 +3,10 @@ package io.tallystick.cards.authorisation.routed.log;
 import io.tallystick.cards.scheme.card.ApprovedCopies;
 import io.tallystick.cards.scheme.event.cardholder.MessageType;
 import io.tallystick.cards.scheme.event.route.Change;
+import io.tallystick.cards.scheme.event.route.RouteKey;
 import io.tallystick.cards.scheme.event.route.RoutedMessage;
+import io.tallystick.cards.scheme.event.route.Way;
+import io.tallystick.iso8583.MessageDraft;
 import java.util.Optional;
 
 /**
@@ -70,6 +73,22 @@ public final class RoutedRequest {
 
   public RoutedMessage message() {
     return received.message();
+  }
+
+  public Way way() {
+    return received.way();
+  }
+
+  /** Element 11 as the issuer gets it. */
+  public String stan(RouteKey key) {
+    return way().hasSteps() ? message().origin().stan() : MessageDraft.digits(key.stan(step), 6);
+  }
+
+  /** Whether the issuer has declined it, and has been owed no reversal for a later approval. */
+  public boolean isDeclinedByIssuer() {
+    return isForwarded()
+        && lateApprovals == 0
+        && decision.filter(one -> one.outcome() == Change.Outcome.DECLINED).isPresent();
   }
 
   Change.Received received() {

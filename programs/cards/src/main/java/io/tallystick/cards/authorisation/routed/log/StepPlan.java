@@ -3,6 +3,7 @@ package io.tallystick.cards.authorisation.routed.log;
 import io.tallystick.cards.scheme.card.AcquirerTag;
 import io.tallystick.cards.scheme.event.cardholder.CopyRecorded;
 import io.tallystick.cards.scheme.event.route.Change;
+import io.tallystick.cards.scheme.event.route.Details;
 import io.tallystick.cards.scheme.event.route.MessageOwed;
 import io.tallystick.cards.scheme.event.route.RouteAccounts;
 import io.tallystick.cards.scheme.event.route.RouteKey;
@@ -61,7 +62,9 @@ public final class StepPlan {
               0,
               after.message().origin().transmitted(),
               advice.authorisationCode(),
-              advice));
+              advice,
+              forwardedStan(after.first()),
+              received.details()));
     }
     if (change instanceof Change.Decided decided) {
       return switch (decided.outcome()) {
@@ -82,12 +85,26 @@ public final class StepPlan {
       return reversal(
           isLowered ? named(late.request()) : late.request(), MessageOwed.Cause.LATE_APPROVAL);
     }
-    // The issuer holds nothing for a request without an approval, or is owed its reversal already.
     if (change instanceof Change.Reversed reversed
-        && after.request(reversed.request()).orElseThrow().isApproved()) {
-      return reversal(named(reversed.request()), MessageOwed.Cause.ACQUIRER_REVERSAL);
+        && passesReversalOn(after, after.request(reversed.request()).orElseThrow())) {
+      return reversal(
+          named(reversed.request()), MessageOwed.Cause.ACQUIRER_REVERSAL, reversed.details());
     }
     return Optional.empty();
+  }
+
+  /**
+   * Whether the issuer is owed the acquirer's reversal of a decided request. A decline such as 91
+   * may come from a front end whose host holds the amount. Any other request has not reached the
+   * issuer, or its reversal is owed already.
+   */
+  public static boolean passesReversalOn(RoutedAuthorisation found, RoutedRequest request) {
+    return request.isApproved()
+        || (request.isDeclinedByIssuer() && (!request.isIncrement() || found.isReversible()));
+  }
+
+  private static String forwardedStan(RoutedRequest original) {
+    return original.way().hasSteps() ? original.message().origin().stan() : "";
   }
 
   /**
@@ -99,6 +116,10 @@ public final class StepPlan {
   }
 
   private Optional<MessageOwed> reversal(int request, MessageOwed.Cause cause) {
+    return reversal(request, cause, Details.NONE);
+  }
+
+  private Optional<MessageOwed> reversal(int request, MessageOwed.Cause cause, Details details) {
     RoutedRequest original = after.request(request).orElseThrow();
     long remains = original.isIncrement() ? original.remains() : after.authorised();
     return Optional.of(
@@ -110,7 +131,9 @@ public final class StepPlan {
             request,
             original.message().origin().transmitted(),
             original.authorisationCode(),
-            original.message()));
+            original.message(),
+            forwardedStan(original),
+            details.over(original.received().details())));
   }
 
   /** The authorisation once the step has settled. */

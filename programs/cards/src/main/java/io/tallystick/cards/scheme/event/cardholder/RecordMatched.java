@@ -49,6 +49,8 @@ public record RecordMatched(
     /** The hold had expired. */
     LATE,
     UNMATCHED,
+    /** Its routed request was declined, by the issuer, the switch or a time-out. */
+    DECLINED,
     /** The ledger refused the charge or credit, so the issuer has to book it. */
     UNBOOKED;
 
@@ -125,6 +127,7 @@ public record RecordMatched(
           case MATCHED -> " matches " + named;
           case OVER -> " exceeds " + named + " and its tolerance";
           case LATE -> " arrived after " + named + " had expired";
+          case DECLINED -> " was presented although " + named + " was declined";
           case UNMATCHED -> " has no open authorisation";
           case UNBOOKED -> " has cleared, but the issuer has to book it on the card";
         };

@@ -20,9 +20,39 @@ public sealed interface Change {
    * @param refusal the response code if the switch itself declines the request; otherwise empty. An
    *     advice with one is accepted, but raises no reservation
    * @param holdSeconds like the tolerance, it counts only in the first step
+   * @param extraSeconds by which its acceptor waits longer than with the default time-out
    */
-  record Received(RoutedMessage message, String refusal, int holdSeconds, int tolerancePpm)
+  record Received(
+      RoutedMessage message,
+      String refusal,
+      int holdSeconds,
+      int tolerancePpm,
+      Way way,
+      int extraSeconds,
+      Details details)
       implements Change {
+    /** A rebuilt message with the default time-out. */
+    public Received(RoutedMessage message, String refusal, int holdSeconds, int tolerancePpm) {
+      this(message, refusal, holdSeconds, tolerancePpm, Way.REBUILT, 0, Details.NONE);
+    }
+
+    static Received read(Fields in) {
+      RoutedMessage message = RoutedMessage.read(in);
+      String refusal = in.text(2);
+      int holdSeconds = in.count();
+      int tolerancePpm = in.count();
+      return in.hasMore()
+          ? new Received(
+              message,
+              refusal,
+              holdSeconds,
+              tolerancePpm,
+              in.constant(Way.class),
+              in.count(),
+              Details.read(in))
+          : new Received(message, refusal, holdSeconds, tolerancePpm);
+    }
+
     /** Whether it may have gone to the issuer for a decision. */
     public boolean isForwarded() {
       return refusal.isEmpty() && !message.type().isAdvice();
@@ -30,7 +60,11 @@ public sealed interface Change {
 
     @Override
     public List<Object> fields() {
-      return List.of("received", message.fields(), refusal, holdSeconds, tolerancePpm);
+      List<Object> rest =
+          way.hasSteps() || extraSeconds > 0
+              ? List.of(way, extraSeconds, details.fields())
+              : List.of();
+      return List.of("received", message.fields(), refusal, holdSeconds, tolerancePpm, rest);
     }
 
     @Override
@@ -59,6 +93,7 @@ public sealed interface Change {
    *
    * @param response element 39 for the acquirer
    * @param copy the copy of the request that is about to get an approval
+   * @param result the issuer's element 44, for the responses to repeats; empty for none
    */
   record Decided(
       int request,
@@ -66,8 +101,26 @@ public sealed interface Change {
       String response,
       String authorisationCode,
       long amount,
-      int copy)
+      int copy,
+      String result)
       implements Change {
+    /** The length of element 44 in ISO 8583. */
+    public static final int RESULT_LENGTH_MAX = 25;
+
+    public Decided(
+        int request,
+        Outcome outcome,
+        String response,
+        String authorisationCode,
+        long amount,
+        int copy) {
+      this(request, outcome, response, authorisationCode, amount, copy, "");
+    }
+
+    public Decided withResult(String text) {
+      return new Decided(request, outcome, response, authorisationCode, amount, copy, text);
+    }
+
     /** The acquirer gets 91, and the issuer a reversal. */
     public static Decided failed(int request, Outcome outcome) {
       return new Decided(request, outcome, ResponseCode.LEDGER_UNAVAILABLE.digits(), "", 0, 0);
@@ -84,7 +137,15 @@ public sealed interface Change {
 
     @Override
     public List<Object> fields() {
-      return List.of("decided", request, outcome, response, authorisationCode, amount, copy);
+      return List.of(
+          "decided",
+          request,
+          outcome,
+          response,
+          authorisationCode,
+          amount,
+          copy,
+          Fields.optional(result));
     }
 
     @Override
@@ -132,10 +193,10 @@ public sealed interface Change {
    * @param total what remains of an increment; for any other message, of the authorisation
    * @param stan the reversal's own
    */
-  record Reversed(int request, long total, String stan) implements Change {
+  record Reversed(int request, long total, String stan, Details details) implements Change {
     @Override
     public List<Object> fields() {
-      return List.of("reversed", request, total, stan);
+      return List.of("reversed", request, total, stan, details.fields());
     }
 
     @Override

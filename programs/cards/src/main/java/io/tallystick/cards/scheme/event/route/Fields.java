@@ -67,6 +67,16 @@ final class Fields {
     return rest.hasNext();
   }
 
+  /** Empty if the note ends before it. */
+  String optionalText(int lengthMax) {
+    return hasMore() ? text(lengthMax) : "";
+  }
+
+  /** A field at the end of a note, which is left out if it is empty. */
+  static List<String> optional(String text) {
+    return text.isEmpty() ? List.of() : List.of(text);
+  }
+
   String text() {
     return rest.next().replace(ESCAPED, SEPARATOR);
   }

@@ -17,13 +17,21 @@ public record FolderReported(Id folder) implements Event {
 
   private static final String WORD = "folder";
 
+  /** In {@code user_data_32}: the acceptor knows every {@link Way}. */
+  private static final int FORWARDS = 1;
+
+  /** Whether an acceptor of 0.7 wrote a report. */
+  public static boolean isOfEarlierRelease(TransferRow report) {
+    return report.data().data32() < FORWARDS;
+  }
+
   public static Optional<FolderReported> read(TransferRow row) {
     return Fields.read(row, WORD, in -> new FolderReported(in.id()));
   }
 
   public Posting posting(int acceptor, Instant time) {
     Id id = new Ids().of("folder-report/" + acceptor + '/' + time.toEpochMilli());
-    return RouteAccounts.mark(RouteAccounts.STEPS, id, new UserData(TAG, 0, 0), this);
+    return RouteAccounts.mark(RouteAccounts.STEPS, id, new UserData(TAG, 0, FORWARDS), this);
   }
 
   @Override

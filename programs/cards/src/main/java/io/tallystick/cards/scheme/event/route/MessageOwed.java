@@ -2,6 +2,7 @@ package io.tallystick.cards.scheme.event.route;
 
 import io.tallystick.cards.scheme.ledger.Code;
 import io.tallystick.client.UserData;
+import io.tallystick.iso8583.MessageDraft;
 import io.tallystick.program.event.Event;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.TransferRow;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param original the step whose message element 90 names; {@code step} itself for none
  * @param originalTransmitted element 7 of that message
  * @param message the advice, or the message that is reversed
+ * @param forwardedStan the acquirer's element 11 of the original; empty if that was rebuilt
  */
 public record MessageOwed(
     RouteKey key,
@@ -26,7 +28,9 @@ public record MessageOwed(
     int original,
     String originalTransmitted,
     String authorisationCode,
-    RoutedMessage message)
+    RoutedMessage message,
+    String forwardedStan,
+    Details details)
     implements Event {
   private static final String WORD = "owed";
 
@@ -54,7 +58,9 @@ public record MessageOwed(
                 in.count(),
                 in.text(10),
                 in.text(6),
-                RoutedMessage.read(in)));
+                RoutedMessage.read(in),
+                in.optionalText(6),
+                Details.read(in)));
   }
 
   public Id id() {
@@ -67,6 +73,23 @@ public record MessageOwed(
 
   public boolean isReversal() {
     return cause != Cause.ADVICE;
+  }
+
+  /** See {@link Way#hasSteps}. */
+  public boolean hasSteps() {
+    return !forwardedStan.isEmpty();
+  }
+
+  /** Its element 11. */
+  public String stan() {
+    return hasSteps() && !isReversal()
+        ? message.origin().stan()
+        : MessageDraft.digits(key.stan(step), 6);
+  }
+
+  /** Element 11 of its original, as the issuer got it. */
+  public String originalStan() {
+    return hasSteps() ? forwardedStan : MessageDraft.digits(key.stan(original), 6);
   }
 
   public Posting posting() {
@@ -91,7 +114,9 @@ public record MessageOwed(
         original,
         originalTransmitted,
         authorisationCode,
-        message.fields());
+        message.fields(),
+        Fields.optional(forwardedStan),
+        details.fields());
   }
 
   @Override

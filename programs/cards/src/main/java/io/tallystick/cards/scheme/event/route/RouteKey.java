@@ -38,7 +38,7 @@ public record RouteKey(String token, String acquirer, long networkId) {
         .of("route/" + token + '/' + acquirer + '/' + networkId + '/' + step + '/' + row);
   }
 
-  /** Element 11 of the message that a step sends to the issuer: the same on every acceptor. */
+  /** The switch's own element 11 for the message of a step: the same on every acceptor. */
   public int stan(int step) {
     return 1 + Math.floorMod(networkId + (token + acquirer).hashCode() + step, STANS);
   }

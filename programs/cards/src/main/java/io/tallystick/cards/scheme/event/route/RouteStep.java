@@ -39,8 +39,7 @@ public record RouteStep(
 
   private static Change readChange(Fields in) {
     return switch (in.text()) {
-      case "received" ->
-          new Change.Received(RoutedMessage.read(in), in.text(2), in.count(), in.count());
+      case "received" -> Change.Received.read(in);
       case "decided" ->
           new Change.Decided(
               in.count(),
@@ -48,11 +47,12 @@ public record RouteStep(
               in.text(2),
               in.text(6),
               in.amount(),
-              in.signed());
+              in.signed(),
+              in.optionalText(Change.Decided.RESULT_LENGTH_MAX));
       case "copied" ->
           new Change.Copied(in.count(), in.constant(CopyRecorded.Step.class), in.signed());
       case "approved_late" -> new Change.ApprovedLate(in.count());
-      case "reversed" -> new Change.Reversed(in.count(), in.amount(), in.text());
+      case "reversed" -> new Change.Reversed(in.count(), in.amount(), in.text(), Details.read(in));
       case "presented" -> new Change.Presented(in.amount(), in.flag());
       case "released" -> new Change.Released(in.text());
       case "redirected" -> new Change.Redirected(Long.parseLong(in.text(), Character.MAX_RADIX));

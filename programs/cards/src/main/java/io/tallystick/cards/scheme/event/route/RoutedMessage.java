@@ -50,7 +50,7 @@ public record RoutedMessage(
         in.currency(),
         in.text(6),
         in.text(2),
-        new Origin(in.digits(11), in.text(6), in.text(10), in.text(12)),
+        new Origin(in.digits(11), in.digits(6), in.text(10), in.text(12)),
         new PointOfSale(
             in.text(6),
             in.text(6),
