@@ -5,7 +5,7 @@ import io.tallystick.nostro.order.PaymentOrder;
 import java.math.BigDecimal;
 import java.util.List;
 
-/** What the treasury's pages and tasks leave to the program that shows them. */
+/** The commands, texts and columns of the treasury's pages that differ between programs. */
 public interface ProgramTerms {
   /** The arguments of the command that repeats a pay-out. */
   List<String> payingCommand(PayOut payOut, BigDecimal amount);

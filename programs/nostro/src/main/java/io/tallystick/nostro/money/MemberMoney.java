@@ -54,7 +54,7 @@ public interface MemberMoney {
     return tables.payers(nostro.currency());
   }
 
-  /** What follows from a debit beyond a member's balance. Each call returns fresh state. */
+  /** The treatment of a debit beyond a member's balance. Each call returns fresh state. */
   default DebtRules debts() {
     return DebtRules.NONE;
   }

@@ -26,7 +26,7 @@ public abstract class DeskDay {
    */
   public record Folder(List<String> option, Downloads downloads) {}
 
-  /** What pages read beside the desk. */
+  /** The sources of a page other than the desk. */
   public record Reading(NostroAccounts nostros, PageClock clock, Folder folder) {}
 
   protected DeskDay(Reading reading) {
@@ -35,7 +35,7 @@ public abstract class DeskDay {
 
   public abstract Desk desk();
 
-  /** What this kind of desk calls a trade that both banks have stated. */
+  /** This kind of desk's word for a trade that both banks have stated. */
   protected abstract String matchedWord();
 
   public Ledger ledger() {

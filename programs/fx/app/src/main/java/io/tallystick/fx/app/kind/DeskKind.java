@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** What commands and pages do differently for a club and for a bank's own desk. */
+/** The parts of commands and pages that differ between a club and a bank's own desk. */
 public sealed interface DeskKind permits ClubKind, OwnKind {
   DeskKind CLUB = new ClubKind();
   DeskKind OWN = new OwnKind();
@@ -56,7 +56,7 @@ public sealed interface DeskKind permits ClubKind, OwnKind {
   /** Whether an operator's cancellation waits for the other bank. */
   boolean awaitsConsent(TradeView cancelled);
 
-  /** What a member's limit in dollars limits, in words. */
+  /** The name of a member's limit in dollars, for messages. */
   String aggregateLimit();
 
   boolean appliesHaircuts();

@@ -2,6 +2,9 @@ package io.tallystick.fx.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.fx.app.kind.Desks;
+import io.tallystick.fx.club.desk.Samples;
+import io.tallystick.fx.trades.load.DeskRules;
 import io.tallystick.program.ledger.WaitingRow;
 import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
@@ -385,5 +388,19 @@ class BilateralConfirmationTest extends OwnDesk {
     assertThat(legs()).isEmpty();
     assertThat(rows(json("net show"), "net", "settled_here"))
         .containsExactly("100000 false", "-125000 false");
+  }
+
+  /** An import opens the desk of its new tables before it refuses them. */
+  @Test
+  void aSnapshotThatAClubsDeskWritesKeepsTheFixings() throws IOException {
+    confirmed("C", "T1", 1000);
+    ok("fixing run");
+    List<String> legs = legs();
+    DeskRules club = Samples.rules("A: all 0");
+
+    assertThat(Desks.open(ledger, club, place().snapshot(), this::now).save()).isTrue();
+
+    assertThat(desk().history().taken()).as("transfers after the snapshot").isZero();
+    assertThat(legs()).hasSize(2).isEqualTo(legs);
   }
 }

@@ -114,9 +114,7 @@ abstract class OwnDesk {
   @AfterEach
   void theAccountsAgreeWithTheBook() throws IOException {
     BilateralDesk desk = desk();
-    if (place().rules(ledger).tables().isClub()) {
-      return;
-    }
+
     BilateralBook book = desk.settlements();
     for (String counterparty : List.of("B", "C")) {
       for (String currency : ACCOUNTS.keySet()) {

@@ -86,7 +86,7 @@ public final class AwaitedConfirmations {
     this.ownBank = ownBank;
     List<Trade> theirs =
         Stream.of(TradeState.MATCHED, TradeState.SETTLED, TradeState.CANCELLED)
-            .flatMap(book::trades)
+            .flatMap(book.amendments()::affirmedOrReplaced)
             .filter(side -> !side.party().equals(ownBank))
             .toList();
     Stream.concat(
@@ -98,7 +98,11 @@ public final class AwaitedConfirmations {
         .filter(side -> side.match().isPresent())
         .forEach(side -> affirmed.putIfAbsent(side.id(), new Affirmed(side)));
     if (!affirmed.isEmpty()) {
-      theirs.forEach(this::addVersion);
+      Stream<Trade> latest =
+          affirmed.values().stream()
+              .map(one -> one.side.trade())
+              .filter(side -> !side.party().equals(ownBank));
+      Stream.concat(theirs.stream(), latest).forEach(this::addVersion);
       book.amendments().references().forEach(this::addReference);
     }
     for (Affirmed one : affirmed.values()) {
@@ -163,9 +167,10 @@ public final class AwaitedConfirmations {
         && !message.bank().equals(ownBank)
         && book.amendments()
             .reference(message.id())
-            .filter(earlier -> earlier.action() != Action.CANCEL)
-            .flatMap(earlier -> book.find(earlier.trade()))
-            .filter(side -> MatchKey.areEqual(side, message.trade()))
+            .flatMap(
+                earlier ->
+                    book.find(earlier.trade())
+                        .filter(side -> earlier.isRestatedBy(message.trade(), side)))
             .isPresent();
   }
 

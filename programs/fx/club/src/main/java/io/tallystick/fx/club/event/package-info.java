@@ -1,2 +1,2 @@
-/** What only a club records on the ledger. Pure. */
+/** The events that only a club records on the ledger. Pure. */
 package io.tallystick.fx.club.event;

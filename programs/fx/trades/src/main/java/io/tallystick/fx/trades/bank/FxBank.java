@@ -7,7 +7,7 @@ import io.tallystick.nostro.money.BankTables;
 import io.tallystick.program.calendar.Calendars;
 import io.tallystick.program.ledger.Ledger;
 
-/** What the settlement banks see of every desk's tables, in one version. */
+/** One version of a desk's tables, for its settlement banks. */
 public abstract class FxBank implements BankProgram {
   private final DeskRules rules;
 

@@ -13,7 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
 
-/** What the settlement banks see of every desk's members. */
+/** A desk's members and accounts, for its settlement banks. */
 public abstract class FxMoney implements MemberMoney {
   private final Ledger ledger;
   private final BankBooks books;

@@ -1,2 +1,2 @@
-/** What both kinds of desk show to their settlement banks. */
+/** The shared part of the connection between a desk and its settlement banks. */
 package io.tallystick.fx.trades.bank;

@@ -23,12 +23,30 @@ public final class Amendments {
   /** Held replacements, and trades with a request of their bank. */
   private final Set<CapturedTrade> pending = new TreeSet<>(CapturedTrade.OLDEST_FIRST);
 
+  /** Affirmed sides and replaced trades, so that following an affirmation reads no other trade. */
+  private final Set<CapturedTrade> affirmedOrReplaced = new TreeSet<>(CapturedTrade.OLDEST_FIRST);
+
   private final Map<TradeId, TradeReference> references = new LinkedHashMap<>();
   private final Places referencePlaces = new Places();
   private long revision;
 
   Amendments(Map<TradeId, CapturedTrade> entries) {
     this.entries = entries;
+  }
+
+  void entered(CapturedTrade entry) {
+    if (AffirmedSides.isAffirmed(entry.trade.id())) {
+      affirmedOrReplaced.add(entry);
+    }
+  }
+
+  /**
+   * The sides in a state that stem from an affirmation or have a successor, in order of capture.
+   */
+  public Stream<Trade> affirmedOrReplaced(TradeState state) {
+    return affirmedOrReplaced.stream()
+        .filter(entry -> entry.state == state)
+        .map(entry -> entry.trade);
   }
 
   /** Holds a new replacement, which becomes its bank's request. */
@@ -116,6 +134,9 @@ public final class Amendments {
   void set(CapturedTrade entry, ChangeState change) {
     entry.change = change;
     revision++;
+    if (change.successor().isPresent()) {
+      affirmedOrReplaced.add(entry);
+    }
     if (change.isPending()) {
       pending.add(entry);
     } else {
@@ -176,9 +197,10 @@ public final class Amendments {
     return revision;
   }
 
-  /** Removes the references of trades that have left the book. */
+  /** Removes what concerns trades that have left the book. */
   void forget(LocalDate closed) {
     referencePlaces.forget(closed);
+    affirmedOrReplaced.removeIf(entry -> !entries.containsKey(entry.trade.id()));
     references.values().removeIf(reference -> !entries.containsKey(reference.trade()));
   }
 }

@@ -289,7 +289,7 @@ public final class CaptureRules {
   /** The trade of an earlier message with the same reference, unless the report contradicts it. */
   private Optional<Trade> restated(TradeReference earlier, Trade stated) {
     return Optional.of(versions.get(earlier.trade()).trade())
-        .filter(known -> earlier.action() != Action.CANCEL && MatchKey.areEqual(known, stated))
+        .filter(known -> earlier.isRestatedBy(stated, known))
         .filter(known -> !known.references().hasOtherUti(stated.references()))
         .filter(known -> !References.differ(known.execId(), stated.execId()))
         .filter(known -> !References.differ(known.venueIds().dealId(), stated.venueIds().dealId()));

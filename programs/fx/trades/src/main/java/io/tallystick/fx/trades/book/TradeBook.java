@@ -123,6 +123,7 @@ public final class TradeBook {
     entries.put(trade.id(), entry);
     utis.add(trade);
     executions.add(entry);
+    amendments.entered(entry);
     places.add(trade, 1);
     return entry;
   }

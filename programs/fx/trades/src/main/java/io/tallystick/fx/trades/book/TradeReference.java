@@ -24,4 +24,13 @@ public record TradeReference(
   int number() {
     return report.map(VenueReport::number).orElse(1);
   }
+
+  /**
+   * Whether a later message under this reference states the same terms.
+   *
+   * @param known the trade that this reference names
+   */
+  public boolean isRestatedBy(Trade stated, Trade known) {
+    return action != Action.CANCEL && MatchKey.areEqual(known, stated);
+  }
 }

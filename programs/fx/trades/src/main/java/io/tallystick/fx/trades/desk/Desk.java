@@ -35,9 +35,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What every currency desk does: it captures and matches trades, and loads tables. A subclass
- * settles them. Its only state is on the ledger, so it is safe to kill and restart, and several
- * desks may work on one ledger. Not thread-safe.
+ * A currency desk captures and matches trades, and loads tables. A subclass settles them. Its only
+ * state is on the ledger, so it is safe to kill and restart, and several desks may work on one
+ * ledger. Not thread-safe.
  */
 public abstract class Desk {
   private final Ledger ledger;

@@ -3,7 +3,7 @@ package io.tallystick.fx.trades.tables;
 import io.tallystick.fx.trades.book.TradeView;
 import java.util.List;
 
-/** What new tables mean to one kind of desk. */
+/** The rules for new tables in which the kinds of desk differ. */
 public interface TablePolicy {
   /** The aggregate limits that differ from those in force. */
   List<LimitChange> aggregateLimits(NewTables fresh);
