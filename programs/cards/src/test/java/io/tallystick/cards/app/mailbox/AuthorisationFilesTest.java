@@ -8,6 +8,7 @@ import io.tallystick.cards.clearing.booking.Clearer;
 import io.tallystick.cards.scheme.event.cardholder.CopyRecorded;
 import io.tallystick.cards.scheme.event.cardholder.MessageType;
 import io.tallystick.cards.scheme.event.route.Change;
+import io.tallystick.cards.scheme.event.route.Details;
 import io.tallystick.cards.scheme.file.Samples;
 import io.tallystick.cards.scheme.ledger.Code;
 import io.tallystick.cards.settlement.closing.WindowClosing;
@@ -57,7 +58,7 @@ class AuthorisationFilesTest {
     steps.approve(2, 500);
     steps.receive(3, MessageType.REQUEST, "B", 70);
     close();
-    steps.add(1, new Change.Reversed(0, 300, "000002"));
+    steps.add(1, new Change.Reversed(0, 300, "000002", Details.NONE));
     steps.add(1, new Change.Presented(100, false));
     steps.add(2, new Change.Copied(0, CopyRecorded.Step.REPEATED, 7));
     steps.add(3, Change.Decided.declined(0, "51"));
@@ -84,7 +85,7 @@ class AuthorisationFilesTest {
   @Test
   void stepsThatAreFarApartGiveOneRow() throws IOException {
     IntStream.rangeClosed(1, 2_001).forEach(number -> steps.approve(number, 10));
-    steps.add(1, new Change.Reversed(0, 0, "000002"));
+    steps.add(1, new Change.Reversed(0, 0, "000002", Details.NONE));
 
     assertThat(rows("B", close()))
         .hasSize(2_002)
