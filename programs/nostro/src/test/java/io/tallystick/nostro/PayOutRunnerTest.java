@@ -334,4 +334,16 @@ final class PayOutRunnerTest {
     assertThat(schedule.due()).isEmpty();
     assertThat(bank.has("NORTH")).isEqualTo(60_00);
   }
+
+  @Test
+  void aServerLeavesRoomAtControlAndRequestsTheRestLater() throws IOException {
+    schedule.due.clear();
+    for (int number = 0; number < 140; number++) {
+      schedule.due.add(new PayOut("NORTH", "EUR", 1, "small-" + number));
+    }
+    program.runner.order(schedule);
+
+    assertThat(bank.ledger.awaitingApproval()).hasSize(192);
+    assertThat(serve()).isEqualTo(140);
+  }
 }

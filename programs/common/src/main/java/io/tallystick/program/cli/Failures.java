@@ -4,6 +4,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
 import io.tallystick.options.ExitCode;
 import io.tallystick.options.Failure;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.tables.TableError;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -62,6 +63,7 @@ public final class Failures {
   public static boolean isOutage(Exception failure) {
     return own(failure) instanceof TallystickException ours
         && Failure.of(ours).exitCode() == ExitCode.UNREACHABLE
-        && !ours.is(TableError.FILE_NOT_WRITTEN);
+        && !ours.is(TableError.FILE_NOT_WRITTEN)
+        && !ours.is(ProgramError.APPROVALS_WAITING);
   }
 }

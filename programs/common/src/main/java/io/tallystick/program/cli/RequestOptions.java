@@ -14,4 +14,8 @@ public final class RequestOptions extends WaitingOption {
   Requester requester() {
     return isAgain ? Requester.PERSON_AGAIN : Requester.PERSON;
   }
+
+  public boolean isAgain() {
+    return isAgain;
+  }
 }

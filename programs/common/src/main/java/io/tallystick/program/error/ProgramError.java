@@ -23,6 +23,9 @@ public enum ProgramError implements ErrorCode {
       FORBIDDEN, "A step in the console was stopped before all its requests were signed."),
   ACTION_UNKNOWN(NOT_FOUND, "The console asked about a step that the server no longer runs."),
   ADDRESS_MALFORMED(INVALID, "The URL of a console page cannot be decoded."),
+  APPROVALS_WAITING(
+      ErrorKind.TOO_MANY,
+      "Too many requests wait for a second person. Approve or decline some, and repeat the step. A server repeats its own."),
   APPROVAL_EXPIRED(
       UNPROCESSABLE, "A request for a second person's approval expired before anyone approved it."),
   APPROVERS_UNKNOWN(

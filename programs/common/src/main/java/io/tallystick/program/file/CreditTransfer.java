@@ -49,24 +49,30 @@ public record CreditTransfer(
   /**
    * Writes the {@code Document}.
    *
+   * @param settlement writes all that follows the settlement method
    * @param parties writes all that follows the settlement date in the transaction
    */
-  public void write(XmlTree xml, Children parties) throws XMLStreamException {
+  public void write(XmlTree xml, Children settlement, Children parties) throws XMLStreamException {
     xml.message(
         kind.definition,
         kind.element,
         () -> {
-          xml.element("GrpHdr", () -> groupHeader(xml));
+          xml.element("GrpHdr", () -> groupHeader(xml, settlement));
           xml.element("CdtTrfTxInf", () -> transaction(xml, parties));
         });
   }
 
-  private void groupHeader(XmlTree xml) throws XMLStreamException {
+  private void groupHeader(XmlTree xml, Children settlement) throws XMLStreamException {
     xml.text("MsgId", messageId);
     xml.text("CreDtTm", created);
     xml.text("NbOfTxs", "1");
     // The receiving bank is also the account servicer.
-    xml.text("SttlmInf/SttlmMtd", "INDA");
+    xml.element(
+        "SttlmInf",
+        () -> {
+          xml.text("SttlmMtd", "INDA");
+          settlement.write();
+        });
   }
 
   private void transaction(XmlTree xml, Children parties) throws XMLStreamException {

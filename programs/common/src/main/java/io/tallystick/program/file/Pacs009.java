@@ -66,7 +66,7 @@ public final class Pacs009 {
             order.amount(),
             order.currency(),
             order.time().atZone(SettlementZones.of(order.currency())).toLocalDate());
-    XmlTree.write(out, "payment", xml -> transfer.write(xml, () -> parties(xml, order)));
+    XmlTree.write(out, "payment", xml -> transfer.write(xml, () -> {}, () -> parties(xml, order)));
   }
 
   private static void parties(XmlTree xml, Order order) throws XMLStreamException {

@@ -120,14 +120,13 @@ public final class RemoteLedger implements Ledger {
     // Every row of every program passes here, so no step escapes the check of the policy.
     ControlPolicy.requireEffective(client, rows);
     List<Transfer> transfers = rows.stream().map(Translation::transfer).toList();
-    return isReadByPeople(rows)
+    // Approvers and a console's tab show what they sign, and records have no names of accounts.
+    if (rows.stream().anyMatch(Ops::isApproval)) {
+      return CompletableFuture.completedFuture(WaitingRows.request(client, transfers));
+    }
+    return client.options().externalSigner().isPresent()
         ? client.submitAsync(transfers).thenApply(Submission::rows)
         : client.submitBulk(transfers);
-  }
-
-  /** Approvers and a console's tab show what they sign, and records have no names of accounts. */
-  private boolean isReadByPeople(List<Posting> rows) {
-    return client.options().externalSigner().isPresent() || rows.stream().anyMatch(Ops::isApproval);
   }
 
   @Override

@@ -10,6 +10,8 @@ import io.tallystick.client.ApprovalStatement;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Pages;
+import io.tallystick.client.RowResult;
+import io.tallystick.client.Transfer;
 import io.tallystick.client.TransferState;
 import io.tallystick.client.UserData;
 import io.tallystick.program.error.ProgramError;
@@ -25,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /** Reads the chains that wait for approval at {@link Ops#CONTROL}. */
 final class WaitingRows {
@@ -40,6 +43,23 @@ final class WaitingRows {
 
   private WaitingRows(LedgerClient client) {
     this.client = client;
+  }
+
+  /**
+   * Submits a chain for approval. It fails at once if {@code control} is full: only a person makes
+   * room there, and the caller's other work must not wait for that.
+   */
+  static List<RowResult> request(LedgerClient client, List<Transfer> chain) {
+    BiConsumer<TallystickException, Long> unlessFull =
+        (failure, pauseMs) -> {
+          if (failure.is(ProgramError.APPROVALS_WAITING)) {
+            throw failure;
+          }
+        };
+    try (LedgerClient impatient =
+        client.with(options -> options.onRetry(unlessFull.andThen(options.onRetry())))) {
+      return impatient.submit(chain).rows();
+    }
   }
 
   static List<WaitingRow> read(LedgerClient client) {

@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,21 +37,7 @@ class WaitingRowsTest {
   void aStepWhoseStateCannotBeReadIsNotRequested(
       int status, String answer, String code, String message, boolean isOutage) throws IOException {
     List<String> paths = new CopyOnWriteArrayList<>();
-    byte[] problem =
-        "{\"status\":%d,\"code\":\"%s\",\"detail\":\"from the node\"}"
-            .formatted(status, answer)
-            .getBytes(StandardCharsets.UTF_8);
-    HttpServer node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-    node.createContext(
-        "/",
-        exchange -> {
-          paths.add(exchange.getRequestURI().getPath());
-          exchange.getResponseHeaders().add("Content-Type", "application/problem+json");
-          exchange.sendResponseHeaders(status, problem.length);
-          exchange.getResponseBody().write(problem);
-          exchange.close();
-        });
-    node.start();
+    HttpServer node = refusing(status, answer, paths);
     ClientOptions options = ClientOptions.of("http://127.0.0.1:" + node.getAddress().getPort());
     try (LedgerClient client = LedgerClient.connect(options.retryFor(Duration.ZERO))) {
       Ledger ledger = new RequestingLedger(new RemoteLedger(client, any -> true), Requester.SERVER);
@@ -67,5 +54,42 @@ class WaitingRowsTest {
     } finally {
       node.stop(0);
     }
+  }
+
+  @Test
+  void aFullControlIsNeitherWaitedForNorAnOutage() throws IOException {
+    List<String> paths = new CopyOnWriteArrayList<>();
+    HttpServer node = refusing(429, "approvals_waiting", paths);
+    try (LedgerClient client =
+        LedgerClient.connect(ClientOptions.of("http://127.0.0.1:" + node.getAddress().getPort()))) {
+      assertThatThrownBy(
+              () -> WaitingRows.request(client, List.of(Translation.transfer(STEP.get(0)))))
+          .isInstanceOfSatisfying(
+              TallystickException.class,
+              refusal -> assertThat(Failures.isOutage(refusal)).isFalse());
+      assertThat(paths).containsExactly("/v1/transfers");
+    } finally {
+      node.stop(0);
+    }
+  }
+
+  private static HttpServer refusing(int status, String answer, List<String> paths)
+      throws IOException {
+    byte[] problem =
+        "{\"status\":%d,\"code\":\"%s\",\"detail\":\"from the node\"}"
+            .formatted(status, answer)
+            .getBytes(StandardCharsets.UTF_8);
+    HttpServer node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    node.createContext(
+        "/",
+        exchange -> {
+          paths.add(exchange.getRequestURI().getPath());
+          exchange.getResponseHeaders().add("Content-Type", "application/problem+json");
+          exchange.sendResponseHeaders(status, problem.length);
+          exchange.getResponseBody().write(problem);
+          exchange.close();
+        });
+    node.start();
+    return node;
   }
 }

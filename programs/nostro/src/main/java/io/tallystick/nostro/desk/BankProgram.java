@@ -6,6 +6,7 @@ import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PayOut;
+import io.tallystick.nostro.table.Instruction;
 import io.tallystick.program.calendar.Calendars;
 import io.tallystick.program.cli.UndecidedView;
 import io.tallystick.program.file.Pacs009;
@@ -50,6 +51,9 @@ public interface BankProgram {
    * @throws TallystickException of the kind {@code UNPROCESSABLE}, if the member is paid nothing
    */
   default void requirePayable(Ledger ledger, String member) {}
+
+  /** The gate that the return of an unidentified credit passes. */
+  default void requireReturnable(Ledger ledger, Instruction payer) {}
 
   /**
    * Minor units by which the program's own record of its funds in a currency exceeds its members'

@@ -32,4 +32,9 @@ public interface MemberPayment {
   default Optional<LocalDate> settlementDate() {
     return Optional.empty();
   }
+
+  /** The references by which the payee knows this payment. Its order quotes the first, if any. */
+  default List<String> quotes() {
+    return List.of();
+  }
 }

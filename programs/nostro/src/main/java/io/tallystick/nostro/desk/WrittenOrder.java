@@ -31,6 +31,10 @@ record WrittenOrder(Path file, PayOutTerms terms, Optional<PublicId> transfer) {
 
   private static final Pattern AMOUNT_TEXT = Pattern.compile("[0-9]{1,19}(\\.[0-9]+)?");
   private static final String REFERENCE = "EndToEndId";
+
+  /** Has an order's own reference, also if its end-to-end id is the payee's. An advice lacks it. */
+  private static final String REMITTANCE = "Ustrd";
+
   private static final String AMOUNT = "IntrBkSttlmAmt";
   private static final String UETR = "UETR";
 
@@ -49,7 +53,7 @@ record WrittenOrder(Path file, PayOutTerms terms, Optional<PublicId> transfer) {
         new PayOutTerms(
             name.group(1),
             name.group(2),
-            values.get(REFERENCE),
+            values.getOrDefault(REMITTANCE, values.get(REFERENCE)),
             // It is written with the currency's decimal places.
             new BigDecimal(values.get(AMOUNT)).unscaledValue().longValueExact(),
             transfer.isPresent()
@@ -66,7 +70,8 @@ record WrittenOrder(Path file, PayOutTerms terms, Optional<PublicId> transfer) {
       XMLStreamReader xml = factory.createXMLStreamReader(new ByteArrayInputStream(document));
       while (xml.hasNext()) {
         xml.next();
-        if (xml.isStartElement() && Set.of(REFERENCE, AMOUNT, UETR).contains(xml.getLocalName())) {
+        if (xml.isStartElement()
+            && Set.of(REFERENCE, REMITTANCE, AMOUNT, UETR).contains(xml.getLocalName())) {
           values.put(xml.getLocalName(), xml.getElementText());
         }
       }

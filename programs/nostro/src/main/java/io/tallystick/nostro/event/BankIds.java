@@ -50,4 +50,9 @@ public record BankIds(String program) {
   public Id back(String payOut) {
     return of("back/" + payOut);
   }
+
+  /** The approval of a payment run, whose {@code user_data_64} is the tag. */
+  public Id run(long tag) {
+    return of("run/" + tag);
+  }
 }

@@ -26,15 +26,10 @@ public final class Approvals {
    */
   public static boolean request(MemberMoney money, List<Posting> rows, Evidence evidence) {
     Ledger ledger = money.ledger();
-    Posting first = rows.get(0);
-    List<Posting> chain = new ArrayList<>(rows);
-    chain.add(
-        Posting.of(
-            money.ids().of("control/" + KeyedIds.hex(first.id())), first.code(), money.approval()));
-    if (ledger.find(first.id()).isPresent()) {
+    if (ledger.find(rows.get(0).id()).isPresent()) {
       return true;
     }
-    List<RowResult> results = ledger.submit(evidence.on(Ops.chain(chain))).join();
+    List<RowResult> results = ledger.submit(chain(money, rows, evidence)).join();
     if (results.get(rows.size()).is(Ops.NO_POLICY)) {
       if (ledger.isPolicyLost()) {
         return false;
@@ -42,6 +37,16 @@ public final class Approvals {
       results = ledger.submit(Ops.chain(rows)).join();
     }
     return !outcome(results, "the request for approval").isWaiting();
+  }
+
+  /** The chain that {@link #request} submits. */
+  public static List<Posting> chain(MemberMoney money, List<Posting> rows, Evidence evidence) {
+    Posting first = rows.get(0);
+    List<Posting> chain = new ArrayList<>(rows);
+    chain.add(
+        Posting.of(
+            money.ids().of("control/" + KeyedIds.hex(first.id())), first.code(), money.approval()));
+    return evidence.on(Ops.chain(chain));
   }
 
   /** Submits a transfer that needs no approval, and throws the {@link #refusal} if it fails. */

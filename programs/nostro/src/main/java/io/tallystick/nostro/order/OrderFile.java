@@ -81,7 +81,7 @@ public final class OrderFile {
         ENVELOPE,
         () -> {
           xml.root("AppHdr", HEADER, () -> header(transfer, isRepeated));
-          transfer.write(xml, () -> parties(transfer));
+          transfer.write(xml, this::settlementAccount, () -> parties(transfer));
         });
   }
 
@@ -95,6 +95,13 @@ public final class OrderFile {
     xml.optional("PssblDplct", isRepeated ? "true" : "");
   }
 
+  /** With the method INDA, the receiving bank debits this account. */
+  private void settlementAccount() throws XMLStreamException {
+    if (order.namesSettlementAccount()) {
+      account("SttlmAcct", order.nostro().account());
+    }
+  }
+
   private void parties(CreditTransfer transfer) throws XMLStreamException {
     boolean isToCustomer = transfer.kind() == Kind.TO_CUSTOMER;
     if (isToCustomer && !order.isFirstFormat()) {
@@ -103,13 +110,16 @@ public final class OrderFile {
     xml.optional("ChrgBr", isToCustomer ? "SHAR" : "");
     bank("InstgAgt", order.nostro().ownBic());
     bank("InstdAgt", order.nostro().bic());
+    if (!order.payee().intermediary().isEmpty()) {
+      bank("IntrmyAgt1", order.payee().intermediary());
+    }
     if (isToCustomer) {
       customers();
     } else {
       banks();
     }
     account("CdtrAcct", order.payee().account());
-    xml.text("RmtInf/Ustrd", transfer.id().endToEnd());
+    xml.text("RmtInf/Ustrd", order.sentReference());
   }
 
   private void banks() throws XMLStreamException {

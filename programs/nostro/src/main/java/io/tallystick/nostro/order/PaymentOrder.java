@@ -17,6 +17,8 @@ import java.util.stream.Stream;
  * @param nostro the account that is debited
  * @param creditor describes a payer whose credit is returned
  * @param format by which its file is written; a placed order keeps its bytes
+ * @param quote the reference that the payee expects, such as Swift's common reference; empty if it
+ *     is the pay-out's own. It recurs, so it identifies no order
  */
 public record PaymentOrder(
     long amount,
@@ -25,7 +27,8 @@ public record PaymentOrder(
     Instruction payee,
     Nostro nostro,
     Creditor creditor,
-    int format) {
+    int format,
+    String quote) {
   /** Stands for the member if a credit is returned to its payer. Members' names are in capitals. */
   public static final String PAYER = "payer";
 
@@ -33,11 +36,37 @@ public record PaymentOrder(
   public static final int FIRST_FORMAT = 1;
 
   private static final String SERVICE_OF_FIRST_FORMAT = "swift.cbprplus.04";
-  private static final int FORMAT = 2;
+
+  /** Later formats change how an order is written, but not who pays what to whom. */
+  private static final int FORMAT_OF_DIGESTS = 2;
+
+  /** Names the account to debit in {@code SttlmAcct}. */
+  private static final int FORMAT = 3;
 
   /** An order to pay a member. */
   public PaymentOrder(long amount, int scale, String reference, Instruction payee, Nostro nostro) {
-    this(amount, scale, reference, payee, nostro, Creditor.BANK, FORMAT);
+    this(amount, scale, reference, payee, nostro, Creditor.BANK, FORMAT, "");
+  }
+
+  public PaymentOrder quoting(String expected) {
+    return new PaymentOrder(amount, scale, reference, payee, nostro, creditor, format, expected);
+  }
+
+  /**
+   * The part that its digest covers. Approvals, and the names by which a bank's debit is recognised
+   * after a recovery, therefore outlast an upgrade.
+   */
+  public PaymentOrder identity() {
+    return new PaymentOrder(
+        amount, scale, reference, payee, nostro, creditor, Math.min(format, FORMAT_OF_DIGESTS), "");
+  }
+
+  boolean namesSettlementAccount() {
+    return format > FORMAT_OF_DIGESTS;
+  }
+
+  public String endToEndId() {
+    return quote.isEmpty() ? sentReference() : SwiftText.forField21(SwiftText.reference(quote));
   }
 
   public boolean isFirstFormat() {
@@ -51,7 +80,7 @@ public record PaymentOrder(
   }
 
   /** Its reference as the bank receives it. */
-  public String endToEndId() {
+  public String sentReference() {
     String sent = SwiftText.reference(reference);
     return isFirstFormat() ? sent : SwiftText.forField21(sent);
   }
@@ -65,7 +94,7 @@ public record PaymentOrder(
   public PaymentOrder to(Creditor payer, Nostro account) {
     String service = account.service().isEmpty() ? Nostro.USUAL_SERVICE : account.service();
     return new PaymentOrder(
-        amount, scale, reference, payee, account, payer.sentBy(service), FORMAT);
+        amount, scale, reference, payee, account, payer.sentBy(service), FORMAT, quote);
   }
 
   /** The key of its pay-out: {@code MEMBER/CURRENCY/REFERENCE}. */
@@ -89,7 +118,8 @@ public record PaymentOrder(
           && !isSame(party.account(), nostro.account());
     }
     return party.bic().length() >= Nostro.BANK_LENGTH
-        && Stream.of(payee.bic(), payee.agent(), nostro.bic(), nostro.ownBic())
+        && Stream.of(
+                payee.bic(), payee.agent(), payee.intermediary(), nostro.bic(), nostro.ownBic())
             .noneMatch(bic -> bic.regionMatches(true, 0, party.bic(), 0, Nostro.BANK_LENGTH));
   }
 

@@ -73,6 +73,10 @@ public final class ForgottenOrders {
     return payOuts.wasInDoubt(terms(order));
   }
 
+  boolean isRecoveryRecent() {
+    return payOuts.read().filter(last -> last.isRecentAt(money.ledger().newestNs())).isPresent();
+  }
+
   private List<PayOutTerms> among(List<Settled> discarded) {
     Map<String, PayOutTerms> found = new LinkedHashMap<>();
     Map<Id, Settled> approved = new HashMap<>();
@@ -120,14 +124,19 @@ public final class ForgottenOrders {
    * Refuses a pay-out while an open item may be the debit of a forgotten order to its payee, whose
    * balance is then too high.
    *
+   * @param quotes the references of the payee that its order may have had
    * @throws TallystickException {@code pay_out_undecided}
    */
-  public void requireDebitsAssigned(PayOutTerms terms, BankTables tables) {
+  public void requireDebitsAssigned(PayOutTerms terms, List<String> quotes, BankTables tables) {
     Predicate<BankTrace> mayBeItsOwn =
         terms.member().equals(PaymentOrder.PAYER)
             ? debit -> -debit.amount() == terms.amount()
             : debit ->
-                debit.mayPay(terms.member()) || debit.payOut().startsWith(terms.member() + '/');
+                debit.mayPay(terms.member())
+                    || debit.payOut().startsWith(terms.member() + '/')
+                    || quotes.stream()
+                        .map(PayOutTerms::plain)
+                        .anyMatch(debit.references()::contains);
     for (Nostro nostro : tables.nostros()) {
       for (BankTrace debit : payOuts.traces().debitsIn(terms.currency())) {
         if (debit.nostro().equals(nostro.name())

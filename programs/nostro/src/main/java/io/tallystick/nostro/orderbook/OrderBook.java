@@ -326,7 +326,7 @@ public final class OrderBook {
    * @param key of the entry, for the note
    */
   public Optional<OrderEntry> entry(Nostro nostro, BankEntry entry, boolean isReturn, String key) {
-    OrderSearch.Found found = search.ofEntry(nostro, entry);
+    OrderSearch.Found found = search.ofEntry(nostro, entry, isReturn);
     if (found.orders().isEmpty()) {
       return Optional.empty();
     }

@@ -160,16 +160,19 @@ final class OrderIndex implements Projection.State {
         requests.containsKey(digest) ? requests.get(digest).approvedNs() : OptionalLong.empty();
     OptionalLong approvedNs =
         row.code() == Codes.BANK_ORDER ? OptionalLong.of(row.timestampNs()) : earlierNs;
-    requests.put(digest, new Request(order, row.timestampNs(), approvedNs));
+    long run = row.code() == Codes.BANK_ORDER ? OrderRequested.NO_RUN : row.data().data64();
+    records.wasInRun |= run != OrderRequested.NO_RUN;
+    requests.put(digest, new Request(order, row.timestampNs(), approvedNs, run));
     byNumber.put(OrderName.of(digest).number(), order.payOut());
-    keys(order)
+    // A quote recurs, so it leaves no trace that would recall old orders.
+    Stream.concat(keys(order), Stream.of(key(order.endToEndId())))
         .forEach(
             key ->
                 byReference.computeIfAbsent(key, any -> new LinkedHashSet<>()).add(order.payOut()));
   }
 
   private static Stream<String> keys(PaymentOrder order) {
-    return Stream.of(order.reference(), order.endToEndId()).map(OrderIndex::key);
+    return Stream.of(order.reference(), order.sentReference()).map(OrderIndex::key);
   }
 
   /** MT statements may repeat a reference in capitals. */

@@ -3,6 +3,7 @@ package io.tallystick.nostro.orderbook;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
 import io.tallystick.nostro.error.BankError;
+import io.tallystick.nostro.event.order.OrderRequested;
 import io.tallystick.nostro.money.Approvals;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.OrderName;
@@ -11,16 +12,19 @@ import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.orderbook.PayOutRecords.Request;
 import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.Evidence;
+import io.tallystick.program.ledger.Body;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.WaitingRow;
 import io.tallystick.protocol.Id;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,6 +45,9 @@ public final class OrderRequests {
 
   private static final long DAY_NS = Duration.ofDays(1).toNanos();
 
+  /** Of the 256 rows that can wait at {@code control}, servers leave a quarter to people. */
+  private static final int ROWS_OF_SERVERS_MAX = 192;
+
   private final Ledger ledger;
   private final MemberMoney money;
   private final OrderRows rows;
@@ -51,16 +58,17 @@ public final class OrderRequests {
    *
    * @param order as it was last requested
    * @param isDue whether a server tries to pay it
+   * @param run the tag of the payment run whose approval it awaits; 0 for none
    */
   public record Unpaid(
-      PaymentOrder order, OrderName name, Stage stage, long requestedNs, boolean isDue) {
+      PaymentOrder order, OrderName name, Stage stage, long requestedNs, boolean isDue, long run) {
     /** Whether it can be booked without a new request. No other order reserves money. */
     public boolean isLive() {
       return isDue || stage == Stage.AWAITING_APPROVAL;
     }
 
-    private Unpaid notApproved() {
-      return new Unpaid(order, name, Stage.NOT_APPROVED, requestedNs, /* isDue= */ false);
+    private Unpaid in(Stage other) {
+      return new Unpaid(order, name, other, requestedNs, /* isDue= */ false, run);
     }
 
     boolean isCalled(String text) {
@@ -116,6 +124,42 @@ public final class OrderRequests {
     }
     record(order);
     return false;
+  }
+
+  /**
+   * Refuses a server's new request while {@code control} is nearly full.
+   *
+   * @throws TallystickException {@code approvals_waiting}
+   */
+  public void requireRoom(PaymentOrder order) {
+    if (!isRecorded(order) && ledger.awaitingApproval().size() >= ROWS_OF_SERVERS_MAX) {
+      throw ProgramError.APPROVALS_WAITING.error(
+          "its order is requested as soon as fewer requests wait for approval");
+    }
+  }
+
+  public boolean wasRequested(String payOut) {
+    return orders.query(index -> index.find(payOut)).isPresent();
+  }
+
+  /** The stage of exactly this order by the ledger's records; empty if it was never requested. */
+  public Optional<Stage> recordedStage(PaymentOrder order) {
+    Optional<PayOutRecords> found = orders.query(index -> index.find(order.payOut()));
+    return found.filter(records -> records.isWithdrawn).isPresent()
+        ? Optional.of(Stage.WITHDRAWN)
+        : found
+            .map(records -> records.requests.get(rows.digest(order)))
+            .map(one -> one.approvedNs().isPresent() ? Stage.APPROVED : Stage.AWAITING_APPROVAL);
+  }
+
+  /** Records orders whose digests two people have approved together, as a payment run. */
+  public void recordApproved(List<PaymentOrder> approved) {
+    for (Body body : Body.of(approved.stream().map(order -> List.of(rows.order(order))).toList())) {
+      for (RowResult result : ledger.submit(body.rows()).join()) {
+        Approvals.outcome(List.of(result), "the payment order");
+      }
+    }
+    orders.catchUp();
   }
 
   private boolean isRecorded(PaymentOrder order) {
@@ -218,16 +262,26 @@ public final class OrderRequests {
     if (ended.isEmpty()) {
       return before;
     }
+    List<WaitingRow> atControl = ledger.awaitingApproval();
     Set<Id> waiting =
-        ledger.awaitingApproval().stream()
+        atControl.stream()
             .filter(row -> row.code() == Codes.BANK_ORDER)
             .map(row -> row.data().data128())
             .collect(Collectors.toSet());
     ended.removeIf(one -> waiting.contains(rows.digest(one.order())));
+    Map<Long, Stage> ofRuns = new HashMap<>(Map.of(OrderRequested.NO_RUN, Stage.NOT_APPROVED));
+    ended.forEach(one -> ofRuns.computeIfAbsent(one.run, run -> stageOfRun(run, atControl)));
     // Read again, so that an order which was approved or requested meanwhile does not look ended.
     return unpaidSince(requestedFromNs).stream()
-        .map(one -> ended.contains(one) ? one.notApproved() : one)
+        .map(one -> ended.contains(one) ? one.in(ofRuns.get(one.run)) : one)
         .toList();
+  }
+
+  private Stage stageOfRun(long tag, List<WaitingRow> atControl) {
+    if (atControl.stream().anyMatch(row -> row.data().data64() == tag)) {
+      return Stage.AWAITING_APPROVAL;
+    }
+    return ledger.find(money.ids().run(tag)).isPresent() ? Stage.APPROVED : Stage.NOT_APPROVED;
   }
 
   /** The pay-outs whose request was declined or has expired. */
@@ -244,12 +298,12 @@ public final class OrderRequests {
     OrderName name = OrderName.of(rows.digest(last.order()));
     if (records.isWithdrawn) {
       return new Unpaid(
-          last.order(), name, Stage.WITHDRAWN, last.requestedNs(), /* isDue= */ false);
+          last.order(), name, Stage.WITHDRAWN, last.requestedNs(), /* isDue= */ false, last.run());
     }
     Stage stage = last.approvedNs().isPresent() ? Stage.APPROVED : Stage.AWAITING_APPROVAL;
     boolean isDue =
         requests.stream().anyMatch(one -> one.approvedNs().orElse(Long.MIN_VALUE) >= validFromNs);
-    return new Unpaid(last.order(), name, stage, last.requestedNs(), isDue);
+    return new Unpaid(last.order(), name, stage, last.requestedNs(), isDue, last.run());
   }
 
   /**

@@ -50,6 +50,10 @@ final class OrderSearch {
   }
 
   Found ofEntry(Nostro nostro, BankEntry entry) {
+    return ofEntry(nostro, entry, /* mayBeReturn= */ true);
+  }
+
+  Found ofEntry(Nostro nostro, BankEntry entry, boolean mayBeReturn) {
 
     if (book.query(OrderIndex::hasNoOrders)) {
       return new Found(List.of(), false);
@@ -64,11 +68,34 @@ final class OrderSearch {
     if (!named.isEmpty()) {
       return new Found(named, true);
     }
-    return new Found(
+    List<Placed> fitting =
         withReference(references).stream()
             .filter(one -> one.isFrom(nostro) && fits(one, entry))
-            .toList(),
-        false);
+            .toList();
+    List<Placed> own =
+        fitting.stream().filter(one -> hasOwnReference(one.order(), references)).toList();
+    return new Found(
+        own.isEmpty() && !fitting.isEmpty() ? quoted(fitting, entry, mayBeReturn) : own, false);
+  }
+
+  private static boolean hasOwnReference(PaymentOrder order, List<String> references) {
+    return order.quote().isEmpty()
+        || references.stream().map(String::strip).anyMatch(order.sentReference()::equalsIgnoreCase);
+  }
+
+  /**
+   * Narrows the orders of which an entry has only the quote and the amount. The payee's own
+   * payments have the same quote, and so may an order that a recovery has lost.
+   */
+  private List<Placed> quoted(List<Placed> fitting, BankEntry entry, boolean mayBeReturn) {
+    if (entry.side() == Side.CREDIT) {
+      return fitting.stream().filter(one -> mayBeReturn || one.progress().awaitsCredit()).toList();
+    }
+    if (book.forgotten().isRecoveryRecent()) {
+      return List.of();
+    }
+    List<Placed> undebited = fitting.stream().filter(one -> one.progress().awaitsDebit()).toList();
+    return undebited.isEmpty() ? fitting : undebited;
   }
 
   private static boolean fits(Placed placed, BankEntry entry) {

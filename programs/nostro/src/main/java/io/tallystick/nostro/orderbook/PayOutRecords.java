@@ -30,6 +30,7 @@ public final class PayOutRecords {
   Optional<Placed> placed = Optional.empty();
 
   boolean isWithdrawn;
+  boolean wasInRun;
 
   /**
    * An order that an operator has asked for. A pay-out has several if its amount or the tables
@@ -37,8 +38,9 @@ public final class PayOutRecords {
    *
    * @param requestedNs when it was last requested or approved
    * @param approvedNs empty until it is approved
+   * @param run the tag of the payment run whose approval it awaits; 0 for none
    */
-  record Request(PaymentOrder order, long requestedNs, OptionalLong approvedNs) {}
+  record Request(PaymentOrder order, long requestedNs, OptionalLong approvedNs, long run) {}
 
   PayOutRecords(String payOut) {
     this.payOut = payOut;
@@ -50,6 +52,7 @@ public final class PayOutRecords {
     copy.rows.addAll(rows);
     copy.placed = placed;
     copy.isWithdrawn = isWithdrawn;
+    copy.wasInRun = wasInRun;
     return copy;
   }
 
@@ -57,6 +60,7 @@ public final class PayOutRecords {
   boolean mayBeFormer() {
     return placed.isEmpty()
         && !isWithdrawn
+        && !wasInRun
         && requests.values().stream().anyMatch(request -> request.approvedNs().isPresent());
   }
 

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Makes a server's pay-outs, for cards and FX alike. One member's refusal delays no other. Any
@@ -94,6 +95,11 @@ public final class PayOutRunner {
 
   /** Finishes manual and automatic pay-outs: writes missing files, and books approved orders. */
   public void finish() throws IOException {
+    finish(order -> true);
+  }
+
+  /** The same for a program whose schedule books some of the approved orders itself. */
+  public void finish(Predicate<PaymentOrder> isBookedHere) throws IOException {
     BankTables tables = program.tables(ledger);
     if (tables.members().isEmpty()) {
       return;
@@ -108,15 +114,21 @@ public final class PayOutRunner {
     files.requireWritable();
     long newestNs = ledger.newestNs();
     if (newestNs != checkedNs) {
-      checkedNs = payApproved(money, tables) ? newestNs : 0;
+      checkedNs = payApproved(money, tables, isBookedHere) ? newestNs : 0;
     }
   }
 
   /** Returns whether every refusal will last until the ledger changes. */
-  private boolean payApproved(MemberMoney money, BankTables tables) throws IOException {
+  private boolean payApproved(
+      MemberMoney money, BankTables tables, Predicate<PaymentOrder> isBookedHere)
+      throws IOException {
     List<PaymentOrder> approved =
         new OrderRequests(money)
-            .unpaid().stream().filter(Unpaid::isDue).map(Unpaid::order).toList();
+            .unpaid().stream()
+                .filter(Unpaid::isDue)
+                .map(Unpaid::order)
+                .filter(isBookedHere)
+                .toList();
     Set<PayOut> open = new HashSet<>(due);
     approved.forEach(order -> open.add(PayOut.of(order)));
     refusals.keySet().retainAll(open);
@@ -160,7 +172,12 @@ public final class PayOutRunner {
 
   /** Requests or books the automatic pay-outs that are due. */
   public void order(PayOutSchedule schedule) throws IOException {
-    due = new LinkedHashSet<>(schedule.due());
+    order(schedule.due(), schedule);
+  }
+
+  /** The same for some of them. */
+  public void order(List<PayOut> selected, PayOutSchedule schedule) throws IOException {
+    due = new LinkedHashSet<>(selected);
     requested.keySet().retainAll(due);
     retries.forgetIf(payOut -> !due.contains(payOut));
     List<PayOut> ready = due.stream().filter(this::isReady).toList();
@@ -171,7 +188,7 @@ public final class PayOutRunner {
     PayOuts payOuts = payOuts(program.tables(ledger));
     for (PayOut payOut : ready) {
       try {
-        if (!endIfMade(payOut, schedule, payOuts)) {
+        if (schedule.isStillDue(payOut) && !endIfMade(payOut, schedule, payOuts)) {
           pay(payOut, schedule, payOuts);
         }
         retries.succeeded(payOut);
@@ -204,6 +221,30 @@ public final class PayOutRunner {
         throw e;
       }
       return false;
+    }
+  }
+
+  /**
+   * After a recovery, ends the pay-outs that the bank has made, and lists those in doubt. It
+   * requests and books nothing.
+   */
+  public void screen(List<PayOut> unbooked, PayOutSchedule schedule) {
+    if (unbooked.isEmpty() || ledger.lastRestore().isEmpty()) {
+      return;
+    }
+    PayOuts payOuts = payOuts(program.tables(ledger));
+    for (PayOut payOut : unbooked) {
+      try {
+        if (payOuts.isPaidByBank(payOut, () -> schedule.since(payOut))) {
+          schedule.end(payOut);
+        }
+      } catch (TallystickException e) {
+        if (e.isAnyOf(FINAL_REFUSALS)) {
+          schedule.end(payOut);
+        } else if (!e.is(ProgramError.PAY_OUT_UNDECIDED)) {
+          throw e;
+        }
+      }
     }
   }
 

@@ -13,6 +13,11 @@ public interface PayOutSchedule {
   /** The pay-outs that have not ended, oldest first. */
   List<PayOut> due();
 
+  /** Asked just before each of them, since an earlier one may have used up a limit. */
+  default boolean isStillDue(PayOut payOut) {
+    return true;
+  }
+
   /** The earliest time at which a lost history could have paid it. Called only after a recovery. */
   Due since(PayOut payOut);
 

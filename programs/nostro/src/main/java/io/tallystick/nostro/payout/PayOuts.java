@@ -196,7 +196,8 @@ public final class PayOuts {
     }
     MemberPayment payment = program.payment(ledger, payOut, booker, who);
     Instruction payee = tables.instruction(payOut.member(), payOut.currency());
-    return place(payOut.order(program.scale(ledger, payOut.currency()), payee, nostro), payment);
+    PaymentOrder order = payOut.order(program.scale(ledger, payOut.currency()), payee, nostro);
+    return place(order.quoting(payment.quotes().stream().findFirst().orElse("")), payment);
   }
 
   /** Places the return of a credit. */
@@ -217,11 +218,16 @@ public final class PayOuts {
       rows.add(fileDue(payOut, /* isAdvice= */ false, writer));
       Posting turn = rows.get(0);
       try {
-        if (!order.isToPayer()) {
+        if (order.isToPayer()) {
+          program.requireReturnable(ledger, order.payee());
+        } else {
           program.requirePayable(ledger, payOut.member());
         }
         payment.refuseUnfunded();
         new NostroFunds(money).require(order, tables, payment::freeCash);
+        if (booker == Booker.SERVER) {
+          requests.requireRoom(order);
+        }
         if (!requests.isApproved(order, payment.evidence())) {
           return Paid.withoutOrder(PaymentOutcome.WAITING);
         }

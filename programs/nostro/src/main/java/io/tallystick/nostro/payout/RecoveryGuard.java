@@ -53,7 +53,11 @@ final class RecoveryGuard {
     ForgottenPayOuts payOuts = forgotten().payOuts();
     if (payOuts.wasRestored()) {
       PayOutTerms terms = terms(payOut, use);
-      forgotten().requireDebitsAssigned(terms, tables);
+      forgotten()
+          .requireDebitsAssigned(
+              terms,
+              program.payment(money.ledger(), payOut, Booker.OPERATOR, who).quotes(),
+              tables);
       payOuts.requireUnreserved(
           terms,
           amount ->
@@ -73,7 +77,7 @@ final class RecoveryGuard {
     if (forgotten().payOuts().isPaid(() -> terms, due)) {
       return true;
     }
-    forgotten().requireDebitsAssigned(terms, tables);
+    forgotten().requireDebitsAssigned(terms, List.of(), tables);
     if (forgotten().payOuts().reservedBeside(terms) > 0) {
       throw ProgramError.PAY_OUT_UNDECIDED.error(
           "the bank may have returned this credit before a recovery: end the undecided returns in"

@@ -32,7 +32,7 @@ public record BankRow(BankRow.Fields fields) {
           HabitColumns.STATEMENTS,
           HabitColumns.DUE);
   public static final List<String> INSTRUCTION_COLUMNS =
-      List.of("member", "currency", "bic", "agent", "account");
+      List.of("member", "currency", "bic", "agent", "account", "intermediary");
 
   private static final Pattern NAME = Pattern.compile("[A-Z0-9][A-Z0-9-]{0,15}");
   private static final Pattern BIC =
@@ -83,7 +83,20 @@ public record BankRow(BankRow.Fields fields) {
         capitals("currency"),
         bic("bic"),
         fields.text("agent").isEmpty() ? "" : bic("agent"),
-        account());
+        account(),
+        intermediary());
+  }
+
+  /** ISO 20022 allows an intermediary only before a creditor's agent. */
+  private String intermediary() {
+    if (fields.text("intermediary").isEmpty()) {
+      return "";
+    }
+    if (fields.text("agent").isEmpty()) {
+      throw fields.malformed(
+          "intermediary", "an intermediary passes the payment to an agent: state the agent too");
+    }
+    return bic("intermediary");
   }
 
   private String matching(String column, Pattern form, String rule) {

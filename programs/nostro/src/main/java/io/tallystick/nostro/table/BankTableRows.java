@@ -46,7 +46,7 @@ public final class BankTableRows {
       case "currency" -> Column.currency(name);
       case "from" -> Column.date(name);
       case "account" -> Column.name(name);
-      case "service", "zone", "agent", HabitColumns.STATEMENTS, HabitColumns.DUE ->
+      case "service", "zone", "agent", "intermediary", HabitColumns.STATEMENTS, HabitColumns.DUE ->
           Column.text(name).optional();
       default -> Column.text(name);
     };

@@ -10,11 +10,16 @@ import java.util.List;
  * @param bic of the member
  * @param agent the bank that keeps its account; empty if the member keeps it itself
  * @param account IBAN or account number without blanks
+ * @param intermediary the bank through which the agent is reached; empty for none
  */
 public record Instruction(
-    String member, String currency, String bic, String agent, String account) {
+    String member, String currency, String bic, String agent, String account, String intermediary) {
+  public Instruction(String member, String currency, String bic, String agent, String account) {
+    this(member, currency, bic, agent, account, "");
+  }
+
   /** The cells of its row, in the order of {@link BankRow#INSTRUCTION_COLUMNS}. */
   public List<String> texts() {
-    return List.of(member, currency, bic, agent, account);
+    return List.of(member, currency, bic, agent, account, intermediary);
   }
 }

@@ -144,4 +144,22 @@ final class OrderFileTest {
     assertThat(KeyedIds.hex(new KeyedIds("").digest(out.toString(StandardCharsets.UTF_8))))
         .isEqualTo(digest);
   }
+
+  @Test
+  void anOrderHasTheDigestThatRelease07GaveItWhateverItQuotes() {
+    String released = OrderNote.write(ORDER).replace("\"format\":3", "\"format\":2");
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    OrderFile.write(
+        out,
+        OrderNote.read(released),
+        NAME,
+        Instant.EPOCH,
+        LocalDate.EPOCH,
+        /* isRepeated= */ false);
+
+    assertThat(OrderNote.digest(ORDER.quoting("AAAAFF0011BBBBFF")))
+        .isEqualTo(new KeyedIds("").digest(released));
+    assertThat(write(false)).contains("<SttlmAcct>");
+    assertThat(out.toString(StandardCharsets.UTF_8)).doesNotContain("SttlmAcct");
+  }
 }

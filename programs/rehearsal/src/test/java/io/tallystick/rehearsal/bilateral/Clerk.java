@@ -307,7 +307,7 @@ final class Clerk {
       case "fixing agree" -> decisions.agree(FixingName.parse(first));
       case "fixing void" ->
           decisions.voidFixings(words.stream().skip(2).map(FixingName::parse).toList());
-      case "fixing release" -> decisions.release(FixingName.parse(first));
+      case "fixing release" -> decisions.release(List.of(FixingName.parse(first)));
       case "fixing write-off" -> decisions.writeOff(FixingName.parse(first), words.get(3));
       case "fixing pay" ->
           life.payables

@@ -375,6 +375,8 @@ public final class Tables {
           case MEMBERS ->
               members.values().stream().mapToInt(Member::unusedColumns).min().orElseThrow();
           case BINS -> bins.routedIssuers().isEmpty() ? 1 : 0;
+          case SETTLEMENT_INSTRUCTIONS ->
+              instructions.stream().allMatch(one -> one.intermediary().isEmpty()) ? 1 : 0;
           case LINKS -> links.stream().allMatch(LinkRow::hasDefaults) ? 2 : 0;
           case NOSTROS ->
               nostros.stream().map(Nostro::habits).allMatch(StatementHabits.UNDECLARED::equals)

@@ -32,7 +32,7 @@ public final class OrderNote {
 
   /** Identifies an order, and gives it its names at the bank. */
   public static Id digest(PaymentOrder order) {
-    return new KeyedIds("").digest(write(order));
+    return new KeyedIds("").digest(write(order.identity()));
   }
 
   /** Everything that decides where the money goes. */
@@ -47,11 +47,17 @@ public final class OrderNote {
             .collect(Collectors.joining(", "));
     return "%s %s to %s"
             .formatted(Money.format(order.amount(), order.scale()), payee.currency(), name)
-        + labelled("account", payee.account())
-        + labelled("BIC", payee.bic())
-        + labelled("agent", payee.agent())
+        + route(payee)
         + ". The bank pays it from the nostro account %s (%s at %s)"
             .formatted(order.nostro().name(), order.nostro().account(), order.nostro().bic());
+  }
+
+  /** Follows the payee's name, as in {@code , account 123, BIC BBBBDEFF}. */
+  public static String route(Instruction payee) {
+    return labelled("account", payee.account())
+        + labelled("BIC", payee.bic())
+        + labelled("agent", payee.agent())
+        + labelled("intermediary", payee.intermediary());
   }
 
   private static String labelled(String label, String value) {
@@ -70,6 +76,9 @@ public final class OrderNote {
         .put("account", payee.account());
     if (!payee.agent().isEmpty()) {
       note.put("agent", payee.agent());
+    }
+    if (!payee.intermediary().isEmpty()) {
+      note.put("intermediary", payee.intermediary());
     }
     Creditor creditor = order.creditor();
     if (!creditor.name().isEmpty()) {
@@ -91,6 +100,9 @@ public final class OrderNote {
     if (!order.isFirstFormat()) {
       note.put("format", order.format());
     }
+    if (!order.quote().isEmpty()) {
+      note.put("quote", order.quote());
+    }
     return note.toString();
   }
 
@@ -108,7 +120,8 @@ public final class OrderNote {
               currency,
               note.required("bic").textValue(),
               note.path("agent").asText(),
-              note.required("account").textValue()),
+              note.required("account").textValue(),
+              note.path("intermediary").asText()),
           new Nostro(
               note.required("nostro").textValue(),
               currency,
@@ -124,7 +137,8 @@ public final class OrderNote {
               note.path("bic").asText().isEmpty() || note.path("company").asBoolean(),
               note.path("name").asText(),
               address(note)),
-          note.path("format").asInt(PaymentOrder.FIRST_FORMAT));
+          note.path("format").asInt(PaymentOrder.FIRST_FORMAT),
+          note.path("quote").asText());
     } catch (JsonProcessingException | IllegalArgumentException e) {
       throw ProgramError.ORDER_UNREADABLE.error("this note is not a payment order: " + text, e);
     }

@@ -13,6 +13,9 @@ import io.tallystick.protocol.Id;
 
 /** Shows an order while it waits for approval. */
 public record OrderRequested(PaymentOrder order) implements Event {
+  /** In {@code user_data_64}, in place of the tag of a payment run. */
+  public static final long NO_RUN = 0;
+
   public static OrderRequested of(TransferRow row) {
     return new OrderRequested(OrderNote.read(row.note()));
   }
@@ -26,6 +29,14 @@ public record OrderRequested(PaymentOrder order) implements Event {
     Id digest = OrderNote.digest(order);
     return Posting.of(ids.of("order-request/" + KeyedIds.hex(digest) + '/' + day), code(), none)
         .with(new UserData(digest, 0, 0))
+        .with(note());
+  }
+
+  /** The same for an order that is approved as a part of a payment run. */
+  public Posting inRun(BankIds ids, Movement none, long tag, String key) {
+    Id digest = OrderNote.digest(order);
+    return Posting.of(ids.of("order-in-run/" + KeyedIds.hex(digest) + '/' + key), code(), none)
+        .with(new UserData(digest, tag, 0))
         .with(note());
   }
 

@@ -21,7 +21,7 @@ final class DecisionCommands {
 
   private DecisionCommands() {}
 
-  private abstract static class Decision extends DeskCommand {
+  abstract static class Decision extends DeskCommand {
     @Mixin final RequestOptions waiting = new RequestOptions();
 
     private record Answer(String outcome) {}
@@ -119,19 +119,22 @@ final class DecisionCommands {
 
   @Command(
       description = {
-        "Let a fixing's orders exceed the counterparty's limit, or go to an overdue counterparty.",
-        APPROVED + " The approval covers only the exposure that it states."
+        "Let payables exceed the counterparty's limit, or go to an overdue counterparty.",
+        APPROVED + " The approval covers the named payables, and the overdue amount that it states."
       },
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} B/N260107-1"})
-  static final class Release extends OnFixing {
+  static final class Release extends Decision {
+    @Parameters(paramLabel = "FIXING", arity = "1..*", description = FIXING)
+    List<String> fixings;
+
     @Override
     PaymentOutcome decide(Desk desk, Decisions decisions) {
-      return decisions.release(name());
+      return decisions.release(fixings.stream().map(FixingName::parse).toList());
     }
 
     @Override
     String done() {
-      return "no limit holds the orders of " + fixing;
+      return "no limit holds the orders of " + String.join(", ", fixings);
     }
   }
 

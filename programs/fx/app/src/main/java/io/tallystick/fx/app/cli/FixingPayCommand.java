@@ -38,6 +38,9 @@ final class FixingPayCommand extends DeskCommand {
   @Override
   int run(Desk desk, DeskRules rules) throws IOException {
     PayableOrders payables = new PayableOrders(Desks.own(desk));
+    if (!waiting.isAgain()) {
+      payables.requireNotDeclined(FixingName.parse(fixing), currency.toUpperCase(Locale.ROOT));
+    }
     PayOuts.Paid paid =
         payables.pay(
             FixingName.parse(fixing),

@@ -95,6 +95,7 @@ public final class FxCommandLine {
                     "Show the nets with each counterparty.",
                     context.verb("show", NetCommand::new)),
                 fixing(),
+                OwnPaymentCommands.create(context),
                 receipt()),
             task(
                 "Manage risk",

@@ -10,6 +10,7 @@ import io.tallystick.nostro.money.BankBooks;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PayOut;
+import io.tallystick.nostro.table.Instruction;
 import io.tallystick.program.calendar.Calendars;
 import io.tallystick.program.cli.UndecidedView;
 import io.tallystick.program.file.Pacs009;
@@ -91,6 +92,11 @@ public final class DeskBank implements BankProgram {
   @Override
   public void requirePayable(Ledger ledger, String member) {
     current(ledger).requirePayable(ledger, member);
+  }
+
+  @Override
+  public void requireReturnable(Ledger ledger, Instruction payer) {
+    current(ledger).requireReturnable(ledger, payer);
   }
 
   @Override

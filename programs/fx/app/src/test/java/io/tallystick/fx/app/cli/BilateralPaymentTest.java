@@ -41,16 +41,8 @@ class BilateralPaymentTest extends OwnDesk {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "499.99, ''",
-    "500, 500",
-    "1249.99, 500",
-    "1250, 1250",
-    "1749.99, 1250",
-    "1750, 1250 500"
-  })
-  void exposureIncludesTheOrdersOwnFixingAndAllPaidOnes(String limit, String ordered)
-      throws IOException {
+  @CsvSource({"500, ''", "1749.99, ''", "1750, 1250 500"})
+  void exposureCoversAllNetsOfAValueDate(String limit, String ordered) throws IOException {
     limitOfB(limit);
     importTables();
     agreedNet();
@@ -65,19 +57,6 @@ class BilateralPaymentTest extends OwnDesk {
   void aLimitNeedsASecondPerson() throws IOException {
     limitOfB("5000");
     assertThat(ok("table import " + folder.resolve("tables"))).contains("wait for a second person");
-  }
-
-  @Test
-  void aReleaseCoversOnlyTheExposureThatItsApproverRead() throws IOException {
-    confirmed("C", "T1", 1000);
-    confirmed("C", "T2", 400);
-    ok("fixing run");
-    request("fixing release C/T1-1");
-    request("fixing release C/T2-1");
-    assertThat(pay()).hasSize(1);
-    String waiting = tasks().get(0).split(" ", -1)[1];
-    approved("fixing release " + waiting);
-    assertThat(pay()).hasSize(2);
   }
 
   @Test

@@ -125,6 +125,8 @@ abstract class OwnDesk {
     assertThat(desk.save()).isTrue();
     BilateralBook restored = desk().settlements();
     assertThat(restored.fixings()).containsExactlyElementsOf(book.fixings().toList());
+    assertThat(restored.runs().all()).isEqualTo(book.runs().all());
+    assertThat(restored.of("C").stop()).isEqualTo(book.of("C").stop());
     assertThat(restored.of("B").receipts()).containsExactlyElementsOf(book.of("B").receipts());
     assertThat(restored.of("B").advices()).containsExactlyElementsOf(book.of("B").advices());
     assertThat(restored.trades().all()).isEqualTo(book.trades().all());

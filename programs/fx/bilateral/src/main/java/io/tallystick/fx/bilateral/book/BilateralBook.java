@@ -4,11 +4,13 @@ import io.tallystick.base.Checks;
 import io.tallystick.fx.bilateral.event.AdviceEvent;
 import io.tallystick.fx.bilateral.event.BilateralEvent;
 import io.tallystick.fx.bilateral.event.BilateralEvents;
+import io.tallystick.fx.bilateral.event.CounterpartyEvent;
 import io.tallystick.fx.bilateral.event.FixingEvent;
 import io.tallystick.fx.bilateral.event.FixingName;
 import io.tallystick.fx.bilateral.event.MessagesEvent;
 import io.tallystick.fx.bilateral.event.PaymentEvent;
 import io.tallystick.fx.bilateral.event.ReceiptEvent;
+import io.tallystick.fx.bilateral.event.RunEvent;
 import io.tallystick.fx.bilateral.event.StoredJson;
 import io.tallystick.fx.trades.book.TradeId;
 import io.tallystick.fx.trades.history.SettlementBook;
@@ -29,6 +31,7 @@ import java.util.stream.Stream;
 /** The state of a bank's own desk beyond its trades. A club's is empty. Not thread-safe. */
 public final class BilateralBook implements SettlementBook {
   private final Map<String, CounterpartyBook> counterparties = new TreeMap<>();
+  private final RunBook runs = new RunBook();
   private final FixedTrades trades = new FixedTrades();
   private final ConfirmationTimes confirmations = new ConfirmationTimes();
   private final UnwrittenMessages messages = new UnwrittenMessages();
@@ -68,6 +71,10 @@ public final class BilateralBook implements SettlementBook {
         .findFirst();
   }
 
+  public RunBook runs() {
+    return runs;
+  }
+
   public FixedTrades trades() {
     return trades;
   }
@@ -101,6 +108,10 @@ public final class BilateralBook implements SettlementBook {
       open(advice.counterparty()).advices.apply(advice, atNs);
     } else if (event instanceof PaymentEvent payment) {
       open(payment.fixing().counterparty()).apply(payment, atNs);
+    } else if (event instanceof RunEvent.Listed part) {
+      runs.apply(part);
+    } else if (event instanceof CounterpartyEvent decision) {
+      open(decision.counterparty()).decide(decision, atNs);
     } else if (event instanceof ReceiptEvent receipt) {
       open(receipt.counterparty()).receipts.apply(receipt, atNs);
     } else if (event instanceof MessagesEvent progress) {
@@ -141,6 +152,7 @@ public final class BilateralBook implements SettlementBook {
     Stream<String> progress = messages.stored().map(stored -> line("messages", stored)).stream();
     return Stream.of(
             progress,
+            runs.all().stream().map(run -> line("run", run)),
             counterparties.values().stream().flatMap(this::lines),
             confirmations.lines().map(line -> "confirmed " + line))
         .flatMap(lines -> lines);
@@ -152,6 +164,7 @@ public final class BilateralBook implements SettlementBook {
       lines.add(line("fixing", fixing));
       trades.listed(fixing.name()).forEach(listed -> lines.add(line("trades", listed)));
     }
+    book.stop().ifPresent(stop -> lines.add(line("stop", stop)));
     book.advices().forEach(advice -> lines.add(line("advice", advice)));
     book.receipts().forEach(receipt -> lines.add(line("receipt", receipt)));
     return lines.stream();
@@ -172,6 +185,11 @@ public final class BilateralBook implements SettlementBook {
       case "fixing" -> {
         Fixing fixing = StoredJson.read(parts[1], Fixing.class);
         open(fixing.name().counterparty()).put(fixing);
+      }
+      case "run" -> runs.put(StoredJson.read(parts[1], RunBook.Run.class));
+      case "stop" -> {
+        PaymentStop stop = StoredJson.read(parts[1], PaymentStop.class);
+        open(stop.counterparty()).stop = Optional.of(stop);
       }
       case "advice" -> {
         Advice advice = StoredJson.read(parts[1], Advice.class);

@@ -2,12 +2,14 @@ package io.tallystick.fx.bilateral.book;
 
 import io.tallystick.base.Checks;
 import io.tallystick.fx.bilateral.event.Amount;
+import io.tallystick.fx.bilateral.event.CounterpartyEvent;
 import io.tallystick.fx.bilateral.event.FixingEvent;
 import io.tallystick.fx.bilateral.event.FixingName;
 import io.tallystick.fx.bilateral.event.OrderReference;
 import io.tallystick.fx.bilateral.event.PaymentEvent;
 import io.tallystick.fx.trades.ledger.Ids;
 import io.tallystick.program.ledger.KeyedIds;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -28,6 +30,7 @@ public final class CounterpartyBook {
   private final Map<FixingName, Fixing> fixings = new LinkedHashMap<>();
   final Advices advices = new Advices(fixings);
   final Receipts receipts;
+  Optional<PaymentStop> stop = Optional.empty();
 
   CounterpartyBook(String counterparty) {
     this.counterparty = counterparty;
@@ -36,6 +39,10 @@ public final class CounterpartyBook {
 
   public String counterparty() {
     return counterparty;
+  }
+
+  public Optional<PaymentStop> stop() {
+    return stop;
   }
 
   public Collection<Fixing> fixings() {
@@ -155,6 +162,19 @@ public final class CounterpartyBook {
                   : orders);
     } else if (event instanceof PaymentEvent.Released released) {
       fixing(event.fixing()).ifPresent(fixing -> put(fixing.released(released, atNs)));
+    }
+  }
+
+  void decide(CounterpartyEvent event, long atNs) {
+    if (event instanceof CounterpartyEvent.Stopped stopped) {
+      stop =
+          Optional.of(new PaymentStop(counterparty, stopped.who(), Instant.ofEpochSecond(0, atNs)));
+    } else if (event instanceof CounterpartyEvent.Resumed resumed) {
+      stop = stop.filter(one -> !one.since().equals(resumed.stoppedAt()));
+    } else if (event instanceof CounterpartyEvent.Released all) {
+      for (FixingName name : all.payables()) {
+        apply(new PaymentEvent.Released(name, all.exposure(), all.overdue(), all.limit()), atNs);
+      }
     }
   }
 

@@ -160,14 +160,13 @@ public final class BilateralDesk extends Desk {
   }
 
   public PaymentRules paymentRules() {
-    return new PaymentRules(fixingRules(), clock().instant());
+    return new PaymentRules(fixingRules(), scales(), clock().instant());
   }
 
   /** Fails with {@code member_unknown}. */
   public SettlementRisk risk(String counterparty) {
     rules().tables().requireMember(counterparty);
-    return SettlementRisk.of(
-        settlements.of(counterparty), Optional.empty(), timetable, clock().instant());
+    return paymentRules().risk(counterparty, List.of());
   }
 
   /** The receipts that no rule applies, with the reasons. */
@@ -185,6 +184,10 @@ public final class BilateralDesk extends Desk {
 
   public OrderSteps orders() {
     return new OrderSteps(this);
+  }
+
+  public PaymentStops stops() {
+    return new PaymentStops(this);
   }
 
   public Retirement retirement() {

@@ -12,8 +12,6 @@ import io.tallystick.fx.bilateral.event.FixingName;
 import io.tallystick.fx.bilateral.event.PaymentEvent;
 import io.tallystick.fx.bilateral.event.ReceiptEvent;
 import io.tallystick.fx.bilateral.rules.NetDifferences;
-import io.tallystick.fx.bilateral.rules.SettlementRisk;
-import io.tallystick.fx.bilateral.rules.Wait;
 import io.tallystick.fx.trades.book.TradeState;
 import io.tallystick.fx.trades.error.DeskError;
 import io.tallystick.fx.trades.ledger.Accounts;
@@ -34,7 +32,6 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -125,24 +122,9 @@ public final class Decisions {
     }
   }
 
-  /** Lets a fixing's orders pass the limit or go to an overdue counterparty, at today's risk. */
-  public PaymentOutcome release(FixingName name) {
-    Fixing fixing = live(name);
-    Optional<Wait> wait = desk.paymentRules().atBooking(fixing);
-    if (wait.isEmpty()
-        || fixing.legs().stream().noneMatch(leg -> leg.isPayable() && leg.isOpen())) {
-      return PaymentOutcome.DONE_BEFORE;
-    }
-    if (wait.get().reason() == Wait.Reason.RATE_MISSING) {
-      throw wait.get().refusal();
-    }
-    SettlementRisk risk = desk.paymentRules().riskOf(fixing);
-    PaymentEvent event =
-        new PaymentEvent.Released(name, risk.exposure(), risk.overdue(), risk.limit());
-    return request(
-        "release",
-        Evidence.NONE.and("By this fixing we " + fixing.terms().payments() + '.'),
-        key -> List.of(event.posting(key)));
+  /** Lets payables pass the limit or go to an overdue counterparty, at today's risk. */
+  public PaymentOutcome release(List<FixingName> names) {
+    return new Releases(desk).request(names.stream().distinct().map(this::live).toList());
   }
 
   /** Ends the open rest of a payable or receivable. */

@@ -2,13 +2,17 @@ package io.tallystick.fx.bilateral.desk;
 
 import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.book.Leg;
+import io.tallystick.fx.bilateral.event.FixingName;
 import io.tallystick.fx.bilateral.event.OrderReference;
 import io.tallystick.fx.bilateral.event.PaymentEvent;
+import io.tallystick.fx.bilateral.rules.Draft;
 import io.tallystick.fx.bilateral.rules.Wait;
+import io.tallystick.fx.formats.swift.Mt300Writer;
 import io.tallystick.fx.trades.error.DeskError;
 import io.tallystick.fx.trades.ledger.Accounts;
 import io.tallystick.fx.trades.ledger.Code;
 import io.tallystick.fx.trades.ledger.Ids;
+import io.tallystick.fx.trades.load.Member;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.program.event.PayOutBooked;
 import io.tallystick.program.ledger.Movement;
@@ -18,7 +22,9 @@ import io.tallystick.protocol.Id;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Books the orders of payables, and numbers their attempts. */
 public final class OrderSteps {
@@ -86,6 +92,32 @@ public final class OrderSteps {
     return payable;
   }
 
+  /** The references by which the counterparty knows a payable, best first. */
+  public List<String> quotes(Payable payable) {
+    FixingName name = payable.fixing.name();
+    if (payable.fixing.isNet()) {
+      Optional<String> theirs =
+          desk.settlements()
+              .of(name.counterparty())
+              .theirNetting(payable.fixing, payable.leg.currency());
+      return Stream.concat(theirs.stream(), Stream.of(name.reference())).toList();
+    }
+    Map<String, Member> members = desk.timetable().tables().members();
+    return desk.lines(name).stream()
+        .sorted(Comparator.comparingInt(line -> -line.sign()))
+        .map(Draft.Line::trade)
+        .flatMap(
+            trade ->
+                Mt300Writer.commonReference(
+                    trade,
+                    desk.scales(),
+                    members.get(trade.party()).bic(),
+                    members.get(trade.counterparty()).bic())
+                    .stream())
+        .distinct()
+        .toList();
+  }
+
   private static void refuse(Optional<Wait> wait) {
     if (wait.isPresent()) {
       throw wait.get().refusal();
@@ -113,6 +145,7 @@ public final class OrderSteps {
   private List<Posting> rows(PayOut payOut, String who, List<Posting> records, String key) {
     Payable payable = require(payOut);
     refuse(desk.paymentRules().atBooking(payable.fixing));
+    refuse(desk.paymentRules().untilLeaving(payable.fixing, payOut.currency()));
     String currency = payOut.currency();
     Movement out =
         new Movement(

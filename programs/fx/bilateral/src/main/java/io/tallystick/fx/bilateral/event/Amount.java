@@ -2,6 +2,7 @@ package io.tallystick.fx.bilateral.event;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import io.tallystick.program.currency.MinorUnits;
 import io.tallystick.program.currency.Money;
 import java.math.BigDecimal;
 
@@ -28,6 +29,11 @@ public record Amount(String currency, long minor, int scale) {
   /** Other minor units of the same currency. */
   public Amount with(long otherMinor) {
     return new Amount(currency, otherMinor, scale);
+  }
+
+  /** The sum with another amount of the same currency. */
+  public Amount plus(Amount other) {
+    return with(MinorUnits.add(minor, other.minor));
   }
 
   /** Minor units without the sign. */

@@ -10,7 +10,14 @@ import io.tallystick.protocol.Id;
 
 /** An event of a bank's own desk. Its {@code user_data_128} is the digest of its note. */
 public sealed interface BilateralEvent extends Event
-    permits FixingEvent, AdviceEvent, PaymentEvent, ReceiptEvent, MessagesEvent, TradeAffirmed {
+    permits FixingEvent,
+        AdviceEvent,
+        PaymentEvent,
+        RunEvent,
+        CounterpartyEvent,
+        ReceiptEvent,
+        MessagesEvent,
+        TradeAffirmed {
   @Override
   default int code() {
     return Code.BILATERAL;

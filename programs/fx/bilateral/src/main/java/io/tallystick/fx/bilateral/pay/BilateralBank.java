@@ -2,7 +2,9 @@ package io.tallystick.fx.bilateral.pay;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.fx.bilateral.desk.BilateralDesk;
+import io.tallystick.fx.bilateral.desk.DatedCash;
 import io.tallystick.fx.bilateral.event.FixingEvent;
+import io.tallystick.fx.bilateral.rules.Wait;
 import io.tallystick.fx.trades.bank.FxBank;
 import io.tallystick.fx.trades.load.DeskRules;
 import io.tallystick.nostro.desk.Booker;
@@ -12,6 +14,8 @@ import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.money.BankBooks;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PayOut;
+import io.tallystick.nostro.table.Instruction;
+import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.event.Evidence;
 import io.tallystick.program.file.Pacs009;
 import io.tallystick.program.ledger.Ledger;
@@ -54,12 +58,42 @@ public final class BilateralBank extends FxBank {
   }
 
   @Override
+  public void requirePayable(Ledger ledger, String member) {
+    Optional<Wait> stop = desk.get().paymentRules().stop(member);
+    if (stop.isPresent()) {
+      throw stop.get().refusal();
+    }
+  }
+
+  @Override
+  public void requireReturnable(Ledger ledger, Instruction payer) {
+    desk.get().history().catchUp();
+    rules().banks().instructions().stream()
+        .filter(
+            one ->
+                one.account().equals(payer.account())
+                    || one.bic().regionMatches(0, payer.bic(), 0, Nostro.BANK_LENGTH))
+        .forEach(one -> requirePayable(ledger, one.member()));
+  }
+
+  @Override
   public MemberPayment payment(Ledger ledger, PayOut payOut, Booker booker, String who) {
     BilateralDesk own = desk.get();
     return new MemberPayment() {
       @Override
       public void refuseUnfunded() {
         own.orders().require(payOut);
+      }
+
+      @Override
+      public long freeCash(long cash) {
+        return cash
+            - new DatedCash(own, money(ledger)).reservedBefore(own.orders().require(payOut));
+      }
+
+      @Override
+      public List<String> quotes() {
+        return own.orders().find(payOut).map(own.orders()::quotes).orElse(List.of());
       }
 
       @Override

@@ -4,9 +4,11 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.book.Leg;
 import io.tallystick.fx.bilateral.desk.BilateralDesk;
+import io.tallystick.fx.bilateral.desk.OrderApprovals;
+import io.tallystick.fx.bilateral.desk.OrderApprovals.Stage;
 import io.tallystick.fx.bilateral.desk.OrderSteps;
+import io.tallystick.fx.bilateral.desk.PaymentRuns;
 import io.tallystick.fx.bilateral.event.FixingName;
-import io.tallystick.fx.bilateral.rules.PaymentRules;
 import io.tallystick.fx.trades.error.DeskError;
 import io.tallystick.nostro.desk.Booker;
 import io.tallystick.nostro.error.BankError;
@@ -19,6 +21,7 @@ import io.tallystick.nostro.payout.PayOutFolders;
 import io.tallystick.nostro.payout.PayOutSchedule;
 import io.tallystick.nostro.payout.PayOuts;
 import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.PayOutTerms;
 import io.tallystick.program.forgotten.Due;
 import io.tallystick.program.forgotten.ForgottenPayOuts;
@@ -56,14 +59,21 @@ public final class PayableOrders implements PayOutSchedule {
     return desk;
   }
 
+  public PaymentRuns runs() {
+    return new PaymentRuns(desk, money());
+  }
+
   @Override
   public List<PayOut> due() {
-    PaymentRules rules = desk.paymentRules();
-    return desk.orders().open().stream()
-        .filter(one -> desk.timetable().nostro(one.leg().currency()).isPresent())
-        .filter(one -> rules.beforeRequest(one.fixing(), one.leg()).isEmpty())
-        .map(OrderSteps.Payable::payOut)
-        .toList();
+    return runs().unheld().stream().map(OrderSteps.Payable::payOut).toList();
+  }
+
+  @Override
+  public boolean isStillDue(PayOut payOut) {
+    return desk.orders()
+        .find(payOut)
+        .filter(one -> desk.paymentRules().atBooking(one.fixing()).isEmpty())
+        .isPresent();
   }
 
   /**
@@ -137,7 +147,20 @@ public final class PayableOrders implements PayOutSchedule {
     if (payOuts.isPaidByBank(current, () -> since(current))) {
       return new PayOuts.Paid(PaymentOutcome.DONE_BEFORE, Optional.empty(), Optional.empty());
     }
+    OrderApprovals approvals = new OrderApprovals(desk, money());
+    if (approvals.of(payable(name, currency)) == Stage.WAITING) {
+      return new PayOuts.Paid(PaymentOutcome.WAITING, Optional.empty(), Optional.empty());
+    }
+    approvals.record(List.of(payable(name, currency)));
     return payOuts.pay(current, nostro, who);
+  }
+
+  /** Refuses a payable whose payment run an approver has declined. */
+  public void requireNotDeclined(FixingName name, String currency) {
+    if (new OrderApprovals(desk, money()).isDeclinedInRun(payable(name, currency))) {
+      throw ProgramError.REQUEST_DECLINED.error(
+          "an approver declined its payment run. To request it again, add --again");
+    }
   }
 
   private boolean isEndedByRecovery(PayOut payOut) {

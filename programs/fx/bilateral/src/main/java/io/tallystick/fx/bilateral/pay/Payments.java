@@ -1,16 +1,36 @@
 package io.tallystick.fx.bilateral.pay;
 
 import io.tallystick.fx.bilateral.desk.BilateralDesk;
+import io.tallystick.fx.bilateral.desk.DatedCash;
+import io.tallystick.fx.bilateral.desk.OrderApprovals;
+import io.tallystick.fx.bilateral.desk.OrderApprovals.Stage;
+import io.tallystick.fx.bilateral.desk.OrderSteps.Payable;
+import io.tallystick.fx.bilateral.rules.PaymentRules;
+import io.tallystick.fx.bilateral.rules.Wait;
+import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PayOut;
+import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.payout.PayOutLog;
 import io.tallystick.nostro.payout.PayOutRunner;
+import io.tallystick.nostro.reconcile.NostroFunds;
+import io.tallystick.nostro.table.Nostro;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /** Requests, books and writes the orders of a bank's own desk. Confined to the desk's thread. */
 public final class Payments {
   private final PayableOrders payables;
   private final PayOutRunner runner;
+  private final PayOutLog log;
+
+  /** The reason that was last logged for each order that waits. */
+  private final Map<PayOut, Wait.Reason> logged = new HashMap<>();
 
   /**
    * @param bank the folder of the settlement banks' files
@@ -19,6 +39,7 @@ public final class Payments {
   public Payments(PayableOrders payables, Path bank, PayOutLog log, String who) {
     BilateralDesk desk = payables.desk();
     this.payables = payables;
+    this.log = log;
     this.runner = new PayOutRunner(desk.ledger(), payables.bank(), bank, desk.clock(), log, who);
   }
 
@@ -26,7 +47,66 @@ public final class Payments {
     for (PayOut outdated : payables.outdated()) {
       runner.withdraw(outdated, payables);
     }
-    runner.finish();
-    runner.order(payables);
+    runner.finish(PaymentOrder::isToPayer);
+    List<PayOut> due = payables.due();
+    logged.keySet().retainAll(Set.copyOf(due));
+    runner.screen(due, payables);
+    try {
+      payables.runs().requestDue();
+    } finally {
+      // A request that fails must not delay the orders that are approved.
+      runner.order(bookable(), payables);
+    }
+  }
+
+  /**
+   * Thousands may wait for cash or a limit, so they are left out without a request to the ledger.
+   */
+  private List<PayOut> bookable() {
+    BilateralDesk desk = payables.desk();
+    MemberMoney money = payables.money();
+    List<Payable> approved = approved();
+    PaymentRules rules = desk.paymentRules();
+    DatedCash dated = new DatedCash(desk, money);
+    Map<Nostro, Long> cash = new HashMap<>();
+    List<PayOut> bookable = new ArrayList<>();
+    for (Payable payable : approved) {
+      Nostro nostro = desk.timetable().nostro(payable.leg().currency()).orElseThrow();
+      long held =
+          cash.computeIfAbsent(
+              nostro, any -> new NostroFunds(money).cash(nostro, desk.timetable().banks()));
+      Optional<Wait> wait =
+          rules
+              .untilLeaving(payable.fixing(), nostro.currency())
+              .or(() -> rules.atBooking(payable.fixing()))
+              .or(() -> dated.shortage(payable, nostro, held));
+      if (wait.isEmpty()) {
+        bookable.add(payable.payOut());
+      } else if (isNew(payable, wait.get().reason())) {
+        log.refused(payable.payOut(), wait.get().refusal());
+      }
+    }
+    return bookable;
+  }
+
+  private List<Payable> approved() {
+    OrderApprovals approvals = new OrderApprovals(payables.desk(), payables.money());
+    List<Payable> approved = new ArrayList<>();
+    for (Payable payable : payables.runs().unheld()) {
+      Stage stage = approvals.of(payable);
+      if (stage == Stage.APPROVED) {
+        approved.add(payable);
+      } else if (stage == Stage.WITHDRAWN) {
+        payables.end(payable.payOut());
+      } else if (stage == Stage.WAITING && isNew(payable, Wait.Reason.AWAITING_APPROVAL)) {
+        log.awaitsApproval(payable.payOut());
+      }
+    }
+    approvals.record(approved);
+    return approved;
+  }
+
+  private boolean isNew(Payable payable, Wait.Reason reason) {
+    return logged.put(payable.payOut(), reason) != reason;
   }
 }

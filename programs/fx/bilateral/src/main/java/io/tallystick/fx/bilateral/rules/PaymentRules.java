@@ -1,26 +1,74 @@
 package io.tallystick.fx.bilateral.rules;
 
+import io.tallystick.base.Lazy;
 import io.tallystick.fx.bilateral.book.CounterpartyBook;
 import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.book.Leg;
 import io.tallystick.fx.bilateral.book.Receipt;
 import io.tallystick.fx.bilateral.event.FixingEvent;
 import io.tallystick.fx.bilateral.event.OrderReference;
+import io.tallystick.fx.trades.currency.Scales;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/** Decides whether an open payable may be ordered. */
+/** Decides whether an open payable may be ordered. It is valid until the book changes. */
 public final class PaymentRules {
   private final FixingRules fixings;
   private final Instant now;
+  private final Scales scales;
+  private final Lazy<List<Draft>> drafts;
+  private final Map<String, Exposures> exposures = new HashMap<>();
 
-  public PaymentRules(FixingRules fixings, Instant now) {
+  public PaymentRules(FixingRules fixings, Scales scales, Instant now) {
+    this.scales = scales;
+    this.drafts = new Lazy<>(() -> fixings.drafts().stream().filter(Draft::isSettledHere).toList());
     this.fixings = fixings;
     this.now = now;
   }
 
+  /** The amounts that the desk will settle, and has yet to fix. */
+  public List<Draft> drafts() {
+    return drafts.get();
+  }
+
+  /** Why the counterparty is paid nothing. */
+  public Optional<Wait> stop(String counterparty) {
+    return fixings
+        .book()
+        .of(counterparty)
+        .stop()
+        .flatMap(
+            stop ->
+                waits(
+                    Wait.Reason.PAYMENTS_STOPPED,
+                    "all payments to %s are stopped by %s",
+                    counterparty,
+                    stop.who()));
+  }
+
+  /** Present until the time at which the currency's orders leave. */
+  public Optional<Wait> untilLeaving(Fixing fixing, String currency) {
+    Timetable timetable = fixings.timetable();
+    return timetable
+        .ownBank()
+        .paymentTimes()
+        .get(currency)
+        .leaving()
+        .map(time -> time.on(timetable.paymentDate(currency, fixing.valueDate(), now)))
+        .filter(now::isBefore)
+        .flatMap(time -> waits(Wait.Reason.ORDER_SCHEDULED, "the order leaves at %s", time));
+  }
+
   /** Why its order cannot be requested. The risk is checked later, when the order is booked. */
   public Optional<Wait> beforeRequest(Fixing fixing, Leg payable) {
+    return stop(fixing.name().counterparty()).or(() -> ofPayable(fixing, payable));
+  }
+
+  private Optional<Wait> ofPayable(Fixing fixing, Leg payable) {
     String counterparty = fixing.name().counterparty();
     if (!fixing.isAgreed()) {
       return waits(
@@ -84,7 +132,7 @@ public final class PaymentRules {
 
   /** Why an approved order cannot be booked. */
   public Optional<Wait> atBooking(Fixing fixing) {
-    SettlementRisk risk = riskOf(fixing);
+    SettlementRisk risk = risk(fixing.name().counterparty(), List.of(fixing));
     if (!risk.missingRates().isEmpty()) {
       return waits(
           Wait.Reason.RATE_MISSING,
@@ -92,7 +140,7 @@ public final class PaymentRules {
           String.join(", ", risk.missingRates()),
           risk.counterparty());
     }
-    if (risk.isReleasedFor(fixing)) {
+    if (exposures(risk.counterparty()).isReleased(fixing)) {
       return Optional.empty();
     }
     if (risk.isOverdue()) {
@@ -114,9 +162,32 @@ public final class PaymentRules {
         : Optional.empty();
   }
 
-  /** The risk once any order of the fixing is booked. */
-  public SettlementRisk riskOf(Fixing fixing) {
-    return SettlementRisk.of(book(fixing), Optional.of(fixing.name()), fixings.timetable(), now);
+  /** The risk once the orders of some of a counterparty's fixings are booked. */
+  public SettlementRisk risk(String counterparty, Collection<Fixing> ordering) {
+    return exposures(counterparty).after(ordering);
+  }
+
+  private Exposures exposures(String counterparty) {
+    return exposures.computeIfAbsent(
+        counterparty,
+        any ->
+            new Exposures(
+                fixings.book().of(counterparty),
+                openNets(counterparty),
+                scales,
+                fixings.timetable(),
+                now));
+  }
+
+  /** They count only beside a net that is fixed, and finding them reads every trade. */
+  private List<Draft> openNets(String counterparty) {
+    return fixings.book().of(counterparty).fixings().stream().noneMatch(Fixing::isNet)
+        ? List.of()
+        : drafts().stream()
+            .filter(
+                one ->
+                    one.counterparty().equals(counterparty) && one.basis() == FixingEvent.Basis.NET)
+            .toList();
   }
 
   private CounterpartyBook book(Fixing fixing) {

@@ -24,6 +24,9 @@ public record Wait(Reason reason, String text) {
     PAY_OUTS_HELD(ProgramError.PAY_OUTS_HELD),
     PAY_OUT_UNDECIDED(ProgramError.PAY_OUT_UNDECIDED),
     REQUEST_DECLINED(ProgramError.REQUEST_DECLINED),
+    PAYMENTS_STOPPED(DeskError.PAYMENTS_STOPPED),
+    NOT_REQUESTED(DeskError.NOT_REQUESTED),
+    ORDER_SCHEDULED(DeskError.ORDER_SCHEDULED),
     AWAITING_APPROVAL(DeskError.AWAITING_APPROVAL);
 
     private final ErrorCode error;

@@ -107,12 +107,25 @@ public final class BilateralTasks {
   private void ofPayable(OrderSteps.Payable payable, Wait wait) {
     Fixing fixing = payable.fixing();
     Leg leg = payable.leg();
-    if (wait.reason() == Wait.Reason.FIXING_UNAGREED) {
+    if (wait.reason() == Wait.Reason.FIXING_UNAGREED
+        || wait.reason() == Wait.Reason.ORDER_SCHEDULED) {
       return;
     }
     BilateralTask.Remedy never = writeOff(fixing, leg, "it is never to be paid");
     List<BilateralTask.Remedy> remedies =
         switch (wait.reason()) {
+          case PAYMENTS_STOPPED ->
+              List.of(
+                  BilateralTask.Remedy.of(
+                      "it may be paid again", "payment", "resume", fixing.name().counterparty()));
+          case NOT_REQUESTED ->
+              List.of(
+                  BilateralTask.Remedy.of(
+                      "it is to be requested now",
+                      "payment",
+                      "request",
+                      leg.currency(),
+                      fixing.valueDate()));
           case ORDER_ENDED ->
               List.of(
                   BilateralTask.Remedy.of(
@@ -126,6 +139,13 @@ public final class BilateralTasks {
                       "pay",
                       fixing.name(),
                       leg.currency(),
+                      "--again"),
+                  BilateralTask.Remedy.of(
+                      "all such payables of its date are to be paid",
+                      "payment",
+                      "request",
+                      leg.currency(),
+                      fixing.valueDate(),
                       "--again"),
                   never);
           case EXPOSURE_LIMIT, COUNTERPARTY_OVERDUE ->

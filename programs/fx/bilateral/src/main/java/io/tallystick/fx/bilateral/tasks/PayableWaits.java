@@ -1,28 +1,24 @@
 package io.tallystick.fx.bilateral.tasks;
 
-import io.tallystick.base.TallystickException;
+import io.tallystick.fx.bilateral.book.RunBook;
 import io.tallystick.fx.bilateral.desk.BilateralDesk;
+import io.tallystick.fx.bilateral.desk.DatedCash;
+import io.tallystick.fx.bilateral.desk.OrderApprovals;
 import io.tallystick.fx.bilateral.desk.OrderSteps;
+import io.tallystick.fx.bilateral.desk.RecoveryHolds;
 import io.tallystick.fx.bilateral.event.Amount;
 import io.tallystick.fx.bilateral.rules.PaymentRules;
 import io.tallystick.fx.bilateral.rules.Timetable;
 import io.tallystick.fx.bilateral.rules.Wait;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PayOut;
-import io.tallystick.nostro.orderbook.ForgottenOrders;
-import io.tallystick.nostro.orderbook.OrderBook;
-import io.tallystick.nostro.orderbook.OrderRequests;
 import io.tallystick.nostro.reconcile.NostroFunds;
 import io.tallystick.nostro.table.Nostro;
-import io.tallystick.program.error.ProgramError;
-import io.tallystick.program.event.PayOutTerms;
+import java.time.Instant;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -30,26 +26,17 @@ import java.util.stream.Stream;
 public final class PayableWaits {
   private final BilateralDesk desk;
   private final PaymentRules rules;
-  private final boolean isHeldByRecovery;
-  private final ForgottenOrders forgotten;
-  private final Map<PayOut, OrderRequests.Unpaid> requests = new HashMap<>();
-  private final Set<String> undecided = new HashSet<>();
+  private final RecoveryHolds recovery;
+  private final OrderApprovals approvals;
+  private final DatedCash dated;
   private final Map<String, Amount> cash = new TreeMap<>();
 
   public PayableWaits(BilateralDesk desk, MemberMoney money) {
     this.desk = desk;
     this.rules = desk.paymentRules();
-    this.isHeldByRecovery = desk.ledger().holdsPayOuts();
-    new OrderRequests(money)
-        .standingOfAnyAge()
-        .forEach(one -> requests.put(PayOut.of(one.order()), one));
-    this.forgotten = OrderBook.of(money).forgotten();
-    if (forgotten.payOuts().read().isPresent()) {
-      forgotten
-          .payOuts()
-          .undecided()
-          .forEach(one -> undecided.add(one.terms().member() + '/' + one.terms().currency()));
-    }
+    this.recovery = new RecoveryHolds(desk, money);
+    this.approvals = new OrderApprovals(desk, money);
+    this.dated = new DatedCash(desk, money);
     Timetable timetable = desk.timetable();
     for (String currency : timetable.tables().instalments().keySet()) {
       timetable
@@ -76,44 +63,17 @@ public final class PayableWaits {
     if (first.isPresent()) {
       return List.of(first.get());
     }
-    PayOut payOut = payable.payOut();
+    Optional<Wait> held = recovery.of(payable);
+    Optional<Wait> missing = instruction(payable.payOut());
     return Stream.of(
-            recovery(payOut),
-            instruction(payOut),
+            held,
+            missing,
             funds(payable),
-            approval(payOut),
-            rules.atBooking(payable.fixing()))
+            approval(payable, held.isEmpty() && missing.isEmpty()),
+            rules.atBooking(payable.fixing()),
+            rules.untilLeaving(payable.fixing(), payable.leg().currency()))
         .flatMap(Optional::stream)
         .toList();
-  }
-
-  private Optional<Wait> recovery(PayOut payOut) {
-    if (isHeldByRecovery) {
-      return waits(
-          Wait.Reason.PAY_OUTS_HELD, "a recovery has stopped all payments until pay-out resume");
-    }
-    return undecided.contains(payOut.member() + '/' + payOut.currency())
-        ? waits(
-            Wait.Reason.PAY_OUT_UNDECIDED,
-            "the bank may have paid "
-                + payOut.member()
-                + " before a recovery: see fx bank reconcile")
-        : unassignedDebit(payOut);
-  }
-
-  private Optional<Wait> unassignedDebit(PayOut payOut) {
-    try {
-      forgotten.requireDebitsAssigned(
-          new PayOutTerms(
-              payOut.member(), payOut.currency(), payOut.reference(), payOut.amount(), List.of()),
-          desk.timetable().banks());
-      return Optional.empty();
-    } catch (TallystickException e) {
-      if (!e.is(ProgramError.PAY_OUT_UNDECIDED)) {
-        throw e;
-      }
-      return waits(Wait.Reason.PAY_OUT_UNDECIDED, e.getMessage());
-    }
   }
 
   private Optional<Wait> instruction(PayOut payOut) {
@@ -132,33 +92,47 @@ public final class PayableWaits {
       return waits(
           Wait.Reason.NOSTRO_SHORT, "the table nostros has no account in " + open.currency());
     }
-    long lacking = open.size() - nostro.get().creditLine() - cash.get(open.currency()).minor();
-    return lacking <= 0
-        ? Optional.empty()
-        : waits(
-            Wait.Reason.NOSTRO_SHORT,
-            "the nostro account %s lacks %s: fund it, or import its latest statement"
-                .formatted(nostro.get().name(), open.with(lacking).text()));
+    return dated.shortage(payable, nostro.get(), cash.get(open.currency()).minor());
   }
 
-  private Optional<Wait> approval(PayOut payOut) {
-    OrderRequests.Unpaid request = requests.get(payOut);
-    if (request == null) {
-      return Optional.empty();
-    }
-    return switch (request.stage()) {
-      case AWAITING_APPROVAL ->
-          waits(
-              Wait.Reason.AWAITING_APPROVAL,
-              "the order " + payOut.reference() + " waits for a second person");
-      case NOT_APPROVED ->
+  private Optional<Wait> approval(OrderSteps.Payable payable, boolean canBeRequested) {
+    String order = "the order " + payable.payOut().reference();
+    return switch (approvals.of(payable)) {
+      case UNREQUESTED -> canBeRequested ? unrequested(payable) : Optional.empty();
+      case WAITING -> waits(Wait.Reason.AWAITING_APPROVAL, order + " waits for a second person");
+      case DECLINED ->
           waits(
               Wait.Reason.REQUEST_DECLINED,
-              "the order " + payOut.reference() + " was declined, or its request has expired");
-      case WITHDRAWN ->
-          waits(Wait.Reason.ORDER_ENDED, "the order " + payOut.reference() + " was withdrawn");
+              order + " was left out of its run or declined, or its request has expired");
+      case WITHDRAWN -> waits(Wait.Reason.ORDER_ENDED, order + " was withdrawn");
       case APPROVED -> Optional.empty();
     };
+  }
+
+  /** Empty if a payment run will take it in time, as a matter of routine. */
+  private Optional<Wait> unrequested(OrderSteps.Payable payable) {
+    String currency = payable.leg().currency();
+    Optional<RunBook.Run> waiting = approvals.waitingRun(currency, payable.fixing().valueDate());
+    if (waiting.isPresent()) {
+      return waits(
+          Wait.Reason.NOT_REQUESTED,
+          "it is not in the payment run %s, which has to be approved or declined first"
+              .formatted(waiting.get().terms().name()));
+    }
+    if (approvals.wasRequested(payable)) {
+      return waits(Wait.Reason.NOT_REQUESTED, "its order has changed, and needs a new payment run");
+    }
+    Instant deadline = desk.timetable().deadline(payable.fixing(), currency);
+    return desk.timetable()
+        .ownBank()
+        .paymentTimes()
+        .get(currency)
+        .nextRun(desk.clock().instant())
+        .filter(next -> !next.isBefore(deadline))
+        .flatMap(
+            next ->
+                waits(
+                    Wait.Reason.NOT_REQUESTED, "no further payment run is set before its cut-off"));
   }
 
   private static Optional<Wait> waits(Wait.Reason reason, String text) {

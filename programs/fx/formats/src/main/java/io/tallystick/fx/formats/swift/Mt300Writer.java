@@ -4,12 +4,14 @@ import io.tallystick.fx.trades.book.CaptureChecks;
 import io.tallystick.fx.trades.book.References;
 import io.tallystick.fx.trades.book.Side;
 import io.tallystick.fx.trades.book.Trade;
+import io.tallystick.fx.trades.currency.Scales;
 import io.tallystick.program.error.ProgramError;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Writes a bank's confirmation of its own side of a trade. Pure. */
@@ -61,9 +63,14 @@ public final class Mt300Writer {
     BigDecimal bought = BigDecimal.valueOf(trade.receivedAmount(), confirmation.boughtScale);
     BigDecimal sold = BigDecimal.valueOf(trade.paidAmount(), confirmation.soldScale);
     BigDecimal rate =
-        trade.side() == Side.BUY
-            ? rate(bought, sold, trade.terms().rate())
-            : rate(sold, bought, trade.terms().rate());
+        rate(trade, bought, sold)
+            .orElseThrow(
+                () ->
+                    Mt300.refused(
+                        ProgramError.VALUE_INVALID.code(),
+                        "36",
+                        trade.terms().rate().toPlainString(),
+                        "SWIFT allows a rate 11 digits"));
     String sender = confirmation.sender.bic();
     String receiver = confirmation.receiver.bic();
 
@@ -89,25 +96,29 @@ public final class Mt300Writer {
   }
 
   /** A stated rate that only just fits may not fit once it is rounded. The amounts' ratio does. */
-  private static BigDecimal rate(BigDecimal base, BigDecimal quote, BigDecimal stated) {
-    return Stream.of(stated, quote.divide(base, MathContext.DECIMAL128))
+  private static Optional<BigDecimal> rate(Trade trade, BigDecimal bought, BigDecimal sold) {
+    BigDecimal base = trade.side() == Side.BUY ? bought : sold;
+    BigDecimal quote = trade.side() == Side.BUY ? sold : bought;
+    return Stream.of(trade.terms().rate(), quote.divide(base, MathContext.DECIMAL128))
         .filter(rate -> wholeDigits(rate) <= RATE_DIGITS_MAX)
         .map(rate -> rate.setScale(RATE_DIGITS_MAX - wholeDigits(rate), RoundingMode.HALF_UP))
         .map(BigDecimal::stripTrailingZeros)
         .filter(rate -> rate.signum() > 0 && wholeDigits(rate) <= RATE_DIGITS_MAX)
         .filter(rate -> CaptureChecks.fitRate(base, quote, rate))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                Mt300.refused(
-                    ProgramError.VALUE_INVALID.code(),
-                    "36",
-                    stated.toPlainString(),
-                    "SWIFT allows a rate 11 digits"));
+        .findFirst();
   }
 
   private static int wholeDigits(BigDecimal number) {
     return Math.max(1, number.precision() - number.scale());
+  }
+
+  /** Field 22C of a trade's confirmations; empty if they cannot state its rate. */
+  public static Optional<String> commonReference(
+      Trade trade, Scales scales, String oneBic, String otherBic) {
+    BigDecimal bought =
+        BigDecimal.valueOf(trade.receivedAmount(), scales.of(trade.receivedCurrency()));
+    BigDecimal sold = BigDecimal.valueOf(trade.paidAmount(), scales.of(trade.paidCurrency()));
+    return rate(trade, bought, sold).map(rate -> commonReference(oneBic, otherBic, rate));
   }
 
   /** The bank and location codes in order, around the rate's last four digits before its zeros. */

@@ -100,12 +100,16 @@ public enum DeskError implements ErrorCode {
       "The trade is not settled, because one of its currencies has no nostro account."),
   NOTHING_OPEN(UNPROCESSABLE, "The payable, receivable or entry is already settled."),
   NOTHING_OWED(UNPROCESSABLE, "The bank has no debt to share or to write off."),
+  NOT_REQUESTED(
+      UNPROCESSABLE, "A payable is in no payment run yet, or its order has changed since its run."),
   ORDER_ENDED(UNPROCESSABLE, "A payable's order has come back, or was withdrawn."),
   ORDER_LAPSED(
       UNPROCESSABLE,
       "An approved step of a default was not carried out, because balances had changed."),
+  ORDER_SCHEDULED(UNPROCESSABLE, "The time at which the currency's orders leave has not come."),
   PAYABLE_CHANGED(
       UNPROCESSABLE, "The payable of a requested order has been settled, reduced or voided since."),
+  PAYMENTS_STOPPED(UNPROCESSABLE, "An operator has stopped all payments to the counterparty."),
   PROVIDER_IN_DEFAULT(
       UNPROCESSABLE, "The bank that should provide the cover is in default itself."),
   RATE_JUMPS(UNPROCESSABLE, "A new rate differs sharply from the previous one."),
@@ -119,6 +123,8 @@ public enum DeskError implements ErrorCode {
   REFERENCE_MALFORMED(UNPROCESSABLE, "A reference has an invalid character or length."),
   REPORT_FAILED(INTERNAL, "Alarm: the report of a value date could not be written."),
   ROW_NEEDED(UNPROCESSABLE, "The new tables lack a member or currency that is still in use."),
+  RUN_WAITING(
+      UNPROCESSABLE, "Another payment run of the currency and value date waits for approval."),
   SHORT_POSITION_LIMIT(
       UNPROCESSABLE,
       "The trade waits, because the bank would exceed its short limit in one currency."),

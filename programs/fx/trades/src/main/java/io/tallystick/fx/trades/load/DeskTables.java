@@ -253,7 +253,12 @@ public record DeskTables(
   }
 
   private static List<CutOff> dueTimes(Row row) {
-    String text = row.text("due_at");
+    return times(row, "due_at", "a time for each instalment, such as 08:00/09:00/10:00");
+  }
+
+  /** The times in a cell, separated by slashes, in the zone of the row's cut-off. */
+  static List<CutOff> times(Row row, String column, String rule) {
+    String text = row.text(column);
     try {
       return text.isEmpty()
           ? List.of()
@@ -261,7 +266,7 @@ public record DeskTables(
               .map(time -> new CutOff(TimeText.time(time.strip()), cutOff(row).zone()))
               .toList();
     } catch (DateTimeException e) {
-      throw Lines.invalid("due_at", text, "a time for each instalment, such as 08:00/09:00/10:00");
+      throw Lines.invalid(column, text, rule);
     }
   }
 

@@ -8,8 +8,12 @@ import java.util.Optional;
  * The bank whose own desk this is. All other members are its counterparties.
  *
  * @param netting by counterparty, then by the currencies that are netted with it
+ * @param paymentTimes by currency
  */
-public record OwnBank(String member, Map<String, Map<String, Netting>> netting) {
+public record OwnBank(
+    String member,
+    Map<String, Map<String, Netting>> netting,
+    Map<String, PaymentTimes> paymentTimes) {
   /**
    * When a net is fixed.
    *

@@ -45,6 +45,7 @@ final class OwnBankTables {
         TableFiles.NETTING,
         TableColumns.NETTING,
         row -> add(row, own, members.keySet(), currencies, netting));
+    Map<String, PaymentTimes> paymentTimes = PaymentTimes.read(files, own.isEmpty());
     if (own.isEmpty()) {
       return Optional.empty();
     }
@@ -74,7 +75,7 @@ final class OwnBankTables {
             "short limits apply to a club only: state a counterparty's limit in the column aggregate_limit_usd of members");
       }
     }
-    return Optional.of(new OwnBank(own.get(), netting));
+    return Optional.of(new OwnBank(own.get(), netting, paymentTimes));
   }
 
   private static OwnBank.Netting add(

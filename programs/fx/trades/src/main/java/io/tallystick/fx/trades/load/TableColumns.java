@@ -37,7 +37,9 @@ final class TableColumns {
           Column.text("cut_off"),
           Column.text("zone"),
           Column.text("instalments"),
-          Column.text("due_at").optional());
+          Column.text("due_at").optional(),
+          Column.text(PaymentTimes.RUNS_AT).optional(),
+          Column.text(PaymentTimes.ORDERS_AT).optional());
   static final List<Column> MATCHING =
       List.of(Column.text("cut_off"), Column.text("zone"), Column.text("tolerance").optional());
 
@@ -84,8 +86,10 @@ final class TableColumns {
       Map.of(
           "members",
           Set.of("bic", "lei"),
+          TableFiles.INSTRUCTIONS,
+          Set.of("intermediary"),
           "currencies",
-          Set.of("due_at"),
+          Set.of("due_at", PaymentTimes.RUNS_AT, PaymentTimes.ORDERS_AT),
           TableFiles.NOSTROS,
           Set.of(CREDIT_LINE, HabitColumns.STATEMENTS, HabitColumns.DUE),
           TableFiles.MATCHING,

@@ -77,6 +77,16 @@ final class RemedyActions {
                       .formatted(bank)
                   + cause,
               words);
+      case "payment request" ->
+          new Action(
+              "Request the %s run".formatted(subject),
+              "Requests one approval for the %s payables of %s.".formatted(subject, words.get(4)),
+              words);
+      case "payment resume" ->
+          new Action(
+              "Resume payments to " + bank,
+              "Lifts the stop. The approved orders to %s then leave.".formatted(bank),
+              words);
       case "fixing pay" ->
           new Action(
               "Pay %s of %s".formatted(words.get(4), subject),

@@ -1,0 +1,59 @@
+package io.tallystick.fx.bilateral.book;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.tallystick.fx.bilateral.event.RunEvent;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The contents of recent payment runs. The ledger and {@code control} have their approvals. */
+public final class RunBook {
+  /** The orders of an older run that are not recorded as approved need a new request. */
+  private static final Duration KEPT = Duration.ofDays(14);
+
+  private final Map<RunEvent.Approved, Run> runs = new LinkedHashMap<>();
+
+  /**
+   * @param orders their digests
+   */
+  public record Run(
+      @JsonProperty("terms") RunEvent.Approved terms,
+      @JsonProperty("orders") List<String> orders,
+      @JsonProperty("remarks") List<String> remarks,
+      @JsonProperty("listedAt") Instant listedAt) {}
+
+  /** Oldest first. */
+  public List<Run> all() {
+    return List.copyOf(runs.values());
+  }
+
+  public Optional<Run> latest(String currency, LocalDate valueDate) {
+    return runs.values().stream()
+        .filter(
+            run ->
+                run.terms.total().currency().equals(currency)
+                    && run.terms.valueDate().equals(valueDate))
+        .reduce((earlier, later) -> later);
+  }
+
+  void put(Run run) {
+    runs.put(run.terms, run);
+  }
+
+  void apply(RunEvent.Listed part) {
+    runs.values().removeIf(run -> run.listedAt.plus(KEPT).isBefore(part.at()));
+    Run before =
+        runs.getOrDefault(part.run(), new Run(part.run(), List.of(), List.of(), part.at()));
+    put(
+        new Run(
+            part.run(),
+            Stream.concat(before.orders.stream(), part.orders().stream()).toList(),
+            Stream.concat(before.remarks.stream(), part.remarks().stream()).toList(),
+            part.at()));
+  }
+}

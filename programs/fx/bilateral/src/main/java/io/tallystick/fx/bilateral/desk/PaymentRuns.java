@@ -1,0 +1,247 @@
+package io.tallystick.fx.bilateral.desk;
+
+import io.tallystick.base.TallystickException;
+import io.tallystick.fx.bilateral.book.Fixing;
+import io.tallystick.fx.bilateral.book.RunBook;
+import io.tallystick.fx.bilateral.desk.OrderApprovals.Stage;
+import io.tallystick.fx.bilateral.desk.OrderSteps.Payable;
+import io.tallystick.fx.bilateral.event.Amount;
+import io.tallystick.fx.bilateral.event.FixingName;
+import io.tallystick.fx.bilateral.event.RunEvent;
+import io.tallystick.fx.bilateral.rules.PaymentRules;
+import io.tallystick.fx.bilateral.rules.Timetable;
+import io.tallystick.fx.trades.error.DeskError;
+import io.tallystick.fx.trades.load.PaymentTimes;
+import io.tallystick.nostro.event.order.OrderNote;
+import io.tallystick.nostro.event.order.OrderRequested;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.program.cli.Failures;
+import io.tallystick.program.error.ProgramError;
+import io.tallystick.program.ledger.KeyedIds;
+import io.tallystick.program.ledger.PaymentOutcome;
+import io.tallystick.program.ledger.Posting;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+
+/**
+ * Requests payment runs. A run is listed in a step of the desk, so at most one waits for a currency
+ * and value date, whichever processes request it. Its approval books nothing: each order is checked
+ * and booked by itself.
+ */
+public final class PaymentRuns {
+  /** The records of this many orders fit into one step. The rest makes a further run. */
+  private static final int ORDERS_MAX = 1_500;
+
+  private static final int DIGESTS_OF_NOTE = 20;
+
+  private final BilateralDesk desk;
+  private final MemberMoney money;
+
+  private record Group(String currency, LocalDate valueDate) {
+    static Group of(Payable payable) {
+      return new Group(payable.leg().currency(), payable.fixing().valueDate());
+    }
+  }
+
+  public PaymentRuns(BilateralDesk desk, MemberMoney money) {
+    this.desk = desk;
+    this.money = money;
+  }
+
+  /** The open payables that nothing holds before their booking, earliest value date first. */
+  public List<Payable> unheld() {
+    PaymentRules rules = desk.paymentRules();
+    return desk.orders().open().stream()
+        .filter(one -> desk.timetable().nostro(one.leg().currency()).isPresent())
+        .filter(one -> rules.beforeRequest(one.fixing(), one.leg()).isEmpty())
+        .toList();
+  }
+
+  /**
+   * Requests the runs whose time has come. While {@code control} is full, they stay listed, and a
+   * later call requests them.
+   */
+  public void requestDue() {
+    OrderApprovals before = new OrderApprovals(desk, money);
+    List<Group> groups =
+        unheld().stream()
+            .filter(one -> Set.of(Stage.UNREQUESTED, Stage.WAITING).contains(before.of(one)))
+            .map(Group::of)
+            .distinct()
+            .toList();
+    for (Group group : groups) {
+      boolean isListed =
+          before.waitingRun(group.currency, group.valueDate).isEmpty()
+              && desk.take("payment run", key -> planDue(group, key));
+      OrderApprovals approvals = isListed ? new OrderApprovals(desk, money) : before;
+      latest(group)
+          .filter(run -> approvals.state(run) == RunRequest.State.UNSENT)
+          .ifPresent(this::submitIfRoom);
+    }
+  }
+
+  private void submitIfRoom(RunBook.Run run) {
+    try {
+      new RunRequest(run, money).submit();
+    } catch (TallystickException | CompletionException e) {
+      if (!(Failures.own(e) instanceof TallystickException cause
+          && cause.is(ProgramError.APPROVALS_WAITING))) {
+        throw e;
+      }
+    }
+  }
+
+  private List<Posting> planDue(Group group, String key) {
+    OrderApprovals approvals = new OrderApprovals(desk, money);
+    if (approvals.waitingRun(group.currency, group.valueDate).isPresent()) {
+      return List.of();
+    }
+    List<Payable> ready = ready(group, approvals, Set.of(Stage.UNREQUESTED));
+    return isTime(group, ready) ? rows(group, ready, approvals, key) : List.of();
+  }
+
+  /** Each set time allows one run, also if no server was running at that time. */
+  private boolean isTime(Group group, List<Payable> ready) {
+    PaymentTimes times = desk.timetable().ownBank().paymentTimes().get(group.currency);
+    Instant last =
+        latest(group)
+            .filter(run -> run.orders().size() < ORDERS_MAX)
+            .map(RunBook.Run::listedAt)
+            .orElse(Instant.MIN);
+    return times.runs().isEmpty()
+        || times
+            .lastRun(desk.clock().instant())
+            .filter(last::isBefore)
+            .filter(
+                time -> ready.stream().anyMatch(one -> !one.fixing().terms().dueAt().isAfter(time)))
+            .isPresent();
+  }
+
+  /**
+   * Requests a run for an operator. A repeat changes nothing.
+   *
+   * @param without payables that wait until a person requests them again
+   * @param isAgain whether to include those that were declined, have expired, or were left out
+   * @throws TallystickException {@code run_waiting}, {@code request_declined}, {@code nothing_open}
+   */
+  public PaymentOutcome request(
+      String currency, LocalDate valueDate, Set<FixingName> without, boolean isAgain) {
+    desk.ledger().requirePayOutsAllowed();
+    Group group = new Group(currency, valueDate);
+    Set<Stage> stages =
+        isAgain ? Set.of(Stage.UNREQUESTED, Stage.DECLINED) : Set.of(Stage.UNREQUESTED);
+    desk.take("payment run", key -> plan(group, without, stages, key));
+    OrderApprovals approvals = new OrderApprovals(desk, money);
+    Optional<RunBook.Run> waiting = approvals.waitingRun(currency, valueDate);
+    if (waiting.isPresent()) {
+      return new RunRequest(waiting.get(), money).submit()
+          ? PaymentOutcome.DONE
+          : PaymentOutcome.WAITING;
+    }
+    if (ready(group, approvals, Set.of(Stage.DECLINED)).stream()
+        .anyMatch(one -> !without.contains(one.fixing().name()))) {
+      throw ProgramError.REQUEST_DECLINED.error(
+          "the remaining payables were declined, have expired, or were left out. To request them again, add --again");
+    }
+    if (latest(group).filter(run -> approvals.state(run) == RunRequest.State.APPROVED).isEmpty()) {
+      throw DeskError.NOTHING_OPEN.error(
+          "no payable in %s of %s is ready for a payment run: see fx fixing list"
+              .formatted(currency, valueDate));
+    }
+    return PaymentOutcome.DONE_BEFORE;
+  }
+
+  private List<Posting> plan(Group group, Set<FixingName> without, Set<Stage> stages, String key) {
+    OrderApprovals approvals = new OrderApprovals(desk, money);
+    List<Posting> rows = new ArrayList<>();
+    without.forEach(name -> leavingOut(name, group, approvals, key).ifPresent(rows::add));
+    List<Payable> ready =
+        ready(group, approvals, stages).stream()
+            .filter(one -> !without.contains(one.fixing().name()))
+            .toList();
+    Optional<RunBook.Run> waiting = approvals.waitingRun(group.currency, group.valueDate);
+    if (waiting.isPresent() && !ready.isEmpty()) {
+      throw DeskError.RUN_WAITING.error(
+          "the payment run %s waits: have it approved or declined, then request the other payables"
+              .formatted(waiting.get().terms().name()));
+    }
+    rows.addAll(rows(group, ready, approvals, key));
+    return rows;
+  }
+
+  /** A request that no run has counts as declined, so the server does not make it either. */
+  private Optional<Posting> leavingOut(
+      FixingName name, Group group, OrderApprovals approvals, String key) {
+    Fixing fixing = desk.decisions().live(name);
+    Payable payable = new Payable(fixing, Decisions.leg(fixing, group.currency));
+    if (!payable.leg().isPayable() || !payable.leg().isOpen() || !Group.of(payable).equals(group)) {
+      throw DeskError.NOTHING_OPEN.error(
+          "%s has no open payable in %s of %s".formatted(name, group.currency, group.valueDate));
+    }
+    Stage stage = approvals.of(payable);
+    if (stage == Stage.WAITING || stage == Stage.APPROVED) {
+      throw DeskError.PAYABLE_CHANGED.error(
+          "%s is already requested, and cannot be left out. To stop its order, run fx bank order withdraw %s"
+              .formatted(name, payable.payOut().key()));
+    }
+    return approvals
+        .order(payable)
+        .filter(order -> stage == Stage.UNREQUESTED)
+        .map(order -> record(order, OrderRequested.NO_RUN, key));
+  }
+
+  private List<Payable> ready(Group group, OrderApprovals approvals, Set<Stage> stages) {
+    RecoveryHolds recovery = new RecoveryHolds(desk, money);
+    return unheld().stream()
+        .filter(one -> Group.of(one).equals(group) && approvals.order(one).isPresent())
+        .filter(one -> stages.contains(approvals.of(one)) && recovery.of(one).isEmpty())
+        .limit(ORDERS_MAX)
+        .toList();
+  }
+
+  private List<Posting> rows(
+      Group group, List<Payable> payables, OrderApprovals approvals, String key) {
+    if (payables.isEmpty()) {
+      return List.of();
+    }
+    List<PaymentOrder> orders =
+        payables.stream().map(one -> approvals.order(one).orElseThrow()).toList();
+    List<String> digests = orders.stream().map(OrderNote::digest).map(KeyedIds::hex).toList();
+    Timetable timetable = desk.timetable();
+    Instant now = desk.clock().instant();
+    LocalDate day = timetable.paymentDate(group.currency, group.valueDate, now);
+    RunEvent.Approved run =
+        new RunEvent.Approved(
+            group.valueDate,
+            latest(group).map(last -> last.terms().number()).orElse(0) + 1,
+            payables.stream().map(one -> one.leg().open()).reduce(Amount::plus).orElseThrow(),
+            orders.size(),
+            timetable.tables().cutOffs().get(group.currency).on(day),
+            RunRequest.digest(digests));
+    List<Posting> rows = new ArrayList<>();
+    for (int from = 0; from < digests.size(); from += DIGESTS_OF_NOTE) {
+      List<String> part = digests.subList(from, Math.min(digests.size(), from + DIGESTS_OF_NOTE));
+      rows.add(new RunEvent.Listed(run, now, part, List.of()).posting(key));
+    }
+    for (String remark : RunRemarks.of(desk, money, approvals, payables)) {
+      rows.add(new RunEvent.Listed(run, now, List.of(), List.of(remark)).posting(key));
+    }
+    long tag = RunRequest.tag(run);
+    orders.forEach(order -> rows.add(record(order, tag, key)));
+    return rows;
+  }
+
+  private Posting record(PaymentOrder order, long tag, String key) {
+    return new OrderRequested(order).inRun(money.ids(), money.none(), tag, key);
+  }
+
+  private Optional<RunBook.Run> latest(Group group) {
+    return desk.settlements().runs().latest(group.currency, group.valueDate);
+  }
+}

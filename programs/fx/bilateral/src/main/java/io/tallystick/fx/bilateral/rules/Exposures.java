@@ -1,0 +1,124 @@
+package io.tallystick.fx.bilateral.rules;
+
+import io.tallystick.fx.bilateral.book.CounterpartyBook;
+import io.tallystick.fx.bilateral.book.Fixing;
+import io.tallystick.fx.bilateral.book.Leg;
+import io.tallystick.fx.bilateral.event.Amount;
+import io.tallystick.fx.trades.currency.Scales;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Works out the {@link SettlementRisk} of one counterparty at one moment. It reads the book once,
+ * however many payables are checked.
+ */
+final class Exposures {
+  private final String counterparty;
+  private final Timetable timetable;
+  private final Instant now;
+  private final Map<Deal, List<Amount>> owed = new HashMap<>();
+  private final Map<Deal, List<Amount>> writtenOff = new HashMap<>();
+  private final List<Amount> overdue;
+  private final Paid paid;
+  private final Paid paidWithoutRelease;
+
+  /**
+   * Amounts that are exchanged for each other: those of a gross trade, or all nets of a value date.
+   */
+  private record Deal(String name) {
+    static Deal of(Fixing fixing) {
+      return fixing.isNet() ? ofNets(fixing.valueDate()) : new Deal(fixing.name().toString());
+    }
+
+    static Deal ofNets(LocalDate valueDate) {
+      return new Deal(valueDate.toString());
+    }
+  }
+
+  /** Deals for which our money has left, with what is still owed on them. */
+  private record Paid(Set<Deal> deals, List<Amount> owed) {}
+
+  /**
+   * @param openNets the counterparty's nets before their cut-off
+   */
+  Exposures(
+      CounterpartyBook book,
+      List<Draft> openNets,
+      Scales scales,
+      Timetable timetable,
+      Instant now) {
+    this.counterparty = book.counterparty();
+    this.timetable = timetable;
+    this.now = now;
+    List<Amount> late = new ArrayList<>();
+    for (Fixing fixing : book.fixings()) {
+      for (Leg leg : fixing.legs()) {
+        addReceivable(owed, Deal.of(fixing), leg.open());
+        addReceivable(writtenOff, Deal.of(fixing), leg.amount().sized(leg.writtenOff()));
+        if (SettlementRisk.isOverdue(fixing, leg, timetable, now)) {
+          late.add(leg.open());
+        }
+      }
+    }
+    for (Draft net : openNets) {
+      net.amounts(scales).forEach(one -> addReceivable(owed, Deal.ofNets(net.valueDate()), one));
+    }
+    this.overdue = totals(late.stream());
+    this.paid = paid(book.fixings().stream());
+    this.paidWithoutRelease = paid(book.fixings().stream().filter(one -> one.releases().isEmpty()));
+  }
+
+  private static void addReceivable(Map<Deal, List<Amount>> byDeal, Deal deal, Amount amount) {
+    if (amount.minor() > 0) {
+      byDeal.computeIfAbsent(deal, any -> new ArrayList<>()).add(amount);
+    }
+  }
+
+  private Paid paid(Stream<Fixing> fixings) {
+    Set<Deal> deals = fixings.filter(Fixing::isPaidOut).map(Deal::of).collect(Collectors.toSet());
+    return new Paid(deals, totals(amounts(owed, deals.stream())));
+  }
+
+  /** The risk once the orders of these fixings are booked. */
+  SettlementRisk after(Collection<Fixing> ordering) {
+    return risk(paid, ordering);
+  }
+
+  /** Other released payables do not count, since two people have accepted their exposure too. */
+  boolean isReleased(Fixing fixing) {
+    return !fixing.releases().isEmpty()
+        && risk(paidWithoutRelease, List.of(fixing)).isReleasedFor(fixing);
+  }
+
+  private SettlementRisk risk(Paid before, Collection<Fixing> ordering) {
+    List<Deal> deals = ordering.stream().map(Deal::of).distinct().toList();
+    // Otherwise giving up a receipt would release the payment that waits for it.
+    List<Amount> givenUp = amounts(writtenOff, deals.stream()).toList();
+    List<Amount> exposed = new ArrayList<>(before.owed);
+    exposed.addAll(givenUp);
+    amounts(owed, deals.stream().filter(one -> !before.deals.contains(one))).forEach(exposed::add);
+    return SettlementRisk.of(
+        counterparty,
+        exposed,
+        Stream.concat(overdue.stream(), givenUp.stream()).toList(),
+        timetable,
+        now);
+  }
+
+  private static Stream<Amount> amounts(Map<Deal, List<Amount>> byDeal, Stream<Deal> deals) {
+    return deals.flatMap(deal -> byDeal.getOrDefault(deal, List.of()).stream());
+  }
+
+  private static List<Amount> totals(Stream<Amount> amounts) {
+    return List.copyOf(
+        amounts.collect(Collectors.toMap(Amount::currency, one -> one, Amount::plus)).values());
+  }
+}
