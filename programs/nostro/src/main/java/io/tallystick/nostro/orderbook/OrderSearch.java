@@ -168,6 +168,10 @@ final class OrderSearch {
     return byReference.stream()
         .filter(
             one ->
+                hasOwnReference(one.order(), List.of(original.endToEndId()))
+                    || !book.forgotten().isRecoveryRecent())
+        .filter(
+            one ->
                 stated.contains(new Amount(one.order().amount(), one.order().payee().currency())))
         .toList();
   }
