@@ -309,4 +309,14 @@ class PaymentRunTest extends PayingDesk {
         .hasSize(2);
     assertThat(orders().get(0).progress().awaitsDebit()).isTrue();
   }
+
+  @Test
+  void theApproverSeesThatACancellationWasOverridden() throws IOException {
+    confirmed("C", "T1", 1000);
+    theirs("C", "T2", 1000, "cancel,T1");
+    approved("trade affirm A/T1");
+    round();
+
+    assertThat(requests()).contains("With an overridden change, USD 1,250.00: C/T1-1");
+  }
 }

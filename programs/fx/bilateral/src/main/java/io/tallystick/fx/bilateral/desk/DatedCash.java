@@ -5,6 +5,7 @@ import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.book.Leg;
 import io.tallystick.fx.bilateral.desk.OrderSteps.Payable;
 import io.tallystick.fx.bilateral.event.Amount;
+import io.tallystick.fx.bilateral.rules.Draft;
 import io.tallystick.fx.bilateral.rules.PaymentRules;
 import io.tallystick.fx.bilateral.rules.Wait;
 import io.tallystick.nostro.money.MemberMoney;
@@ -12,6 +13,7 @@ import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.currency.MinorUnits;
 import java.time.LocalDate;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -74,13 +76,18 @@ public final class DatedCash {
                                 leg.isPayable() && leg.isOpen() && needsCash(new Payable(one, leg)))
                         .stream())
             .map(Leg::open);
+    // Finding drafts reads every trade, and those of past dates are fixed before any order.
+    boolean isAhead =
+        desk.clock().instant().isBefore(desk.timetable().beginning(currency, valueDate));
     Stream<Amount> unfixed =
-        rules.drafts().stream()
-            .filter(
-                one ->
-                    one.valueDate().isBefore(valueDate) && rules.stop(one.counterparty()).isEmpty())
-            .flatMap(one -> one.amounts(desk.scales()).stream())
-            .filter(one -> one.currency().equals(currency) && one.minor() < 0);
+        (isAhead ? rules.drafts() : List.<Draft>of())
+            .stream()
+                .filter(
+                    one ->
+                        one.valueDate().isBefore(valueDate)
+                            && rules.stop(one.counterparty()).isEmpty())
+                .flatMap(one -> one.amounts(desk.scales()).stream())
+                .filter(one -> one.currency().equals(currency) && one.minor() < 0);
     return Stream.concat(fixed, unfixed).map(Amount::size).reduce(0L, MinorUnits::add);
   }
 

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 
 /**
  * Requests payment runs. A run is listed in a step of the desk, so at most one waits for a currency
@@ -56,8 +57,13 @@ public final class PaymentRuns {
 
   /** The open payables that nothing holds before their booking, earliest value date first. */
   public List<Payable> unheld() {
+    return unheld(any -> true);
+  }
+
+  private List<Payable> unheld(Predicate<Payable> isWanted) {
     PaymentRules rules = desk.paymentRules();
     return desk.orders().open().stream()
+        .filter(isWanted)
         .filter(one -> desk.timetable().nostro(one.leg().currency()).isPresent())
         .filter(one -> rules.beforeRequest(one.fixing(), one.leg()).isEmpty())
         .toList();
@@ -198,8 +204,8 @@ public final class PaymentRuns {
 
   private List<Payable> ready(Group group, OrderApprovals approvals, Set<Stage> stages) {
     RecoveryHolds recovery = new RecoveryHolds(desk, money);
-    return unheld().stream()
-        .filter(one -> Group.of(one).equals(group) && approvals.order(one).isPresent())
+    return unheld(one -> Group.of(one).equals(group)).stream()
+        .filter(one -> approvals.order(one).isPresent())
         .filter(one -> stages.contains(approvals.of(one)) && recovery.of(one).isEmpty())
         .limit(ORDERS_MAX)
         .toList();

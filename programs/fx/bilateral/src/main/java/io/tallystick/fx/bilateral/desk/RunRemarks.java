@@ -6,6 +6,9 @@ import io.tallystick.fx.bilateral.desk.OrderSteps.Payable;
 import io.tallystick.fx.bilateral.event.Amount;
 import io.tallystick.fx.bilateral.event.FixingEvent;
 import io.tallystick.fx.trades.book.AffirmedSides;
+import io.tallystick.fx.trades.book.TradeId;
+import io.tallystick.fx.trades.book.TradeReference;
+import io.tallystick.fx.trades.book.TradeView;
 import io.tallystick.nostro.event.order.OrderNote;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.orderbook.OrderBook;
@@ -16,6 +19,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -83,7 +87,16 @@ final class RunRemarks {
 
   private void addOverrides() {
     add("Agreed by two people", one -> one.fixing().has(Fixing.Mark.AGREED_BY_OPERATORS));
-    add("With an affirmed trade", one -> hasAffirmedTrade(one.fixing()));
+    Set<TradeId> overridden =
+        desk.book().amendments().references().stream()
+            .filter(one -> AffirmedSides.isAffirmed(one.id()))
+            .map(TradeReference::trade)
+            .collect(Collectors.toSet());
+    addByTrade(
+        "With an affirmed trade",
+        ours -> ours.match().filter(AffirmedSides::isAffirmed).isPresent());
+    addByTrade(
+        "With an overridden change", ours -> ours.match().filter(overridden::contains).isPresent());
     add("Released despite the risk", one -> !one.fixing().releases().isEmpty());
     add("Repayments", one -> one.fixing().terms().basis() == FixingEvent.Basis.REPAYMENT);
     add("Ordered again", one -> one.leg().orders().attempt() > 1);
@@ -93,10 +106,13 @@ final class RunRemarks {
         one -> approvals.of(one) == Stage.UNREQUESTED && approvals.wasRequested(one));
   }
 
-  private boolean hasAffirmedTrade(Fixing fixing) {
-    return desk.settlements().trades().of(fixing.name()).stream()
-        .flatMap(line -> desk.trade(line.trade()).match().stream())
-        .anyMatch(AffirmedSides::isAffirmed);
+  private void addByTrade(String kind, Predicate<TradeView> test) {
+    add(
+        kind,
+        one ->
+            desk.settlements().trades().of(one.fixing().name()).stream()
+                .map(line -> desk.trade(line.trade()))
+                .anyMatch(test));
   }
 
   private void add(String kind, Predicate<Payable> test) {
