@@ -15,10 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/**
- * The manual's pages are short and indexed, their links lead somewhere, and their names are
- * current.
- */
+/** The manual's pages are indexed, their links lead somewhere, and their names are current. */
 class PagesTest {
   private static final Path ROOT = Path.of("..");
   private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```");

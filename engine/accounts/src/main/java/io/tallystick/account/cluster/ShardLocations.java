@@ -183,7 +183,7 @@ final class ShardLocations {
   /** Whether to query a shard now; if so, the query is recorded. */
   boolean ask(int number, long nowNanos) {
     Shard shard = at(number);
-    long pauseMs = shard.answeredIn == round ? refreshMs(nowNanos) : ASK_AGAIN_MS;
+    long pauseMs = pauseMs(shard, nowNanos);
     if (shard.askedIn == round
         && nowNanos - shard.askedAtNanos < TimeUnit.MILLISECONDS.toNanos(pauseMs)) {
       return false;
@@ -193,7 +193,14 @@ final class ShardLocations {
     return true;
   }
 
-  private long refreshMs(long nowNanos) {
+  private long pauseMs(Shard shard, long nowNanos) {
+    if (unreachable.contains(shard.home)) {
+      // Artery queues the queries, and votes would wait behind them when the link returns.
+      return CALM_REFRESH_MS;
+    }
+    if (shard.answeredIn != round) {
+      return ASK_AGAIN_MS;
+    }
     boolean unrest = nowNanos - unrestAtNanos < TimeUnit.MILLISECONDS.toNanos(UNREST_MS);
     return unrest ? REFRESH_MS : CALM_REFRESH_MS;
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.Address;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Determines from other nodes' reports which shards are available. */
@@ -129,5 +130,18 @@ class ShardLocationsTest {
     assertThat(locations.ask(0, now)).as("found where it was").isFalse();
     assertThat(answer(0, B)).isTrue();
     assertThat(locations.ask(0, now)).as("found elsewhere").isTrue();
+  }
+
+  @Test
+  void aShardOnAnUnreachableNodeIsRarelyQueriedUntilThatNodeReturns() {
+    Address home = new Address("akka", "tallystick", "far", 1);
+    ShardLocations one = new ShardLocations(1, 0);
+    one.answered(new ShardReport(0, one.round(), home), 0);
+    one.unreachable(home, 0);
+
+    assertThat(LongStream.range(0, 60).filter(second -> one.ask(0, second * 1_000_000_000)))
+        .containsExactly(0L, 20L, 40L);
+    one.reachable(home, 59_000_000_000L);
+    assertThat(one.ask(0, 59_000_000_000L)).isTrue();
   }
 }
