@@ -7,7 +7,7 @@ enum Bank {
   ACQ1("541333", "tls/node-2", "bitmap=binary numbers=bcd header=6000010000"),
   ACQ2("541334", "tls/node-3", "text=ebcdic length=ascii4"),
   ISS1("411111", "tls/node-4", ""),
-  ISS2("422222", "tls/node-5", "bitmap=binary numbers=bcd text=ebcdic network_id=62");
+  ISS2("422222", "tls/node-5", "bitmap=binary numbers=bcd text=ebcdic network_id=62 step=118");
 
   static final List<Bank> ACQUIRERS = List.of(ACQ1, ACQ2);
   static final List<Bank> ISSUERS = List.of(ISS1, ISS2);
@@ -20,6 +20,11 @@ enum Bank {
     this.bin = bin;
     this.tls = tls;
     this.dialect = dialect;
+  }
+
+  /** One acquirer and one issuer have chosen to have their messages forwarded. */
+  boolean forwards() {
+    return this == ACQ2 || this == ISS2;
   }
 
   /** The first 12 digits of all its cards. A token shows only 8 of them. */

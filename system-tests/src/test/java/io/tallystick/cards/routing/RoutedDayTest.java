@@ -74,6 +74,7 @@ final class RoutedDayTest {
         scheme = started;
         ledger = new RemoteLedger(client, Code::isOurs);
         authorise(group);
+        assertThat(scheme.issuersThatGotSteps()).containsExactly(Bank.ISS2);
         clear();
         assertPositions();
         assertThat(holdsInFiles(Bank.ISS1)).isEmpty();

@@ -57,6 +57,7 @@ final class Scheme implements AutoCloseable {
   private final Map<Route, IssuerLink> issuerLinks = new HashMap<>();
   private final Map<Route, AcquirerLink> acquirerLinks = new HashMap<>();
   private final Map<Bank, HostQueue> queues = new EnumMap<>(Bank.class);
+  private final Set<Bank> withSteps = ConcurrentHashMap.newKeySet();
   private final Set<Bank> silent = ConcurrentHashMap.newKeySet();
 
   private record Route(Bank bank, int acceptor) {}
@@ -66,12 +67,12 @@ final class Scheme implements AutoCloseable {
     this.folder = folder;
     this.tallystick = tallystick;
     tallystick.line("tls create --out tls --nodes 5").ok();
-    List<String> members = new ArrayList<>(List.of("member,currencies"));
+    List<String> members = new ArrayList<>(List.of("member,currencies,messages"));
     List<String> bins = new ArrayList<>(List.of("from,to,member,country,routed"));
     List<String> links = new ArrayList<>(List.of("member,certificate,role,dialect"));
     for (Bank bank : Bank.values()) {
       boolean issues = Bank.ISSUERS.contains(bank);
-      members.add(bank + ",EUR");
+      members.add(bank + ",EUR," + (bank.forwards() ? "forwarded" : ""));
       bins.add(String.join(",", bank.bin, bank.bin, bank.name(), "AT", issues ? "yes" : ""));
       links.add(
           String.join(
@@ -138,6 +139,9 @@ final class Scheme implements AutoCloseable {
 
   /** A silent issuer holds what it is asked for, but loses every advice and reversal. */
   private Optional<MessageDraft> answer(Bank issuer, ReceivedMessage message) {
+    if (message.has(message.dialect().stepElement())) {
+      withSteps.add(issuer);
+    }
     if (!silent.contains(issuer)) {
       return hosts.get(issuer).answer(message);
     }
@@ -191,6 +195,10 @@ final class Scheme implements AutoCloseable {
 
   void restore(Bank issuer) {
     silent.remove(issuer);
+  }
+
+  Set<Bank> issuersThatGotSteps() {
+    return withSteps;
   }
 
   Map<Long, Long> holds(Bank issuer) {

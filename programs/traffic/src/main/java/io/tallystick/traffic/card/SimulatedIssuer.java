@@ -37,7 +37,6 @@ public final class SimulatedIssuer {
   private static final Set<String> APPROVALS =
       Set.of(AcquirerLink.APPROVED, "08", PARTIAL, "11", "16", "87", "Y1", "Y3");
   private static final String DUPLICATE = "94";
-  private static final int STEP = 119;
 
   /** Transaction types from here on are credits and enquiries. */
   private static final int FIRST_CREDIT = 20;
@@ -57,8 +56,7 @@ public final class SimulatedIssuer {
           Elements.RRN,
           Elements.TERMINAL,
           Elements.CURRENCY,
-          Elements.NETWORK_ID,
-          STEP);
+          Elements.NETWORK_ID);
 
   private static final List<Integer> REQUIRED =
       List.of(
@@ -116,6 +114,9 @@ public final class SimulatedIssuer {
       if (message.has(element)) {
         response.set(element, message.text(element));
       }
+    }
+    if (message.has(stepElement(message))) {
+      response.set(stepElement(message), message.text(stepElement(message)));
     }
     String code = apply(type, message, response);
     Optional<String> sent = code.equals(UNANSWERED) ? Optional.empty() : Optional.of(code);
@@ -202,8 +203,8 @@ public final class SimulatedIssuer {
   private String reverse(ReceivedMessage reversal) {
     // Element 90 begins with the original's type and trace number, element 95 with the new amount.
     long originalStep =
-        reversal.has(STEP)
-            ? reversal.number(STEP, 6, 12)
+        reversal.has(stepElement(reversal))
+            ? reversal.number(stepElement(reversal), 6, 12)
             : reversal.number(Elements.ORIGINAL, 4, 10);
     long remaining =
         reversal.has(Elements.REPLACEMENT_AMOUNTS)
@@ -226,9 +227,15 @@ public final class SimulatedIssuer {
     return message.number(Elements.NETWORK_ID);
   }
 
+  private static int stepElement(ReceivedMessage message) {
+    return message.dialect().stepElement();
+  }
+
   /** Tells the messages of an authorisation apart: the step, or else the trace number. */
   private static long step(ReceivedMessage message) {
-    return message.has(STEP) ? message.number(STEP, 0, 6) : message.number(Elements.STAN);
+    return message.has(stepElement(message))
+        ? message.number(stepElement(message), 0, 6)
+        : message.number(Elements.STAN);
   }
 
   /** Minor units by network id, of the holds that it remembers. Clearing does not end them. */

@@ -179,7 +179,7 @@ final class Deliveries {
       settings.numbers().store(one.token(), number);
     }
     // A link that is full takes the slot too, or the whole backlog would be offered to it.
-    queue(one.issuer()).sent(one.trace(), now.plus(Delivery.REPEAT));
+    queue(one.issuer()).sent(one.trace(), now.plus(Delivery.REPEAT).plus(settings.extraTime()));
     if (issuers.send(
         one.issuer(),
         IssuerMessages.owed(one.owed(), number, one.isRepeat()),
