@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -57,16 +56,14 @@ public final class StoredFolders {
 
   /** A clock that continues from the time of these answers, whatever today's date is. */
   public static Clock clock(JsonNode answers) {
-    return answers.has("time") ? from(Instant.parse(answers.get("time").asText())) : clock();
+    return answers.has("time")
+        ? TestClock.from(Instant.parse(answers.get("time").asText()))
+        : clock();
   }
 
   /** The same for the folders of {@link #unpack} and {@link #unpackShared}. */
   public static Clock clock() {
-    return from(UNDATED);
-  }
-
-  private static Clock from(Instant start) {
-    return Clock.offset(Clock.systemUTC(), Duration.between(Instant.now(), start));
+    return TestClock.from(UNDATED);
   }
 
   /** Unpacks one of {@code stored/other} into a data folder, and returns that. */

@@ -21,6 +21,11 @@ public final class TestClock {
 
   /** A clock in UTC that begins at the tests' date now, and runs at the real speed. */
   public static Clock start() {
-    return Clock.offset(Clock.systemUTC(), Duration.between(Instant.now(), START));
+    return from(START);
+  }
+
+  /** The same from another time. */
+  public static Clock from(Instant start) {
+    return Clock.offset(Clock.systemUTC(), Duration.between(Instant.now(), start));
   }
 }

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 
 /**
  * A single node for one test, without Cassandra. It differs from a real one in two ways: its time
@@ -79,6 +80,11 @@ public final class TemporaryNode implements AutoCloseable {
 
   /** Starts a node with an operator and an empty ledger. The caller removes the folder. */
   public static TemporaryNode start(Path folder, PortBinder port) {
+    return start(folder, port, WallClock::nowNanos);
+  }
+
+  /** The same on another clock, in nanoseconds since 1970. */
+  public static TemporaryNode start(Path folder, PortBinder port, LongSupplier wallNanos) {
     TemporaryNode started = new TemporaryNode();
     // The first key loads Bouncy Castle, which need not delay the node.
     started.operatorKey.completeAsync(
@@ -89,7 +95,7 @@ public final class TemporaryNode implements AutoCloseable {
         LocalNode.start(
             NodeOptions.single(folder, NodeOptions.DEFAULT_HOST, 0, CassandraChoice.none(), false),
             new NodeConfiguration(settings, ConfigFactory.parseString(AKKA)),
-            WallClock::nowNanos,
+            wallNanos,
             step -> {},
             LocalNode.Cause.PROCESS_STARTED,
             new ProcessParts(port, Listener::bind, registry -> {}, started::gate));

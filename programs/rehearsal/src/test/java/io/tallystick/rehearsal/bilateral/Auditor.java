@@ -5,7 +5,6 @@ import io.tallystick.fx.bilateral.event.Amount;
 import io.tallystick.fx.bilateral.event.BilateralEvent;
 import io.tallystick.fx.bilateral.event.BilateralEvents;
 import io.tallystick.fx.bilateral.event.FixingEvent;
-import io.tallystick.fx.bilateral.event.FixingName;
 import io.tallystick.fx.bilateral.event.MessagesEvent;
 import io.tallystick.fx.bilateral.event.PaymentEvent;
 import io.tallystick.fx.bilateral.event.TradeAffirmed;
@@ -94,6 +93,7 @@ final class Auditor {
           }
           tally.count(event, at);
         });
+    Market.BANKS.stream().flatMap(tally::of).forEach(this::checkSums);
   }
 
   /** Counts what a recovery has left. */
@@ -119,7 +119,6 @@ final class Auditor {
     }
   }
 
-  /** A fixing of this size has one such event. */
   private void checkTrades(FixingEvent.TradesListed listed) {
     String counterparty = listed.fixing().counterparty();
     for (String id : listed.added()) {
@@ -144,16 +143,24 @@ final class Auditor {
           site.name,
           id);
     }
+  }
+
+  private void checkSums(Tally.Fixed fixing) {
     for (Currency currency : Currency.values()) {
-      long sum =
-          listed.added().stream().mapToLong(id -> legs(id).amount(currency)).sum()
-              - listed.removed().stream().mapToLong(id -> legs(id).amount(currency)).sum();
+      long sum = 0;
+      for (FixingEvent.TradesListed listed : fixing.lists) {
+        if (listed.currency().isEmpty() || listed.currency().equals(currency.name())) {
+          sum +=
+              listed.added().stream().mapToLong(id -> legs(id).amount(currency)).sum()
+                  - listed.removed().stream().mapToLong(id -> legs(id).amount(currency)).sum();
+        }
+      }
       Check.ONLY_CONFIRMED_TRADES.that(
-          tally.get(listed.fixing()).amount(currency) == sum,
+          fixing.terms.basis() == FixingEvent.Basis.REPAYMENT || fixing.amount(currency) == sum,
           "the %s of %s's fixing %s are not those of its trades",
           currency,
           site.name,
-          listed.fixing());
+          fixing.terms.fixing());
     }
   }
 
@@ -178,7 +185,7 @@ final class Auditor {
         "%s pays the net %s, which nobody has agreed",
         site.name,
         order.fixing());
-    checkRisk(fixing, at);
+    new OrderControls(site, tally).check(fixing, order.amount(), at);
     String attempt = order.attempt() == 1 ? "" : "." + order.attempt();
     booked.add(
         "%s/%s/%s%s-%1$s %d %s"
@@ -228,35 +235,6 @@ final class Auditor {
                     && advice.name().valueDate().equals(net.valueDate())
                     && advice.name().sender().equals(net.fixing().counterparty())
                     && !cancelled.contains(advice.name()));
-  }
-
-  private void checkRisk(Tally.Fixed ordered, Instant at) {
-    FixingName name = ordered.terms.fixing();
-    long limit = 100 * site.limitsUsd.get(name.counterparty());
-    long exposure =
-        tally.owedCents(
-            name.counterparty(), (one, any) -> one.equals(ordered) || tally.hasPaid(one));
-    long overdue =
-        tally.owedCents(
-            name.counterparty(),
-            (one, currency) ->
-                at.isAfter(currency.closes(currency.payableOn(one.terms.valueDate(), one.madeAt))));
-    boolean isReleased =
-        site.approver
-            .approved(PaymentEvent.Released.class)
-            .anyMatch(
-                one ->
-                    one.fixing().equals(name)
-                        && exposure <= Math.max(limit, one.exposure().minor())
-                        && overdue <= one.overdue().minor());
-    Check.RISK_IS_LIMITED.that(
-        (exposure <= limit && overdue == 0) || isReleased,
-        "%s pays %s without a release, at an exposure of %d cents, a limit of %d, and %d overdue",
-        site.name,
-        name,
-        exposure,
-        limit,
-        overdue);
   }
 
   /** Checks an order file against its booking. */

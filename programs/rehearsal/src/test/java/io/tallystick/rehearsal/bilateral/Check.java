@@ -12,6 +12,10 @@ enum Check {
   ONLY_AGREED_NETS,
   /** No order exceeds the limit or goes to an overdue counterparty without a release. */
   RISK_IS_LIMITED,
+  /** No order is booked between a stop of its counterparty and an approved resumption. */
+  STOPS_HOLD,
+  /** A currency's orders of a value date never exceed its approved runs. */
+  ONLY_APPROVED_RUNS,
   /** Every open payable has an order, a request or a task. */
   PAYABLES_ARE_ATTENDED,
   /** Once the faults stop, the offered remedies end every task. Nothing sound is refused. */

@@ -1,6 +1,7 @@
 package io.tallystick.rehearsal.bilateral;
 
 import io.tallystick.fx.bilateral.book.Fixing;
+import io.tallystick.fx.bilateral.book.Receipt;
 import io.tallystick.fx.bilateral.desk.BilateralDesk;
 import io.tallystick.fx.bilateral.desk.Decisions;
 import io.tallystick.fx.bilateral.event.Amount;
@@ -20,7 +21,9 @@ import io.tallystick.nostro.table.Nostro;
 import io.tallystick.rehearsal.Dice;
 import io.tallystick.rehearsal.bilateral.Market.Currency;
 import java.io.IOException;
+import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +47,9 @@ final class Clerk {
 
   /** The matters on which she has acted in this turn. One step often ends several tasks. */
   private final Set<String> handled = new HashSet<>();
+
+  /** The bank's answers on unidentified entries, by their names. */
+  private final Map<String, String> owners = new HashMap<>();
 
   Clerk(World world, Site site, Bank bank, Dealers dealers, Map<String, Site> sites) {
     this.world = world;
@@ -72,6 +78,9 @@ final class Clerk {
     if (dice.fault(6)) {
       voidAny();
     }
+    if (dice.fault(4)) {
+      perform(List.of("fx", "payment", "stop", dice.anyOf(Market.others(site.name))));
+    }
   }
 
   /** In percent. She leaves time for the messages and receipts that would end a task. */
@@ -99,14 +108,20 @@ final class Clerk {
   private boolean isSound(BilateralTask task, List<String> words, List<BilateralTask> tasks) {
     Relation relation = site.relations.get(task.counterparty());
     return switch (words.get(1) + ' ' + words.get(2)) {
-      case "trade affirm" -> isRight(side(words.get(3)));
+      case "trade affirm" -> isRight(side(words.get(3))) && !isInCls(words.get(3));
+      case "trade accept" -> !isInCls(words.get(3));
+      case "trade route" -> isInCls(words.get(3)) == words.get(4).equals("cls");
+      case "receipt confirm" -> isOwner(task.counterparty(), task);
+      case "receipt dismiss" -> isOwner(site.name, task);
+      case "receipt apply" -> isOwner(FixingName.parse(words.get(4)).counterparty(), task);
       case "trade amend" ->
           !isRight(side(words.get(3)))
               && truth(side(words.get(3)))
                   .equals(Optional.of(Terms.Legs.of(side(words.get(5))).mirrored()));
       case "trade cancel" -> isUnreal(side(words.get(3)));
-      case "fixing agree", "fixing void", "receipt apply" -> true;
-      case "fixing pay", "fixing release" -> !relation.isInDefault || !world.isCalm();
+      case "fixing agree", "fixing void", "payment resume", "refusal dismiss" -> true;
+      case "fixing pay", "fixing release", "payment request" ->
+          !relation.isInDefault || !world.isCalm();
       case "fixing write-off" -> {
         Amount open =
             desk()
@@ -145,14 +160,28 @@ final class Clerk {
         .orElse(ours.id().id());
   }
 
+  private Optional<Deal> deal(Trade ours) {
+    String id = firstId(ours);
+    return dealers.deals.stream().filter(deal -> deal.id(site.name).equals(id)).findFirst();
+  }
+
   /** Empty if our trade stands for no live deal. */
   private Optional<Terms.Legs> truth(Trade ours) {
-    String id = firstId(ours);
-    return dealers.deals.stream()
-        .filter(deal -> deal.id(site.name).equals(id))
-        .findFirst()
-        .flatMap(deal -> deal.truth(site.name))
-        .map(Terms::legs);
+    return deal(ours).flatMap(deal -> deal.truth(site.name)).map(Terms::legs);
+  }
+
+  private boolean isInCls(String label) {
+    return deal(side(label)).filter(deal -> deal.isInCls).isPresent();
+  }
+
+  /** She asks the bank whose money an entry without a payer is. */
+  private boolean isOwner(String owner, BilateralTask task) {
+    return desk()
+        .settlements()
+        .receipt(task.subject())
+        .map(Receipt::counterparty)
+        .or(() -> Optional.ofNullable(owners.get(task.subject())))
+        .equals(Optional.of(owner));
   }
 
   /** Whether the counterparty would agree with our latest version. */
@@ -206,7 +235,8 @@ final class Clerk {
                         one.counterparty().equals(task.counterparty())
                             && one.code().matches("trade_.*|confirmation_.*|change_.*"));
     return !isFixingToCome
-        && task.remedies().stream().noneMatch(one -> one.words().contains("apply"))
+        && task.remedies().stream()
+            .noneMatch(one -> one.words().contains("apply") || one.words().contains("confirm"))
         && !(rest.minor() < 0
             ? isLost(task.counterparty(), rest)
             : isGiven(task.counterparty(), rest));
@@ -231,9 +261,10 @@ final class Clerk {
       for (OpenItem item : new OpenItems(server.money, server.rules.banks(), nostro).list()) {
         all.add(item);
 
-        if (item.kind() == ItemKind.UNIDENTIFIED && !dice.fault(40)) {
-          bank.owner(site.name, Currency.valueOf(nostro.currency()), item)
-              .ifPresent(owner -> assign(item.name(), owner));
+        if (item.kind() == ItemKind.UNIDENTIFIED) {
+          Optional<String> owner = bank.owner(site.name, Currency.valueOf(nostro.currency()), item);
+          owner.ifPresent(one -> owners.put(item.name(), one));
+          owner.filter(one -> !dice.fault(40)).ifPresent(one -> assign(item.name(), one));
         }
       }
     }
@@ -289,7 +320,10 @@ final class Clerk {
 
   private void perform(List<String> offered) {
     List<String> words = offered.stream().skip(1).filter(word -> !word.equals("--again")).toList();
-    if (words.get(1).equals("amend")) {
+    if (words.get(1).equals("pay")) {
+      site.requestedSingly.add(FixingName.parse(words.get(2)));
+    }
+    if (words.get(1).matches("amend|accept|confirm|dismiss|route")) {
       site.machine.command(String.join(" ", words) + " --again");
     } else {
       site.machine.perform(String.join(" ", words), life -> call(life, words));
@@ -304,6 +338,13 @@ final class Clerk {
       case "trade affirm" ->
           life.desk.affirmations().affirm(life.desk.find(TradeId.ofLabel(first)).orElseThrow());
       case "trade cancel" -> life.desk.cancel(TradeId.ofLabel(first)).state();
+      case "payment stop" -> {
+        life.desk.stops().stop(first, "clerk");
+        yield "stopped";
+      }
+      case "payment resume" -> life.desk.stops().resume(first);
+      case "payment request" ->
+          life.payables.runs().request(first, LocalDate.parse(words.get(3)), Set.of(), true);
       case "fixing agree" -> decisions.agree(FixingName.parse(first));
       case "fixing void" ->
           decisions.voidFixings(words.stream().skip(2).map(FixingName::parse).toList());
@@ -317,7 +358,8 @@ final class Clerk {
                   PayOutFolders.ofBank(site.machine.folder.resolve("bank")),
                   "clerk")
               .outcome();
-      case "receipt apply" -> decisions.apply(first, List.of(FixingName.parse(words.get(3))));
+      case "receipt apply" ->
+          decisions.apply(first, words.stream().skip(3).map(FixingName::parse).toList());
       case "receipt repay" -> decisions.repay(first);
       case "receipt write-off" -> decisions.writeOff(first);
       default -> throw new AssertionError("the clerk does not know the command " + words);

@@ -19,6 +19,9 @@ final class Deal {
   /** False once it is cancelled, and for a deal that one bank has only imagined. */
   boolean isLive;
 
+  /** Whether CLS settles it, so that no cash moves at our bank. */
+  boolean isInCls;
+
   /** By bank: how many of its captures and corrections are still to come. */
   final Map<String, Integer> toCapture = new HashMap<>();
 

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 /** The banks' front offices. They deal, amend and cancel, and capture it late or wrongly. */
 final class Dealers {
   private static final String TITLES =
-      "trade_id,party,counterparty,side,base,quote,base_amount,quote_amount,rate,trade_date,value_date,action,replaces\n";
+      "trade_id,party,counterparty,side,base,quote,base_amount,quote_amount,rate,trade_date,value_date,action,replaces,settled_elsewhere\n";
 
   final List<Deal> deals = new ArrayList<>();
 
@@ -51,6 +51,10 @@ final class Dealers {
       Deal imagined = add(first, second, terms, false);
       capture(imagined, careless, Optional.of(imagined.seenBy(careless)));
       captureTruth(imagined, careless, 40);
+    } else if (!isOfDesks && dice.chance(12)) {
+      Deal deal = add(first, second, terms, true);
+      deal.isInCls = true;
+      announce(deal);
     } else if (dice.chance(8)) {
       // Equal deals may match crosswise, so they never change.
       announce(add(first, second, terms, true));
@@ -181,13 +185,14 @@ final class Dealers {
                 pair.rate,
                 terms.tradeDate().toString(),
                 terms.valueDate().toString(),
-                standing.isEmpty() ? "," : change));
+                standing.isEmpty() ? "," : change,
+                deal.isInCls && dice.chance(50) ? "cls" : ""));
   }
 
   /** Minor units that a bank is to receive from another by their live deals, less what it pays. */
   long sum(String bank, String other, Currency currency) {
     return deals.stream()
-        .filter(deal -> deal.isLive && deal.has(bank) && deal.has(other))
+        .filter(deal -> deal.isLive && !deal.isInCls && deal.has(bank) && deal.has(other))
         .mapToLong(deal -> deal.seenBy(bank).amount(currency))
         .sum();
   }

@@ -25,13 +25,19 @@ enum Defect {
   AFFIRMATION_NEEDS_NO_APPROVER(
       Check.ONLY_CONFIRMED_TRADES, 1, ledger -> approving(ledger, "affirmed ")),
   AGREEMENT_NEEDS_NO_APPROVER(Check.ONLY_AGREED_NETS, 3, ledger -> approving(ledger, "agreed ")),
-  RELEASE_NEEDS_NO_APPROVER(Check.RISK_IS_LIMITED, 1, ledger -> approving(ledger, "released ")),
+  RELEASE_NEEDS_NO_APPROVER(
+      Check.RISK_IS_LIMITED, 1, ledger -> approving(ledger, "payables-released ")),
+  RESUMPTION_NEEDS_NO_APPROVER(
+      Check.STOPS_HOLD, 1, ledger -> approving(ledger, "payments-resumed ")),
+  RUN_NEEDS_NO_APPROVER(Check.ONLY_APPROVED_RUNS, 1, ledger -> approving(ledger, "run-approved ")),
   WRITE_OFF_NEEDS_NO_APPROVER(
       Check.CASH_EQUALS_TRADES, 5, ledger -> approving(ledger, "written-off ")),
   RECOVERY_IS_OVERLOOKED(Check.PAID_ONCE, 15, Defect::withoutRecovery),
   ORDER_REQUESTS_VANISH(Check.PAYABLES_ARE_ATTENDED, 1, Defect::withoutOrderRequests),
   RELEASES_VANISH(
-      Check.WINDS_UP, 1, ledger -> dropping(ledger, row -> row.note().startsWith("released "))),
+      Check.WINDS_UP,
+      1,
+      ledger -> dropping(ledger, row -> row.note().startsWith("payables-released "))),
   RECEIVABLES_HAVE_A_NOTE(
       Check.NOTES_ARE_EVENTS,
       1,

@@ -17,6 +17,10 @@ final class Order {
   final String payee;
   final String payeeAccount;
   final BankBooking.Names names;
+
+  /** The payer's own. The end-to-end id can recur. */
+  final String reference;
+
   final Currency currency;
 
   /** Minor units. */
@@ -36,6 +40,7 @@ final class Order {
     names =
         new BankBooking.Names(
             element(xml, "MsgId"), element(xml, "EndToEndId"), element(xml, "UETR"));
+    reference = element(xml, "Ustrd");
     currency = Currency.valueOf(World.find(xml, "IntrBkSttlmAmt Ccy=\"(\\w+)"));
     amount = currency.minor(element(xml, "IntrBkSttlmAmt"));
     date = LocalDate.parse(element(xml, "IntrBkSttlmDt"));
@@ -53,7 +58,7 @@ final class Order {
 
   /** Its name in the desk's commands. */
   String payOut() {
-    return payee + '/' + currency + '/' + names.endToEndId();
+    return payee + '/' + currency + '/' + reference;
   }
 
   @Override

@@ -54,7 +54,7 @@ final class ScriptedBank {
   /** Sends an MT300 unless its last one has these terms. Without terms it cancels the deal. */
   void confirm(Deal deal, Optional<Terms> wanted) {
     Optional<Sent> last = Optional.ofNullable(sent.get(deal));
-    if (last.isEmpty() && dice.fault(12)) {
+    if (last.isEmpty() && !deal.isInCls && dice.fault(12)) {
       unwritten.add(deal);
     }
     if (unwritten.contains(deal)
@@ -77,7 +77,16 @@ final class ScriptedBank {
                 last.isEmpty() ? "NEWT" : change,
                 next.reference,
                 last.map(Sent::reference).orElse(""),
-                next.terms));
+                next.terms,
+                agent(deal)));
+  }
+
+  private String agent(Deal deal) {
+    if (deal.isInCls) {
+      return "57A:CLSBUS33";
+    }
+    // A desk that paid to this bank would pay a stranger.
+    return dice.fault(25) ? "57A:ZZZZDEFF" : "57J:/NOSI/SSIS";
   }
 
   /** Advises and plans the payments of the deals that have become due, or have changed since. */
@@ -85,7 +94,8 @@ final class ScriptedBank {
     Map<Batch, Map<Currency, Long>> batches = new LinkedHashMap<>();
     for (Deal deal : deals) {
       Optional<Terms> before = Optional.ofNullable(planned.get(deal));
-      Optional<Terms> due = deal.truth(name).filter(terms -> deal.has(name) && isDue(deal, terms));
+      Optional<Terms> due =
+          deal.truth(name).filter(terms -> deal.has(name) && !deal.isInCls && isDue(deal, terms));
       if (!before.equals(due)) {
         before.ifPresent(terms -> add(batches, deal, terms.mirrored()));
         due.ifPresent(terms -> add(batches, deal, terms));

@@ -1,6 +1,7 @@
 package io.tallystick.rehearsal.bilateral;
 
 import io.tallystick.fx.app.kind.DeskKind;
+import io.tallystick.fx.bilateral.event.FixingName;
 import io.tallystick.fx.formats.file.CapturedFile;
 import io.tallystick.fx.trades.book.ChangeState;
 import io.tallystick.fx.trades.book.TradeId;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +50,9 @@ final class Site {
   final Map<String, Relation> relations = new TreeMap<>();
 
   final Map<String, Long> limitsUsd = new TreeMap<>();
+
+  /** The payables whose orders the clerk has requested outside a run. */
+  final Set<FixingName> requestedSingly = new HashSet<>();
 
   /** The order files that it has sent. */
   final SortedMap<Path, String> sentOrders = new TreeMap<>();

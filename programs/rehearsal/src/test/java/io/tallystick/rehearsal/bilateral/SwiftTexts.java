@@ -29,9 +29,16 @@ final class SwiftTexts {
    * An MT300.
    *
    * @param related empty for a new trade
+   * @param agent field 57 of both amounts
    */
   static String confirmation(
-      String from, String to, String function, String reference, String related, Terms terms) {
+      String from,
+      String to,
+      String function,
+      String reference,
+      String related,
+      Terms terms,
+      String agent) {
     Terms.Legs legs = terms.legs();
     return message(
         "300",
@@ -48,10 +55,9 @@ final class SwiftTexts {
             "30V:" + DATE.format(terms.valueDate()),
             "36:" + comma(terms.pair().rate),
             "32B:" + amount(legs.bought(), legs.received()),
-            "57A:" + Market.bic(from),
-            // A desk that paid to this bank would pay a stranger.
+            agent,
             "33B:" + amount(legs.sold(), legs.paid()),
-            "57A:ZZZZDEFF"));
+            agent));
   }
 
   /** An MT370. Its amount is positive if the sender receives it. */

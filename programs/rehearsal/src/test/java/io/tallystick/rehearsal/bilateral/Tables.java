@@ -15,11 +15,15 @@ import java.util.stream.Stream;
 final class Tables {
   static final String NOSTRO_BIC = "NOSTDEFF";
 
+  /** Minor units. Some shortfalls are larger. */
+  static final long CLAIM_TOLERANCE = 1_000;
+
   private Tables() {}
 
   /** Returns their folder. */
   static Path write(World world, Site site) {
     Dice dice = world.newDice("tables " + site.name);
+    String runsAt = dice.chance(30) ? "08:00/13:00" : "";
     List<String> others = Market.others(site.name);
     Map<String, Stream<String>> tables = new TreeMap<>();
     tables.put("own-bank member", Stream.of(site.name));
@@ -31,8 +35,8 @@ final class Tables {
                     "%s,Bank %1$s,%d,%s"
                         .formatted(bank, site.limitsUsd.getOrDefault(bank, 0L), Market.bic(bank))));
     tables.put(
-        "currencies currency,cut_off,zone,instalments",
-        each(one -> "%s,%s,%s,".formatted(one, one.cutOff, one.zone)));
+        "currencies currency,cut_off,zone,instalments,runs_at",
+        each(one -> "%s,%s,%s,,%s".formatted(one, one.cutOff, one.zone, runsAt)));
     tables.put(
         "rates currency,usd_rate,haircut_ppm,valid_from",
         Stream.of("EUR,1.25,30000,2027-01-01", "JPY,0.008,50000,2027-01-01"));
@@ -44,17 +48,8 @@ final class Tables {
                     site.relations.get(bank).netting.entrySet().stream()
                         .map(one -> "%s,%s,%s,UTC".formatted(bank, one.getKey(), one.getValue()))));
     tables.put(
-        "nostros nostro,currency,use,bic,account,own_bic,zone,from,opening_balance,credit_line",
-        each(
-            one ->
-                "%s-1,%1$s,fx,%s,%s,%s,UTC,%s,0,%s"
-                    .formatted(
-                        one,
-                        NOSTRO_BIC,
-                        Market.account(site.name, one),
-                        Market.bic(site.name),
-                        Market.FIRST_DAY,
-                        one.decimal(dice.anyOf(List.of(0L, 500_000L, 90_000_000L))))));
+        "nostros nostro,currency,use,bic,account,own_bic,zone,from,opening_balance,credit_line,claim_tolerance",
+        each(one -> nostro(site, one, dice.anyOf(List.of(0L, 500_000L, 90_000_000L)))));
     tables.put(
         "settlement-instructions member,currency,bic,account",
         others.stream()
@@ -76,6 +71,18 @@ final class Tables {
           World.io(() -> Files.writeString(folder.resolve(words[0] + ".csv"), text));
         });
     return folder;
+  }
+
+  private static String nostro(Site site, Currency currency, long creditLine) {
+    return "%s-1,%1$s,fx,%s,%s,%s,UTC,%s,0,%s,%s"
+        .formatted(
+            currency,
+            NOSTRO_BIC,
+            Market.account(site.name, currency),
+            Market.bic(site.name),
+            Market.FIRST_DAY,
+            currency.decimal(creditLine),
+            currency.decimal(CLAIM_TOLERANCE));
   }
 
   private static Stream<String> each(Function<Currency, String> row) {

@@ -2,12 +2,14 @@ package io.tallystick.rehearsal.bilateral;
 
 import io.tallystick.fx.bilateral.event.Amount;
 import io.tallystick.fx.bilateral.event.BilateralEvent;
+import io.tallystick.fx.bilateral.event.CounterpartyEvent;
 import io.tallystick.fx.bilateral.event.FixingEvent;
 import io.tallystick.fx.bilateral.event.FixingName;
 import io.tallystick.fx.bilateral.event.PaymentEvent;
 import io.tallystick.fx.bilateral.event.ReceiptEvent;
 import io.tallystick.rehearsal.bilateral.Market.Currency;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -31,10 +33,14 @@ final class Tally {
   /** By counterparty and currency: the debits that two people have written off or claimed back. */
   private final Map<String, Long> unowed = new HashMap<>();
 
+  /** The latest stop of each counterparty, even if it was lifted. */
+  final Map<String, Instant> stoppedAt = new HashMap<>();
+
   /** A fixing that is not void. */
   static final class Fixed {
     final FixingEvent.Made terms;
     final Instant madeAt;
+    final List<FixingEvent.TradesListed> lists = new ArrayList<>();
 
     /** The orders that have not come back, by currency and attempt. */
     private final Map<Currency, Map<Integer, Long>> orders = new EnumMap<>(Currency.class);
@@ -53,6 +59,14 @@ final class Tally {
           .filter(one -> currency(one) == currency)
           .mapToLong(Amount::minor)
           .sum();
+    }
+
+    /** All nets of a value date are exchanged for each other. */
+    boolean isExchangedFor(Fixed other) {
+      return equals(other)
+          || (terms.basis() == FixingEvent.Basis.NET
+              && other.terms.basis() == FixingEvent.Basis.NET
+              && terms.valueDate().equals(other.terms.valueDate()));
     }
 
     private Map<Integer, Long> orders(Currency currency) {
@@ -78,6 +92,12 @@ final class Tally {
       fixings.put(made.fixing(), new Fixed(made, at));
     } else if (event instanceof FixingEvent.Voided voided) {
       fixings.remove(voided.fixing());
+    } else if (event instanceof FixingEvent.Replaced replaced) {
+      fixings.remove(replaced.fixing());
+    } else if (event instanceof CounterpartyEvent.Stopped stop) {
+      stoppedAt.put(stop.counterparty(), at);
+    } else if (event instanceof FixingEvent.TradesListed listed) {
+      get(listed.fixing()).lists.add(listed);
     } else if (event instanceof FixingEvent.Retired retired) {
       of(retired.fixing().counterparty())
           .filter(one -> one.terms.fixing().series().equals(retired.fixing().series()))
@@ -151,6 +171,21 @@ final class Tally {
   boolean hasPaid(Fixed fixing) {
     return Stream.of(Currency.values())
         .anyMatch(one -> fixing.amount(one) < 0 && moved(fixing, one) > 0);
+  }
+
+  /** The sum of the standing orders for a value date. */
+  long ordered(Currency currency, LocalDate valueDate, Set<FixingName> without) {
+    return fixings.values().stream()
+        .filter(
+            one -> one.terms.valueDate().equals(valueDate) && !without.contains(one.terms.fixing()))
+        .flatMap(one -> one.orders(currency).values().stream())
+        .mapToLong(Long::longValue)
+        .sum();
+  }
+
+  /** Whether all but the tolerance of a receivable has arrived. */
+  boolean mayBeClaim(Fixed fixing, Currency currency) {
+    return moved(fixing, currency) > 0 && open(fixing, currency) <= Tables.CLAIM_TOLERANCE;
   }
 
   /** The worth in cents of a counterparty's open receivables that pass a test, rounded up. */

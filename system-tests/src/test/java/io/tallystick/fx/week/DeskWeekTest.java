@@ -1,0 +1,31 @@
+package io.tallystick.fx.week;
+
+import io.tallystick.base.Seeds;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A bank's desk works by exception: its routine work does not grow with the number of trades. */
+class DeskWeekTest {
+  @TempDir Path folder;
+
+  @Test
+  @Tag("ci")
+  void aQuietWeekTakesFewStepsAndPaysOnTime() throws IOException {
+    Week.playAndCheck(folder, 1, 48);
+  }
+
+  @Test
+  @Tag("desk")
+  void soDoesAWeekOf200TradesADay() throws IOException {
+    Week.playAndCheck(folder, Seeds.or(1), 200);
+  }
+
+  @Test
+  @Tag("desk")
+  void soDoesAWeekOf5000TradesADay() throws IOException {
+    Week.playAndCheck(folder, Seeds.or(1), 5_000);
+  }
+}

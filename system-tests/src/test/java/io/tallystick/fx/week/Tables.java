@@ -1,0 +1,76 @@
+package io.tallystick.fx.week;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+
+/** Bank A's reference data. Its limits and cash suffice for every payment. */
+final class Tables {
+  static final LocalDate MONDAY = LocalDate.of(2027, 2, 8);
+  static final List<String> BANKS =
+      List.of("B", "C", "D", "E", "F", "G", "H", "I", "J", "K", "L", "M");
+  static final List<String> NETTING = BANKS.subList(0, 4);
+
+  /** Minor units, in each currency. */
+  static final long OPENING_BALANCE = 5_000_000_000_000L;
+
+  private Tables() {}
+
+  static Map<String, String> all() {
+    StringBuilder members =
+        new StringBuilder("member,name,aggregate_limit_usd,bic\nA,Bank A,,AAAADEFF\n");
+    StringBuilder netting = new StringBuilder("member,currency,cut_off,zone,days_before\n");
+    StringBuilder instructions = new StringBuilder("member,currency,bic,account,agent\n");
+    StringBuilder nostros =
+        new StringBuilder(
+            "nostro,currency,use,bic,account,own_bic,service,from,opening_balance,shared,claim_tolerance\n");
+    BANKS.forEach(
+        bank -> members.append("%s,Bank %1$s,9000000000,%s\n".formatted(bank, Swift.bic(bank))));
+    for (Currency one : Currency.values()) {
+      nostros.append(
+          "%s-1,%1$s,fx,%s,%s,AAAADEFF,swift.cbprplus.03,%s,%s,%s\n"
+              .formatted(
+                  one,
+                  one.nostroBic,
+                  one.account("A"),
+                  MONDAY,
+                  one.decimal(OPENING_BALANCE),
+                  one == Currency.USD ? "yes,25.00" : "no,"));
+      for (String bank : BANKS) {
+        instructions.append(
+            "%s,%s,%s,%s,%s\n"
+                .formatted(bank, one, Swift.bic(bank), one.account(bank), one.agentBic));
+      }
+      for (String bank : NETTING) {
+        netting.append(
+            "%s,%s,%s\n".formatted(bank, one, one == Currency.JPY ? "14:00,UTC,1" : "09:00,UTC,"));
+      }
+    }
+    return Map.of(
+        "own-bank",
+        "member\nA\n",
+        "members",
+        members.toString(),
+        "netting",
+        netting.toString(),
+        "settlement-instructions",
+        instructions.toString(),
+        "nostros",
+        nostros.toString(),
+        "rates",
+        """
+        currency,usd_rate,haircut_ppm,valid_from
+        EUR,1.1,0,2027-01-01
+        GBP,1.25,0,2027-01-01
+        JPY,0.0064,0,2027-01-01
+        """,
+        "currencies",
+        """
+        currency,cut_off,zone,instalments,runs_at,orders_at
+        EUR,17:00,Europe/Berlin,,11:00/15:30,09:00
+        GBP,17:00,Europe/London,,10:00/14:30,08:00
+        USD,17:00,America/New_York,,05:00/09:30,05:00
+        JPY,14:00,Asia/Tokyo,,19:00/23:30,09:00
+        """);
+  }
+}

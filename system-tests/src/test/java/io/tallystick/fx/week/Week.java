@@ -1,0 +1,182 @@
+package io.tallystick.fx.week;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tallystick.api.http.Listener;
+import io.tallystick.node.launch.TemporaryNode;
+import io.tallystick.system.FreePorts;
+import io.tallystick.system.TestClock;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
+
+/** Five days of dealing, and the days on which the last deals settle. All times are UTC. */
+final class Week {
+  private static final int ROUTINE_STEPS_MAX = 20;
+  private static final List<Currency> DAYTIME = List.of(Currency.EUR, Currency.GBP, Currency.USD);
+
+  private final BackOffice office;
+  private final Market market;
+  private final Staff staff;
+  private final Random random;
+  private final Map<Currency, NostroAccount> accounts = new EnumMap<>(Currency.class);
+
+  /** Our orders, with the dates on which the nostro banks have paid them. */
+  private final List<Payment> paid = new ArrayList<>();
+
+  private Week(BackOffice office, long seed) {
+    this.office = office;
+    random = new Random(seed);
+    market = new Market(office, random);
+    staff = new Staff(office, market);
+    Stream.of(Currency.values()).forEach(one -> accounts.put(one, new NostroAccount(one)));
+  }
+
+  /** Leaves the staff's diary and the server's log in {@code target/desk-week}. */
+  static void playAndCheck(Path folder, long seed, int tradesPerDay) throws IOException {
+    Instant start = Tables.MONDAY.atStartOfDay().toInstant(ZoneOffset.UTC);
+    Clock clock = TestClock.from(start.minus(Duration.ofHours(1)));
+    int port = FreePorts.next();
+    try (TemporaryNode node =
+            TemporaryNode.start(
+                folder.resolve("ledger"),
+                (threads, host, any, serving) -> Listener.bind(threads, host, port, serving),
+                () -> ChronoUnit.NANOS.between(Instant.EPOCH, clock.instant()));
+        BackOffice office =
+            new BackOffice(
+                folder,
+                URI.create("http://127.0.0.1:" + port),
+                start,
+                later -> advance(node, later))) {
+      node.requireSignatures();
+      office.setUp(node.operatorKey(), Tables.all());
+      Week week = new Week(office, seed);
+      LocalDate day = Tables.MONDAY;
+      for (int number = 0; number < 8; number++, day = Currency.USD.dayAfter(day)) {
+        try {
+          week.play(day, number < 5 ? tradesPerDay : 0);
+        } finally {
+          Path logs = Files.createDirectories(Path.of("target/desk-week"));
+          Files.write(logs.resolve(tradesPerDay + "-staff.txt"), week.staff.diary);
+          Files.writeString(logs.resolve(tradesPerDay + "-server.txt"), office.serverLog());
+        }
+      }
+      week.check();
+    }
+  }
+
+  /** The node's clock also runs by itself, so it may be there already. */
+  private static void advance(TemporaryNode node, Instant later) {
+    Duration gap = Duration.between(node.now(), later);
+    if (!gap.isNegative()) {
+      node.advance(gap);
+    }
+  }
+
+  private void play(LocalDate day, int trades) throws IOException {
+    serveAt(day, "00:05");
+    close(Currency.JPY, day);
+    serveAt(day, "08:05");
+    market.cancelOurSide();
+    for (Currency currency : DAYTIME) {
+      market.advise(currency, day);
+    }
+    workAt(day, "10:05", trades / 2);
+    if (Currency.JPY.isOpen(day)) {
+      market.advise(Currency.JPY, Currency.JPY.dayAfter(day));
+    }
+    workAt(day, "14:35", trades / 2);
+    market.cancelTheirSide(day);
+    bookOtherBusiness(day);
+    for (Currency currency : DAYTIME) {
+      close(currency, day);
+    }
+    serveAt(day, "22:30");
+    staff.diary.add(day + " routine steps: " + staff.routineSteps.getOrDefault(day, 0));
+  }
+
+  private void workAt(LocalDate day, String time, int newTrades) throws IOException {
+    if (newTrades > 0) {
+      market.deal(day, newTrades);
+    }
+    serveAt(day, time);
+    staff.work(day);
+    executeOrders(day);
+  }
+
+  private void serveAt(LocalDate day, String time) throws IOException {
+    office.advanceTo(day.atTime(LocalTime.parse(time)).toInstant(ZoneOffset.UTC));
+    office.serve();
+    executeOrders(day);
+  }
+
+  private void executeOrders(LocalDate day) throws IOException {
+    for (String xml : office.collect("bank/out", "xml")) {
+      Payment order = Payment.ofOrder(xml);
+      Currency currency = order.currency();
+      assertThat(xml).contains(currency.account(order.bank()), currency.agentBic);
+      boolean isOpen =
+          currency.isOpen(day)
+              && LocalTime.ofInstant(office.now(), ZoneOffset.UTC).isBefore(currency.cutOff);
+      LocalDate earliest = isOpen ? day : currency.dayAfter(day);
+      Payment payment = order.date().isBefore(earliest) ? order.on(earliest) : order;
+      paid.add(payment);
+      accounts.get(currency).book(payment.quoting(Swift.find(xml, "<InstrId>([^<]+)")));
+    }
+  }
+
+  /** Customers' payments cross the dollar account in both directions. */
+  private void bookOtherBusiness(LocalDate day) {
+    for (int n = 0; n < 30; n++) {
+      long amount = (1L + random.nextInt(300_000_000)) * (n % 2 == 0 ? 1 : -1);
+      accounts
+          .get(Currency.USD)
+          .book(new Payment("Z", Currency.USD, day, amount, "INV" + random.nextInt(1_000_000)));
+    }
+  }
+
+  private void close(Currency currency, LocalDate day) throws IOException {
+    market.pay(currency, day).forEach(accounts.get(currency)::book);
+    accounts.get(currency).report(day, office);
+  }
+
+  private void check() throws IOException {
+    List<Payment> unowed = new ArrayList<>(paid);
+    List<Payment> missed = new ArrayList<>();
+    for (Payment owed : market.obligations()) {
+      if (owed.amount() < 0 && !unowed.remove(owed)) {
+        missed.add(owed);
+      }
+    }
+    missed.removeIf(
+        one ->
+            market.isHeldByTheirDelay(one)
+                && unowed.remove(one.on(one.currency().dayAfter(one.date()))));
+    SoftAssertions all = new SoftAssertions();
+    all.assertThat(Collections.max(staff.routineSteps.values()))
+        .as("routine steps %s", staff.routineSteps)
+        .isLessThanOrEqualTo(ROUTINE_STEPS_MAX);
+    all.assertThat(staff.excess).as("further steps for one exception").isEmpty();
+    all.assertThat(missed).as("not paid on the value date, with the payee's reference").isEmpty();
+    all.assertThat(unowed).as("paid, but not owed").isEmpty();
+    all.assertThat(office.list("fixing run", "/tasks")).as("tasks at the end").isEmpty();
+    all.assertThat(office.list("bank item list", "")).as("open items at the end").isEmpty();
+    all.assertAll();
+  }
+}
