@@ -170,13 +170,16 @@ public final class NostroChanges {
 
   private String text(Nostro nostro) {
     int scale = scales.applyAsInt(nostro.currency());
+    long tolerance = nostro.receipts().claimTolerance();
     int firstHabit = BankRow.NOSTRO_COLUMNS.indexOf(HabitColumns.STATEMENTS);
     return String.join(",", nostro.texts(scale).subList(0, firstHabit))
         + labelled(
             "credit line",
             nostro.creditLine() == 0 ? "" : MinorUnits.format(nostro.creditLine(), scale))
         + labelled("statements", HabitColumns.statementsText(nostro.habits()))
-        + labelled("statement due", HabitColumns.dueText(nostro.habits()));
+        + labelled("statement due", HabitColumns.dueText(nostro.habits()))
+        + labelled("shared", nostro.receipts().isShared() ? "with other business" : "")
+        + labelled("claim tolerance", tolerance == 0 ? "" : MinorUnits.format(tolerance, scale));
   }
 
   /** Omits an unused cell, since the id of a request follows from the text of its rows. */

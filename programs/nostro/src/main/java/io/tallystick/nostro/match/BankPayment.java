@@ -74,7 +74,7 @@ public final class BankPayment {
     return reports.get(0);
   }
 
-  List<Report> reports() {
+  public List<Report> reports() {
     return reports;
   }
 

@@ -36,7 +36,8 @@ public record Nostro(
     LocalDate from,
     long openingBalance,
     long creditLine,
-    StatementHabits habits) {
+    StatementHabits habits,
+    ReceiptTerms receipts) {
   /** The part of a BIC before the branch. */
   public static final int BANK_LENGTH = 8;
 
@@ -74,7 +75,8 @@ public record Nostro(
         from,
         openingBalance,
         0,
-        StatementHabits.UNDECLARED);
+        StatementHabits.UNDECLARED,
+        ReceiptTerms.NONE);
   }
 
   public Nostro withCreditLine(long minorUnits) {
@@ -90,7 +92,8 @@ public record Nostro(
         from,
         openingBalance,
         minorUnits,
-        habits);
+        habits,
+        receipts);
   }
 
   public Nostro withHabits(StatementHabits declared) {
@@ -106,7 +109,25 @@ public record Nostro(
         from,
         openingBalance,
         creditLine,
-        declared);
+        declared,
+        receipts);
+  }
+
+  public Nostro withReceipts(ReceiptTerms terms) {
+    return new Nostro(
+        name,
+        currency,
+        use,
+        bic,
+        account,
+        ownBic,
+        service,
+        zone,
+        from,
+        openingBalance,
+        creditLine,
+        habits,
+        terms);
   }
 
   /**
@@ -173,7 +194,8 @@ public record Nostro(
         from,
         openingBalance,
         creditLine,
-        habits);
+        habits,
+        receipts);
   }
 
   /** The bank's day at a time in nanoseconds since 1970. */

@@ -175,6 +175,9 @@ public final class FxCommandLine {
     return noun(
         "receipt",
         "End a counterparty's entry that settles no fixing by itself.",
+        context.verb("list", ReceiptCommands.ListEntries::new),
+        context.verb("confirm", ReceiptCommands.Confirm::new),
+        context.verb("dismiss", ReceiptCommands.Dismiss::new),
         context.verb("apply", DecisionCommands.Apply::new),
         context.verb("repay", DecisionCommands.Repay::new),
         context.verb("write-off", DecisionCommands.WriteOffReceipt::new));

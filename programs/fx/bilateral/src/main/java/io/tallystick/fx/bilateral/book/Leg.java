@@ -1,5 +1,6 @@
 package io.tallystick.fx.bilateral.book;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.tallystick.base.Checks;
 import io.tallystick.fx.bilateral.event.Amount;
@@ -12,6 +13,7 @@ import java.util.TreeMap;
  * @param applied settled by receipts
  * @param advice the reference of the counterparty's advice that agrees it; empty for none
  * @param changedNs the time of its last change, in nanoseconds since 1970
+ * @param claimed the shortfall of a receipt that was within the tolerance; 0 for none
  */
 public record Leg(
     @JsonProperty("amount") Amount amount,
@@ -19,7 +21,8 @@ public record Leg(
     @JsonProperty("applied") long applied,
     @JsonProperty("writtenOff") long writtenOff,
     @JsonProperty("advice") String advice,
-    @JsonProperty("changedNs") long changedNs) {
+    @JsonProperty("changedNs") long changedNs,
+    @JsonProperty("claimed") @JsonInclude(JsonInclude.Include.NON_DEFAULT) long claimed) {
   /**
    * The orders of a payable.
    *
@@ -59,7 +62,7 @@ public record Leg(
   }
 
   static Leg of(Amount amount, long atNs) {
-    return new Leg(amount, Orders.NONE, 0, 0, "", atNs);
+    return new Leg(amount, Orders.NONE, 0, 0, "", atNs, 0);
   }
 
   public String currency() {
@@ -80,6 +83,15 @@ public record Leg(
     return amount.sized(isPayable() ? 0 : amount.size() - applied);
   }
 
+  /** Whether all of a receivable has arrived but a tolerated shortfall, which stops no payment. */
+  public boolean isClaim() {
+    return unreceived().minor() > 0 && unreceived().minor() <= claimed;
+  }
+
+  Leg claiming(long shortfall) {
+    return new Leg(amount, orders, applied, writtenOff, advice, changedNs, shortfall);
+  }
+
   public boolean isOpen() {
     return open().minor() != 0;
   }
@@ -90,19 +102,19 @@ public record Leg(
   }
 
   Leg with(Orders next, long atNs) {
-    return new Leg(amount, next, applied, writtenOff, advice, atNs);
+    return new Leg(amount, next, applied, writtenOff, advice, atNs, claimed);
   }
 
   Leg applying(long change, long atNs) {
-    return new Leg(amount, orders, applied + change, writtenOff, advice, atNs);
+    return new Leg(amount, orders, applied + change, writtenOff, advice, atNs, claimed);
   }
 
   Leg writingOff(long part, long atNs) {
-    return new Leg(amount, orders, applied, writtenOff + part, advice, atNs);
+    return new Leg(amount, orders, applied, writtenOff + part, advice, atNs, claimed);
   }
 
   /** An advice changes no amount, so a waiting decision on the leg stays valid. */
   Leg advisedBy(String reference) {
-    return new Leg(amount, orders, applied, writtenOff, reference, changedNs);
+    return new Leg(amount, orders, applied, writtenOff, reference, changedNs, claimed);
   }
 }

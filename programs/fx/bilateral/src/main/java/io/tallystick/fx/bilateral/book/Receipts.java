@@ -62,6 +62,14 @@ final class Receipts {
           atNs);
     } else if (event instanceof ReceiptEvent.Applied applied) {
       settle(applied, atNs);
+    } else if (event instanceof ReceiptEvent.Claimed claim) {
+      fixings.computeIfPresent(
+          claim.fixing(),
+          (name, fixing) ->
+              fixing
+                  .leg(claim.amount().currency())
+                  .map(leg -> fixing.with(leg.claiming(claim.amount().size())))
+                  .orElse(fixing));
     } else if (event instanceof ReceiptEvent.Repaid repaid) {
       find(repaid.receipt()).ifPresent(receipt -> repay(receipt, repaid.terms(), atNs));
     } else if (event instanceof ReceiptEvent.WrittenOff off) {

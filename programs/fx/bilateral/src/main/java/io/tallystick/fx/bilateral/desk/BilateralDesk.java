@@ -9,6 +9,7 @@ import io.tallystick.fx.bilateral.rules.PaymentRules;
 import io.tallystick.fx.bilateral.rules.ReceiptRules;
 import io.tallystick.fx.bilateral.rules.SettlementRisk;
 import io.tallystick.fx.bilateral.rules.Timetable;
+import io.tallystick.fx.bilateral.rules.UnappliedEntry;
 import io.tallystick.fx.trades.book.ChangeState;
 import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.book.TradeId;
@@ -28,7 +29,6 @@ import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +43,7 @@ public final class BilateralDesk extends Desk {
   private final BilateralBook settlements;
   private final Steps steps;
   private final Timetable timetable;
+  private final NostroEntries entries;
 
   /** Versions that have left the book. They never change, and each costs requests. */
   private final Map<TradeId, TradeView> ended = new HashMap<>();
@@ -57,6 +58,7 @@ public final class BilateralDesk extends Desk {
     this.settlements = history().settlementBook(BilateralBook.class);
     this.steps = new Steps(history(), rules.versions());
     this.timetable = new Timetable(rules.tables(), rules.banks(), rules.calendars());
+    this.entries = new NostroEntries(this);
   }
 
   /** Creates missing accounts and reads the ledger. */
@@ -77,6 +79,7 @@ public final class BilateralDesk extends Desk {
   @Override
   public void catchUp() {
     refresh();
+    entries.expire();
     history().copyIfDue();
   }
 
@@ -160,7 +163,7 @@ public final class BilateralDesk extends Desk {
   }
 
   public PaymentRules paymentRules() {
-    return new PaymentRules(fixingRules(), scales(), clock().instant());
+    return new PaymentRules(fixingRules(), scales(), entries, clock().instant());
   }
 
   /** Fails with {@code member_unknown}. */
@@ -171,11 +174,23 @@ public final class BilateralDesk extends Desk {
 
   /** The receipts that no rule applies, with the reasons. */
   public Map<Receipt, ReceiptRules.Doubt> openItems() {
-    Map<Receipt, ReceiptRules.Doubt> items = new LinkedHashMap<>();
-    settlements
-        .counterparties()
-        .forEach(one -> items.putAll(new ReceiptRules(one, timetable, clock().instant()).doubts()));
-    return items;
+    return receiptRules().doubts();
+  }
+
+  public ReceiptRules receiptRules() {
+    List<UnappliedEntry> unapplied = entries.unapplied();
+    return new ReceiptRules(
+        unapplied,
+        unapplied.isEmpty() ? List.of() : new Expectations(this).all(),
+        timetable::claimTolerance);
+  }
+
+  public NostroEntries entries() {
+    return entries;
+  }
+
+  public ReceiptDecisions receipts() {
+    return new ReceiptDecisions(this);
   }
 
   public FixingSteps fixings() {

@@ -1,13 +1,11 @@
 package io.tallystick.fx.bilateral.desk;
 
-import io.tallystick.fx.bilateral.book.BilateralBook;
 import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.book.Leg;
 import io.tallystick.fx.bilateral.book.Receipt;
 import io.tallystick.fx.bilateral.event.Amount;
 import io.tallystick.fx.bilateral.event.FixingEvent;
 import io.tallystick.fx.bilateral.event.FixingName;
-import io.tallystick.fx.bilateral.event.ReceiptEvent;
 import io.tallystick.fx.bilateral.rules.Draft;
 import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.ledger.Accounts;
@@ -17,9 +15,7 @@ import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.protocol.Id;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -149,17 +145,5 @@ final class BilateralRows {
 
   private static Posting claim(String key) {
     return Posting.of(IDS.of("bilateral/claim/" + key), Code.BILATERAL, Accounts.none());
-  }
-
-  /** The events that apply receipts, with the claims of all that they change. */
-  static List<Posting> applying(List<ReceiptEvent.Applied> events, BilateralBook book, String key) {
-    Set<Posting> rows = new LinkedHashSet<>();
-    events.forEach(event -> rows.add(event.posting(key)));
-    for (ReceiptEvent.Applied event : events) {
-      Fixing fixing = book.get(event.fixing());
-      rows.add(claim(fixing, fixing.leg(event.amount().currency()).orElseThrow()));
-      rows.add(claim(book.receipt(event.receipt()).orElseThrow()));
-    }
-    return List.copyOf(rows);
   }
 }

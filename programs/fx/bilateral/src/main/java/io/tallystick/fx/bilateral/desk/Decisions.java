@@ -29,7 +29,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
@@ -155,35 +154,7 @@ public final class Decisions {
 
   /** Settles fixings with a receipt, in their order and as far as it goes. */
   public PaymentOutcome apply(String item, List<FixingName> names) {
-    Receipt receipt = receipt(item);
-    List<ReceiptEvent.Applied> parts = new ArrayList<>();
-    long rest = receipt.rest().size();
-    long changedNs = receipt.changedNs();
-    for (FixingName name : new LinkedHashSet<>(names)) {
-      Leg leg = leg(live(name), receipt.amount().currency());
-      if (!name.counterparty().equals(receipt.counterparty()) || !receipt.fits(leg)) {
-        throw DeskError.RECEIPT_DOES_NOT_FIT.error(
-            "the entry %s is %s's, and settles only its %s"
-                .formatted(
-                    item,
-                    receipt.counterparty(),
-                    receipt.amount().minor() > 0 ? "receivables" : "payables"));
-      }
-      long size = Math.min(rest, leg.open().size());
-      if (size > 0) {
-        parts.add(new ReceiptEvent.Applied(receipt.name(), name, leg.amount().sized(size)));
-      }
-      rest -= size;
-      changedNs = Math.max(changedNs, leg.changedNs());
-    }
-    if (parts.isEmpty()) {
-      return repeated(
-          names.stream().anyMatch(name -> receipt.appliedTo(name) > 0),
-          "the entry " + item + " is used up, or the fixing is settled");
-    }
-    String version = "/" + changedNs;
-    return request(
-        "receipt", evidence(receipt), key -> BilateralRows.applying(parts, book, key + version));
+    return desk.receipts().apply(item, names);
   }
 
   /** Turns the rest of a credit into a payable, and that of a debit into a receivable. */
@@ -233,7 +204,7 @@ public final class Decisions {
         });
   }
 
-  private static Evidence evidence(Receipt receipt) {
+  static Evidence evidence(Receipt receipt) {
     String text = receipt.remittance().isEmpty() ? "" : ", \"" + receipt.remittance() + '"';
     return Evidence.NONE.and(
         "Entry %s: a %s of %s%s. %s of it is open."
@@ -275,7 +246,7 @@ public final class Decisions {
                     "the fixing " + fixing.name() + " has no amount in " + currency));
   }
 
-  private static PaymentOutcome repeated(boolean isDone, String otherwise) {
+  static PaymentOutcome repeated(boolean isDone, String otherwise) {
     if (!isDone) {
       throw DeskError.NOTHING_OPEN.error(otherwise + ": see fx fixing list and fx bank item list");
     }

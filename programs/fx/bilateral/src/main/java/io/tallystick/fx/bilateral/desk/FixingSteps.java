@@ -7,6 +7,7 @@ import io.tallystick.fx.bilateral.event.FixingName;
 import io.tallystick.fx.bilateral.event.ReceiptEvent;
 import io.tallystick.fx.bilateral.rules.Draft;
 import io.tallystick.fx.bilateral.rules.FixingRules;
+import io.tallystick.fx.bilateral.rules.ReceiptMatch;
 import io.tallystick.fx.bilateral.rules.ReceiptRules;
 import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.history.Steps;
@@ -21,9 +22,6 @@ import java.util.function.Predicate;
 
 /** Books the fixings that are due, and settles receivables with the receipts that fit them. */
 public final class FixingSteps {
-  /** Each takes up to three rows, and a note of up to 200 bytes. */
-  private static final int RECEIPTS_OF_STEP_MAX = 2_000;
-
   private final BilateralDesk desk;
 
   FixingSteps(BilateralDesk desk) {
@@ -119,21 +117,24 @@ public final class FixingSteps {
   }
 
   private FixingEvent.Made terms(Draft draft, FixingName name) {
-    String theirs =
-        draft.basis() == FixingEvent.Basis.NET
-            ? ""
-            : desk.trade(draft.lines().get(0).trade().id())
-                .match()
-                .map(match -> desk.trade(match).trade().statedReference())
-                .orElse("");
     return new FixingEvent.Made(
         name,
         draft.basis(),
         draft.valueDate(),
         draft.dueAt(),
         draft.lines().size(),
-        theirs,
+        theirReference(draft),
         draft.amounts(desk.scales()));
+  }
+
+  /** That of the counterparty's confirmation; empty for a net. */
+  String theirReference(Draft draft) {
+    return draft.basis() == FixingEvent.Basis.NET
+        ? ""
+        : desk.trade(draft.lines().get(0).trade().id())
+            .match()
+            .map(match -> desk.trade(match).trade().statedReference())
+            .orElse("");
   }
 
   /** Returns the receipts that it has applied. */
@@ -148,12 +149,26 @@ public final class FixingSteps {
 
   private List<Posting> planReceipts(String key, List<ReceiptEvent.Applied> planned) {
     planned.clear();
-    desk.settlements().counterparties().stream()
-        .flatMap(
-            book ->
-                new ReceiptRules(book, desk.timetable(), desk.clock().instant()).applied().stream())
-        .limit(RECEIPTS_OF_STEP_MAX)
-        .forEach(planned::add);
-    return BilateralRows.applying(planned, desk.settlements(), key);
+    desk.entries().expire();
+    ReceiptRules rules = desk.receiptRules();
+    StepRows step = new StepRows();
+    // Two receipts of one receivable have the same claim.
+    Set<Posting> seen = new HashSet<>();
+    for (ReceiptMatch match : rules.matches()) {
+      if (!step.add(desk.receipts().rows(match, key).stream().filter(seen::add).toList())) {
+        break;
+      }
+      planned.addAll(match.parts());
+    }
+    // A match may leave a rest that another entry fits. After a recovery, trades may still be
+    // missing.
+    if (planned.isEmpty() && !rules.otherBusiness().isEmpty() && !desk.ledger().holdsPayOuts()) {
+      for (List<Posting> rows : desk.entries().toOtherBusiness(rules.otherBusiness(), key)) {
+        if (!step.add(rows)) {
+          break;
+        }
+      }
+    }
+    return step.rows();
   }
 }

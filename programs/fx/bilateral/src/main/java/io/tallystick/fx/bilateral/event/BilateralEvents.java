@@ -35,6 +35,7 @@ public final class BilateralEvents {
           Map.entry("receipt", ReceiptEvent.Booked.class),
           Map.entry("receipt-undone", ReceiptEvent.Undone.class),
           Map.entry("receipt-applied", ReceiptEvent.Applied.class),
+          Map.entry("receipt-claimed", ReceiptEvent.Claimed.class),
           Map.entry("receipt-repaid", ReceiptEvent.Repaid.class),
           Map.entry("receipt-written-off", ReceiptEvent.WrittenOff.class),
           Map.entry("messages-due", MessagesEvent.Begun.class),

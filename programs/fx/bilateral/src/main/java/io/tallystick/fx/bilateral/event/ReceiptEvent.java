@@ -64,6 +64,24 @@ public sealed interface ReceiptEvent extends BilateralEvent {
     }
   }
 
+  /** In one chain with a receipt that falls short by no more than its currency's tolerance. */
+  record Claimed(
+      @JsonProperty("receipt") String receipt,
+      @JsonProperty("fixing") FixingName fixing,
+      @JsonProperty("amount") Amount amount)
+      implements ReceiptEvent {
+    @Override
+    public String counterparty() {
+      return fixing.counterparty();
+    }
+
+    @Override
+    public String text() {
+      return "The entry %s leaves a claim of %s on the receivable %s."
+          .formatted(receipt, amount.text(), fixing);
+    }
+  }
+
   /**
    * Two people turn the rest of a credit into a payable, or that of a debit into a receivable.
    *

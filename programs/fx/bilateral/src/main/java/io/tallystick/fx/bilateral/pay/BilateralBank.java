@@ -2,6 +2,7 @@ package io.tallystick.fx.bilateral.pay;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.fx.bilateral.desk.BilateralDesk;
+import io.tallystick.fx.bilateral.desk.CounterpartyMoney;
 import io.tallystick.fx.bilateral.desk.DatedCash;
 import io.tallystick.fx.bilateral.event.FixingEvent;
 import io.tallystick.fx.bilateral.rules.Wait;
@@ -88,6 +89,7 @@ public final class BilateralBank extends FxBank {
       @Override
       public long freeCash(long cash) {
         return cash
+            - own.entries().disputedCash(payOut.currency())
             - new DatedCash(own, money(ledger)).reservedBefore(own.orders().require(payOut));
       }
 

@@ -195,6 +195,9 @@ public final class BilateralView {
           .map(wait -> wait.reason().code())
           .orElse("due");
     }
+    if (leg.isClaim()) {
+      return "claim";
+    }
     return SettlementRisk.isOverdue(fixing, leg, desk.timetable(), desk.clock().instant())
         ? "overdue"
         : "expected";

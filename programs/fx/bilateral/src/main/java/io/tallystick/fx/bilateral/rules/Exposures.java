@@ -3,6 +3,7 @@ package io.tallystick.fx.bilateral.rules;
 import io.tallystick.fx.bilateral.book.CounterpartyBook;
 import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.book.Leg;
+import io.tallystick.fx.bilateral.book.Receipt;
 import io.tallystick.fx.bilateral.event.Amount;
 import io.tallystick.fx.trades.currency.Scales;
 import java.time.Instant;
@@ -48,10 +49,12 @@ final class Exposures {
 
   /**
    * @param openNets the counterparty's nets before their cut-off
+   * @param disputed credits that count as not received
    */
   Exposures(
       CounterpartyBook book,
       List<Draft> openNets,
+      List<Receipt> disputed,
       Scales scales,
       Timetable timetable,
       Instant now) {
@@ -61,10 +64,23 @@ final class Exposures {
     List<Amount> late = new ArrayList<>();
     for (Fixing fixing : book.fixings()) {
       for (Leg leg : fixing.legs()) {
+        if (leg.isClaim()) {
+          continue;
+        }
         addReceivable(owed, Deal.of(fixing), leg.open());
         addReceivable(writtenOff, Deal.of(fixing), leg.amount().sized(leg.writtenOff()));
         if (SettlementRisk.isOverdue(fixing, leg, timetable, now)) {
           late.add(leg.open());
+        }
+      }
+    }
+    for (Receipt credit : disputed) {
+      for (Receipt.Part part : credit.applied()) {
+        Fixing fixing = book.fixing(part.fixing()).orElseThrow();
+        Amount amount = credit.amount().sized(part.size());
+        addReceivable(owed, Deal.of(fixing), amount);
+        if (now.isAfter(timetable.deadline(fixing, amount.currency()))) {
+          late.add(amount);
         }
       }
     }

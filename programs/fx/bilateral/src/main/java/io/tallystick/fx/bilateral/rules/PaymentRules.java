@@ -20,10 +20,13 @@ public final class PaymentRules {
   private final FixingRules fixings;
   private final Instant now;
   private final Scales scales;
+  private final BankDoubts doubts;
   private final Lazy<List<Draft>> drafts;
   private final Map<String, Exposures> exposures = new HashMap<>();
+  private final Map<String, List<Receipt>> disputed = new HashMap<>();
 
-  public PaymentRules(FixingRules fixings, Scales scales, Instant now) {
+  public PaymentRules(FixingRules fixings, Scales scales, BankDoubts doubts, Instant now) {
+    this.doubts = doubts;
     this.scales = scales;
     this.drafts = new Lazy<>(() -> fixings.drafts().stream().filter(Draft::isSettledHere).toList());
     this.fixings = fixings;
@@ -90,6 +93,10 @@ public final class PaymentRules {
           opposite.get().leg(payable.currency()).orElseThrow().unreceived().text(),
           opposite.get().name());
     }
+    return debitFor(fixing, payable).or(() -> endedOrder(fixing, payable));
+  }
+
+  private Optional<Wait> debitFor(Fixing fixing, Leg payable) {
     Optional<Receipt> debit =
         book(fixing).receipts().stream()
             .filter(one -> one.isOpen() && one.fits(payable))
@@ -100,8 +107,19 @@ public final class PaymentRules {
           "the debit %s of %s may have paid %s already: end that open item first",
           debit.get().name(),
           debit.get().rest().text(),
-          counterparty);
+          fixing.name().counterparty());
     }
+    return doubts
+        .equalDebit(payable.open(), fixing.valueDate())
+        .flatMap(
+            entry ->
+                waits(
+                    Wait.Reason.DEBIT_UNAPPLIED,
+                    "the debit %s has the same amount, so treasury may have paid it: run fx receipt apply or fx receipt dismiss",
+                    entry));
+  }
+
+  private static Optional<Wait> endedOrder(Fixing fixing, Leg payable) {
     return payable.orders().isSpent()
         ? waits(
             Wait.Reason.ORDER_ENDED,
@@ -125,13 +143,37 @@ public final class PaymentRules {
             other ->
                 other
                     .leg(payable.currency())
-                    .filter(leg -> leg.unreceived().minor() > 0)
+                    .filter(leg -> leg.unreceived().minor() > 0 && !leg.isClaim())
                     .isPresent())
         .findFirst();
   }
 
   /** Why an approved order cannot be booked. */
   public Optional<Wait> atBooking(Fixing fixing) {
+    return ofRisk(fixing)
+        .map(
+            wait ->
+                disputed(fixing.name().counterparty()).stream()
+                    .findFirst()
+                    .map(
+                        credit ->
+                            new Wait(
+                                wait.reason(),
+                                "%s. The credit %s does not count while a held statement disputes it"
+                                    .formatted(wait.text(), credit.name())))
+                    .orElse(wait));
+  }
+
+  private List<Receipt> disputed(String counterparty) {
+    return disputed.computeIfAbsent(
+        counterparty,
+        any ->
+            fixings.book().of(counterparty).receipts().stream()
+                .filter(one -> !one.applied().isEmpty() && doubts.isDisputed(one))
+                .toList());
+  }
+
+  private Optional<Wait> ofRisk(Fixing fixing) {
     SettlementRisk risk = risk(fixing.name().counterparty(), List.of(fixing));
     if (!risk.missingRates().isEmpty()) {
       return waits(
@@ -174,6 +216,7 @@ public final class PaymentRules {
             new Exposures(
                 fixings.book().of(counterparty),
                 openNets(counterparty),
+                disputed(counterparty),
                 scales,
                 fixings.timetable(),
                 now));

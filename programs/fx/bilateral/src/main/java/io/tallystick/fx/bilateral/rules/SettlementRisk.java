@@ -49,6 +49,7 @@ public record SettlementRisk(
   public static boolean isOverdue(Fixing fixing, Leg receivable, Timetable timetable, Instant now) {
     return !receivable.isPayable()
         && receivable.isOpen()
+        && !receivable.isClaim()
         && now.isAfter(timetable.deadline(fixing, receivable.currency()));
   }
 

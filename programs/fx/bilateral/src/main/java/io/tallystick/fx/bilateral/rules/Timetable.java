@@ -128,4 +128,13 @@ public record Timetable(DeskTables tables, BankTables banks, Calendars calendars
   static Stream<String> currencies(Trade trade) {
     return Stream.of(trade.receivedCurrency(), trade.paidCurrency());
   }
+
+  /** The shortfall of a receipt that leaves only a claim, in minor units. */
+  public long claimTolerance(String currency) {
+    return banks.nostros().stream()
+        .filter(one -> one.currency().equals(currency))
+        .mapToLong(one -> one.receipts().claimTolerance())
+        .max()
+        .orElse(0);
+  }
 }

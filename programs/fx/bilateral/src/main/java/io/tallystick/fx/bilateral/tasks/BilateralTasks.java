@@ -8,9 +8,12 @@ import io.tallystick.fx.bilateral.desk.BilateralDesk;
 import io.tallystick.fx.bilateral.desk.OrderSteps;
 import io.tallystick.fx.bilateral.event.FixingName;
 import io.tallystick.fx.bilateral.rules.NetDifferences;
+import io.tallystick.fx.bilateral.rules.ReceiptMatch;
+import io.tallystick.fx.bilateral.rules.ReceiptProposal;
 import io.tallystick.fx.bilateral.rules.ReceiptRules;
 import io.tallystick.fx.bilateral.rules.SettlementRisk;
 import io.tallystick.fx.bilateral.rules.Timetable;
+import io.tallystick.fx.bilateral.rules.UnappliedEntry;
 import io.tallystick.fx.bilateral.rules.Wait;
 import io.tallystick.fx.trades.error.DeskError;
 import java.time.Instant;
@@ -40,7 +43,9 @@ public final class BilateralTasks {
     desk.orders()
         .open()
         .forEach(payable -> waits.of(payable).forEach(wait -> all.ofPayable(payable, wait)));
-    desk.openItems().forEach(all::ofReceipt);
+    ReceiptRules receipts = desk.receiptRules();
+    receipts.proposals().values().forEach(all::ofProposal);
+    receipts.doubts().forEach(all::ofReceipt);
     all.tasks.sort(Comparator.comparing(task -> task.deadline().orElse(Instant.MAX)));
     return all.tasks;
   }
@@ -51,7 +56,9 @@ public final class BilateralTasks {
       unagreed(fixing);
     }
     for (Leg leg : fixing.legs()) {
-      if (SettlementRisk.isOverdue(fixing, leg, timetable, desk.clock().instant())) {
+      if (leg.isOpen() && leg.isClaim()) {
+        ofClaim(fixing, leg);
+      } else if (SettlementRisk.isOverdue(fixing, leg, timetable, desk.clock().instant())) {
         String text =
             "%s has not paid %s for the fixing %s. Import the latest statement, or ask it"
                 .formatted(name.counterparty(), leg.open().text(), name);
@@ -203,7 +210,56 @@ public final class BilateralTasks {
             remedies));
   }
 
+  private void ofClaim(Fixing fixing, Leg leg) {
+    FixingName name = fixing.name();
+    tasks.add(
+        new BilateralTask(
+            DeskError.CLAIM_OPEN.code(),
+            name.counterparty(),
+            name + " " + leg.currency(),
+            "%s still owes %s of the receivable %s. This claim stops no payment"
+                .formatted(name.counterparty(), leg.open().text(), name),
+            Optional.empty(),
+            List.of(writeOff(fixing, leg, "we bear the charges"))));
+  }
+
+  private void ofProposal(ReceiptProposal proposal) {
+    UnappliedEntry entry = proposal.entry();
+    List<BilateralTask.Remedy> remedies = new ArrayList<>();
+    for (ReceiptMatch choice : proposal.choices()) {
+      remedies.add(
+          proposal.choices().size() == 1
+              ? BilateralTask.Remedy.of("the proposal is right", "receipt", "confirm", entry.name())
+              : BilateralTask.Remedy.of(
+                  "it belongs to " + choice.counterparty(),
+                  Stream.concat(
+                          Stream.of("receipt", "apply", entry.name()), choice.names().stream())
+                      .toArray()));
+    }
+    if (entry.is(UnappliedEntry.Trait.MOVABLE)) {
+      remedies.add(
+          BilateralTask.Remedy.of(
+              "it is other business of our bank", "receipt", "dismiss", entry.name()));
+    }
+    if (entry.receipt().isPresent()) {
+      remedies.add(
+          BilateralTask.Remedy.of("it is to be paid back", "receipt", "repay", entry.name()));
+    }
+    FixingName first = proposal.choices().get(0).names().get(0);
+    tasks.add(
+        new BilateralTask(
+            DeskError.RECEIPT_PROPOSED.code(),
+            first.counterparty(),
+            entry.name(),
+            proposal.text(),
+            Optional.of(timetable.deadline(desk.settlements().get(first), entry.rest().currency())),
+            remedies));
+  }
+
   private void ofReceipt(Receipt receipt, ReceiptRules.Doubt doubt) {
+    if (doubt == ReceiptRules.Doubt.PROPOSED) {
+      return;
+    }
     boolean isCredit = receipt.amount().minor() > 0;
     List<BilateralTask.Remedy> remedies = new ArrayList<>();
     desk.settlements().of(receipt.counterparty()).fixings().stream()

@@ -32,6 +32,9 @@ public enum DeskError implements ErrorCode {
   CHANGE_UNCONFIRMED(
       UNPROCESSABLE,
       "Task: your bank has amended or cancelled a confirmed trade, and the counterparty has not."),
+  CLAIM_OPEN(
+      UNPROCESSABLE,
+      "Task: a receipt fell short within the tolerance. The rest stays owed, and stops nothing."),
   CLOSE_OVERDUE(UNPROCESSABLE, "Alarm: a value date is still open long after its closing time."),
   CONFIRMATION_DIFFERS(
       UNPROCESSABLE, "The counterparty's confirmation differs from the desk's terms of the trade."),
@@ -52,7 +55,7 @@ public enum DeskError implements ErrorCode {
       "Alarm: a task of a bank's own desk is still open an hour before its cut-off."),
   DEBIT_UNAPPLIED(
       UNPROCESSABLE,
-      "A payable waits, because a debit in the counterparty's account may have paid it."),
+      "A payable waits, because a debit in the counterparty's account or on a shared nostro may have paid it."),
   DEBT_UNPAID(UNPROCESSABLE, "A bank cannot be reinstated while it still owes money."),
   DESK_BUSY(CONFLICT, "Other processes of the desk kept booking first."),
   DESK_IS_BILATERAL(UNPROCESSABLE, "The command applies only to a club."),
@@ -119,6 +122,9 @@ public enum DeskError implements ErrorCode {
       UNPROCESSABLE,
       "The entry has another counterparty, currency or direction than the fixing's open amount."),
   RECEIPT_OVERDUE(UNPROCESSABLE, "Task and alarm: a receivable is open after its cut-off."),
+  RECEIPT_PROPOSED(
+      UNPROCESSABLE,
+      "Task: an entry may settle a receivable or payable, if two people confirm it."),
   RECEIPT_UNAPPLIED(UNPROCESSABLE, "Task: a counterparty's entry settles no fixing by itself."),
   REFERENCE_MALFORMED(UNPROCESSABLE, "A reference has an invalid character or length."),
   REPORT_FAILED(INTERNAL, "Alarm: the report of a value date could not be written."),

@@ -8,11 +8,13 @@ import io.tallystick.nostro.table.BankTableRows;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
+import io.tallystick.nostro.table.ReceiptTerms;
 import io.tallystick.program.currency.MinorUnits;
 import io.tallystick.tables.Row;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -79,8 +81,32 @@ public final class BankTableFiles {
           int scale = scales.of(row.required("currency"));
           return table
               .nostro(new Cells(row), scale)
-              .withCreditLine(creditLine(row, scale, isOwnDesk));
+              .withCreditLine(creditLine(row, scale, isOwnDesk))
+              .withReceipts(receiptTerms(row, scale, isOwnDesk));
         });
+  }
+
+  private static ReceiptTerms receiptTerms(Row row, int scale, boolean isOwnDesk) {
+    String shared = row.text(TableColumns.SHARED);
+    boolean isShared =
+        switch (shared.toLowerCase(Locale.ROOT)) {
+          case "yes", "true" -> true;
+          case "no", "false", "" -> false;
+          default -> throw Lines.invalid(TableColumns.SHARED, shared, "yes, no or empty");
+        };
+    String tolerance = row.text(TableColumns.CLAIM_TOLERANCE);
+    ReceiptTerms terms =
+        new ReceiptTerms(
+            isShared,
+            tolerance.isEmpty()
+                ? 0
+                : MinorUnits.parse(tolerance, scale, TableColumns.CLAIM_TOLERANCE));
+    if (!isOwnDesk && !terms.equals(ReceiptTerms.NONE)) {
+      String column = isShared ? TableColumns.SHARED : TableColumns.CLAIM_TOLERANCE;
+      throw Lines.invalid(
+          column, row.text(column), "it applies only to a bank's own desk: leave it empty");
+    }
+    return terms;
   }
 
   /** A club that drew on a credit line would pay its members money that no member has paid in. */

@@ -54,6 +54,8 @@ final class TableColumns {
           Column.text("days_before").optional());
 
   static final String CREDIT_LINE = "credit_line";
+  static final String SHARED = "shared";
+  static final String CLAIM_TOLERANCE = "claim_tolerance";
 
   static final List<Column> DAY =
       List.of(Column.text("opens"), Column.text("closes"), Column.text("zone"));
@@ -91,7 +93,7 @@ final class TableColumns {
           "currencies",
           Set.of("due_at", PaymentTimes.RUNS_AT, PaymentTimes.ORDERS_AT),
           TableFiles.NOSTROS,
-          Set.of(CREDIT_LINE, HabitColumns.STATEMENTS, HabitColumns.DUE),
+          Set.of(CREDIT_LINE, SHARED, CLAIM_TOLERANCE, HabitColumns.STATEMENTS, HabitColumns.DUE),
           TableFiles.MATCHING,
           Set.of("tolerance"),
           TableFiles.FIX_SESSIONS,
@@ -113,7 +115,12 @@ final class TableColumns {
 
   static List<Column> nostros(Scales scales) {
     Column creditLine = Column.amount(CREDIT_LINE, "currency", scales::of).optional();
-    return Stream.concat(BankTableRows.nostroColumns(scales::of).stream(), Stream.of(creditLine))
+    return Stream.concat(
+            BankTableRows.nostroColumns(scales::of).stream(),
+            Stream.of(
+                creditLine,
+                Column.text(SHARED).optional(),
+                Column.amount(CLAIM_TOLERANCE, "currency", scales::of).optional()))
         .toList();
   }
 

@@ -95,7 +95,8 @@ final class RemedyActions {
       case "fixing write-off" ->
           new Action(
               "Write off %s of %s".formatted(words.get(4), subject),
-              (task.code().equals(DeskError.RECEIPT_OVERDUE.code())
+              (List.of(DeskError.RECEIPT_OVERDUE.code(), DeskError.CLAIM_OPEN.code())
+                              .contains(task.code())
                           ? "Gives up the open %s that %s owes us, and books it as a loss."
                           : "Ends the open %s that we owe %s without paying it.")
                       .formatted(words.get(4), bank)
@@ -108,6 +109,13 @@ final class RemedyActions {
                       .formatted(words.get(4))
                   + cause,
               words);
+      case "receipt confirm" ->
+          new Action(
+              "Confirm",
+              "Settles what is proposed, which may release our payments." + cause,
+              words);
+      case "receipt dismiss" ->
+          new Action("Book as our own", "States that this entry settles no trade." + cause, words);
       case "receipt repay" ->
           new Action(
               "Repay",

@@ -1,6 +1,5 @@
-package io.tallystick.fx.bilateral.pay;
+package io.tallystick.fx.bilateral.desk;
 
-import io.tallystick.fx.bilateral.desk.BilateralAccounts;
 import io.tallystick.fx.bilateral.event.Amount;
 import io.tallystick.fx.bilateral.event.OrderReference;
 import io.tallystick.fx.bilateral.event.PaymentEvent;

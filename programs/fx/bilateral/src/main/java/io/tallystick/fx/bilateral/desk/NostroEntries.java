@@ -1,0 +1,368 @@
+package io.tallystick.fx.bilateral.desk;
+
+import io.tallystick.fx.bilateral.book.Fixing;
+import io.tallystick.fx.bilateral.book.Receipt;
+import io.tallystick.fx.bilateral.event.Amount;
+import io.tallystick.fx.bilateral.rules.BankDoubts;
+import io.tallystick.fx.bilateral.rules.UnappliedEntry;
+import io.tallystick.fx.bilateral.rules.UnappliedEntry.Trait;
+import io.tallystick.nostro.event.entry.EntryNote;
+import io.tallystick.nostro.event.entry.EntryNote.Wording;
+import io.tallystick.nostro.match.BankPayment;
+import io.tallystick.nostro.match.DisputedCredits;
+import io.tallystick.nostro.match.Place;
+import io.tallystick.nostro.match.Placement;
+import io.tallystick.nostro.match.Report;
+import io.tallystick.nostro.money.BankBooks;
+import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.money.NostroAccount;
+import io.tallystick.nostro.reconcile.BankLedger;
+import io.tallystick.nostro.register.EntryRows;
+import io.tallystick.nostro.register.EntryWordings;
+import io.tallystick.nostro.register.MoneyRows;
+import io.tallystick.nostro.register.Register;
+import io.tallystick.nostro.register.Registers;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.event.BankTrace;
+import io.tallystick.program.forgotten.ForgottenPayOuts;
+import io.tallystick.program.ledger.Posting;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The entries of all nostro accounts as the desk last read them, and the rows that move one. Not
+ * thread-safe.
+ */
+public final class NostroEntries implements BankDoubts {
+  /** Stored. Marks own money that no person has decided on, so that it is still matched. */
+  private static final String OTHER_BUSINESS = "other business";
+
+  /** Spares each order of a long run its own reading of every account. */
+  private static final Duration FRESH = Duration.ofSeconds(1);
+
+  private static final int TEXT_MAX = 140;
+
+  private final BilateralDesk desk;
+  private final MemberMoney money;
+  private final Registers registers;
+  private final Map<Nostro, EntryWordings> wordings = new HashMap<>();
+  private final Map<String, Located> byName = new LinkedHashMap<>();
+  private final Map<String, Located> disputed = new HashMap<>();
+  private final Map<Amount, List<Located>> sharedDebits = new HashMap<>();
+
+  /** By the payment's key, since each name costs a digest. */
+  private Map<String, String> names = Map.of();
+
+  private Instant staleAt = Instant.MIN;
+
+  private record Located(String name, Register register, BankPayment payment) {
+    Nostro nostro() {
+      return register.account().nostro();
+    }
+
+    LocalDate day() {
+      return Report.date(payment.first().valueDay()).orElseGet(payment::day);
+    }
+  }
+
+  NostroEntries(BilateralDesk desk) {
+    this.desk = desk;
+    this.money = new CounterpartyMoney(desk.ledger(), new BankBooks(), desk.timetable().tables());
+    this.registers = new Registers(money);
+  }
+
+  void expire() {
+    staleAt = Instant.MIN;
+  }
+
+  private void read() {
+    Instant now = desk.clock().instant();
+    if (now.isBefore(staleAt) && !now.plus(FRESH).isBefore(staleAt)) {
+      return;
+    }
+    byName.clear();
+    disputed.clear();
+    sharedDebits.clear();
+    long atNs = desk.ledger().newestNs();
+    desk.timetable().banks().nostros().forEach(nostro -> read(registers.catchUp(nostro, atNs)));
+    names =
+        byName.values().stream().collect(Collectors.toMap(one -> one.payment.key(), Located::name));
+    staleAt = desk.clock().instant().plus(FRESH);
+  }
+
+  private void read(Register register) {
+    Set<BankPayment> inDoubt = Set.copyOf(DisputedCredits.of(register.books()));
+    for (BankPayment payment : register.books().payments()) {
+      if (payment.amount() == 0
+          || !(payment.place().isOfMember() || payment.place() == Place.SUSPENSE)) {
+        continue;
+      }
+      String name =
+          Optional.ofNullable(names.get(payment.key()))
+              .orElseGet(() -> money.ids().itemName(payment.key()));
+      Located entry = new Located(name, register, payment);
+      byName.put(name, entry);
+      if (inDoubt.contains(payment)) {
+        disputed.put(name, entry);
+      }
+      if (payment.amount() < 0 && isUndecided(entry)) {
+        sharedDebits.computeIfAbsent(amount(entry), any -> new ArrayList<>()).add(entry);
+      }
+    }
+  }
+
+  @Override
+  public boolean isDisputed(Receipt receipt) {
+    read();
+    return disputed.containsKey(receipt.name());
+  }
+
+  /** The minor units of a currency's cash that a held correction of a statement would take away. */
+  public long disputedCash(String currency) {
+    read();
+    return disputed.values().stream()
+        .filter(
+            one ->
+                one.payment.placement().isAttributed()
+                    && desk.timetable().nostro(currency).equals(Optional.of(one.nostro())))
+        .mapToLong(one -> one.payment.amount())
+        .sum();
+  }
+
+  @Override
+  public Optional<String> equalDebit(Amount payable, LocalDate valueDate) {
+    read();
+    return sharedDebits.getOrDefault(payable, List.of()).stream()
+        .filter(one -> !one.day().plusDays(UnappliedEntry.EARLY_DAYS_MAX).isBefore(valueDate))
+        .map(Located::name)
+        .findFirst();
+  }
+
+  /** The counterparties' open receipts, and the entries that have no owner yet. */
+  List<UnappliedEntry> unapplied() {
+    read();
+    Map<String, Receipt> receipts = new LinkedHashMap<>();
+    desk.settlements()
+        .counterparties()
+        .forEach(
+            book ->
+                book.receipts().stream()
+                    .filter(Receipt::isOpen)
+                    .forEach(one -> receipts.put(one.name(), one)));
+    LocalDate first =
+        desk.settlements()
+            .fixings()
+            .filter(one -> one.legs().stream().anyMatch(leg -> leg.isOpen() && !leg.isClaim()))
+            .map(Fixing::valueDate)
+            .min(Comparator.naturalOrder())
+            .orElse(LocalDate.MAX)
+            .minusDays(UnappliedEntry.EARLY_DAYS_MAX);
+    List<UnappliedEntry> all =
+        entries(
+            one ->
+                receipts.containsKey(one.name)
+                    || (isUndecided(one) && !(isOtherBusiness(one) && one.day().isBefore(first))),
+            receipts);
+    receipts.values().stream()
+        .filter(one -> !byName.containsKey(one.name()))
+        .forEach(one -> all.add(withoutEntry(one)));
+    return all;
+  }
+
+  /** The entries of a day that are booked as the bank's own money. */
+  public List<UnappliedEntry> ownMoney(LocalDate day) {
+    read();
+    return entries(
+        one -> one.payment.place().isOfMember() && !isOfCounterparty(one) && one.day().equals(day),
+        Map.of());
+  }
+
+  private List<UnappliedEntry> entries(Predicate<Located> isWanted, Map<String, Receipt> receipts) {
+    List<UnappliedEntry> all = new ArrayList<>();
+    byName.values().stream()
+        .filter(isWanted)
+        .collect(Collectors.groupingBy(Located::register, LinkedHashMap::new, Collectors.toList()))
+        .forEach(
+            (register, some) -> {
+              Map<String, List<Wording>> texts =
+                  wordings
+                      .computeIfAbsent(register.account().nostro(), any -> new EntryWordings())
+                      .of(register, some.stream().map(Located::payment).toList());
+              some.forEach(
+                  one ->
+                      all.add(
+                          entry(
+                              one,
+                              Optional.ofNullable(receipts.get(one.name)),
+                              texts.get(one.payment.key()))));
+            });
+    return all;
+  }
+
+  /** Any entry that people can apply: in suspense, the bank's own or a counterparty's. */
+  Optional<UnappliedEntry> find(String name) {
+    read();
+    Optional<Receipt> receipt = desk.settlements().receipt(name);
+    return Optional.ofNullable(byName.get(name))
+        .filter(one -> receipt.isPresent() || !isOfCounterparty(one))
+        .map(
+            one ->
+                entry(
+                    one,
+                    receipt,
+                    new EntryWordings()
+                        .of(one.register, List.of(one.payment))
+                        .get(one.payment.key())))
+        .or(() -> receipt.map(NostroEntries::withoutEntry));
+  }
+
+  private static UnappliedEntry withoutEntry(Receipt receipt) {
+    LocalDate day =
+        LocalDate.ofInstant(Instant.ofEpochSecond(0, receipt.bookedNs()), ZoneOffset.UTC);
+    return new UnappliedEntry(
+        receipt.name(),
+        receipt.rest(),
+        Optional.of(receipt),
+        new UnappliedEntry.Details(day, receipt.counterparty(), receipt.remittance(), Set.of()),
+        Set.of());
+  }
+
+  private UnappliedEntry entry(Located at, Optional<Receipt> receipt, List<Wording> texts) {
+    BankPayment payment = at.payment;
+    StatedPayer payer =
+        receipt
+            .map(one -> new StatedPayer(one.counterparty(), false))
+            .orElseGet(
+                () -> StatedPayer.of(payment, texts, desk.timetable().tables().members().values()));
+    Set<Trait> traits = EnumSet.noneOf(Trait.class);
+    if (receipt.map(one -> one.rest().equals(one.amount()) && isOfCounterparty(at)).orElse(true)) {
+      traits.add(Trait.MOVABLE);
+      if (at.nostro().receipts().isShared()
+          && receipt
+              .map(one -> one.carriedTo().isEmpty() && payment.place() == Place.PAID_IN)
+              .orElse(true)) {
+        traits.add(Trait.SHARED);
+      }
+    }
+    if (payer.isStranger()) {
+      traits.add(Trait.OF_STRANGER);
+    }
+    if (payment.placement().isForward()) {
+      traits.add(Trait.FORWARD_DATED);
+    }
+    String text =
+        texts.stream().map(Wording::text).distinct().collect(Collectors.joining(" ")).strip();
+    Set<Long> references =
+        payment.reports().stream()
+            .flatMap(one -> one.references().all().boxed())
+            .collect(Collectors.toSet());
+    return new UnappliedEntry(
+        at.name,
+        receipt.map(Receipt::rest).orElseGet(() -> amount(at)),
+        receipt,
+        new UnappliedEntry.Details(at.day(), payer.name(), text, references),
+        traits);
+  }
+
+  private Amount amount(Located entry) {
+    String currency = entry.nostro().currency();
+    return new Amount(currency, entry.payment.amount(), desk.scales().of(currency));
+  }
+
+  /** An item with a remark names an order, is a return or was reopened, so only people end it. */
+  private boolean isUndecided(Located entry) {
+    return isOtherBusiness(entry)
+        || (entry.payment.placement().atOnce().equals(Placement.SUSPENSE)
+            && (entry.payment.amount() > 0 || entry.nostro().receipts().isShared()));
+  }
+
+  private boolean isOtherBusiness(Located entry) {
+    return entry.payment.placement().atOnce().equals(own().because(OTHER_BUSINESS));
+  }
+
+  private boolean isOfCounterparty(Located entry) {
+    return entry.payment.place().isOfMember()
+        && !entry.payment.placement().subject().equals(own().subject());
+  }
+
+  private Placement own() {
+    return Placement.of(Place.ASSIGNED, desk.timetable().ownBank().member());
+  }
+
+  /** For each entry that is not booked as other business yet, the rows that do so. */
+  List<List<Posting>> toOtherBusiness(List<UnappliedEntry> entries, String key) {
+    Map<Register, Predicate<BankPayment>> ofOrders = new HashMap<>();
+    return entries.stream()
+        .filter(
+            one -> {
+              Located at = byName.get(one.name());
+              return !isOtherBusiness(at)
+                  && !ofOrders.computeIfAbsent(at.register, this::mayBeOfOrder).test(at.payment);
+            })
+        .map(one -> move(one, own().because(OTHER_BUSINESS), key))
+        .toList();
+  }
+
+  /** An entry may belong to an order that is under way, or to one that a recovery has lost. */
+  private Predicate<BankPayment> mayBeOfOrder(Register register) {
+    Nostro nostro = register.account().nostro();
+    BankLedger bank = new BankLedger(money, nostro, desk.timetable().banks(), registers);
+    Set<Long> underWay =
+        bank.inFlight(register.atNs()).stream()
+            .map(one -> one.amount())
+            .collect(Collectors.toSet());
+    ForgottenPayOuts forgotten = bank.orders().forgotten().payOuts();
+    forgotten.read();
+    Set<String> traced =
+        forgotten.traces().debitsIn(nostro.currency()).stream()
+            .map(BankTrace::entry)
+            .collect(Collectors.toSet());
+    return one -> underWay.contains(one.amount()) || traced.contains(one.key());
+  }
+
+  /**
+   * Books a movable entry to a counterparty, or for good to the bank itself. Empty if it is there.
+   */
+  List<Posting> assign(UnappliedEntry entry, String member, String key) {
+    return move(entry, Placement.of(Place.ASSIGNED, member), key);
+  }
+
+  /** The rows fail if the entry has moved, or its receipt has changed, since they were made. */
+  private List<Posting> move(UnappliedEntry entry, Placement place, String key) {
+    Located at = byName.get(entry.name());
+    BankPayment payment = at.payment;
+    Placement from = payment.placement();
+    Placement to = place.from(from.valueDate());
+    if (from.equals(to)) {
+      return List.of();
+    }
+    NostroAccount account = at.register.account();
+    int number = at.register.nextMove(payment);
+    String stem = "match/%s/%d/%s/%s".formatted(entry.name(), number, to.subject(), key);
+    String text = EntryNote.line(entry.details().text(), TEXT_MAX);
+    // A bank's own desk has no manual pay-ins that a credit could repeat.
+    MoneyRows transfers = new MoneyRows(account, money.debts(), (member, amount, row) -> List.of());
+    Placement open = Placement.SUSPENSE.from(from.valueDate());
+    List<Posting> rows =
+        new ArrayList<>(List.of(new EntryRows(account).move(payment, number, to, "")));
+    entry.receipt().map(BilateralRows::claim).ifPresent(rows::add);
+    if (from.place().isOfMember()) {
+      rows.addAll(transfers.move(payment.key(), payment.amount(), from, open, stem + "/out", text));
+    }
+    rows.addAll(transfers.move(payment.key(), payment.amount(), open, to, stem, text));
+    return rows;
+  }
+}

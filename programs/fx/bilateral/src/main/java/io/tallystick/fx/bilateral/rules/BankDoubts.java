@@ -1,0 +1,15 @@
+package io.tallystick.fx.bilateral.rules;
+
+import io.tallystick.fx.bilateral.book.Receipt;
+import io.tallystick.fx.bilateral.event.Amount;
+import java.time.LocalDate;
+import java.util.Optional;
+
+/** What the nostro accounts show against making a payment. */
+public interface BankDoubts {
+  /** Whether a held correction of a statement lacks the credit. */
+  boolean isDisputed(Receipt receipt);
+
+  /** The name of a debit on a shared account by which treasury may have paid an amount. */
+  Optional<String> equalDebit(Amount payable, LocalDate valueDate);
+}
