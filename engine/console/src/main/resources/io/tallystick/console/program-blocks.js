@@ -48,13 +48,13 @@ export function content(page, above, source) {
     const blocks = row.map((block) => BLOCKS[block.type](block, source));
     return blocks.length === 1 ? blocks[0] : columns(blocks);
   });
-  // Tiles at the top stay there, however many tasks there are.
-  const tiles = page.rows[0]?.[0].type === 'tiles' ? rows.shift() : null;
+  // Tiles and leading rows stay at the top, however many tasks there are.
+  const leading = rows.splice(0, page.leading_rows || (page.rows[0]?.[0].type === 'tiles' ? 1 : 0));
   const requests = requestList(page.requests, source);
-  const areRequestsFirst = page.requests.length <= REQUESTS_ABOVE_TASKS_MAX;
+  const areRequestsFirst = !page.leading_rows && page.requests.length <= REQUESTS_ABOVE_TASKS_MAX;
   return [
     heading(page.title, { above, beside: value(page.state), below: page.subtitle, actions: h('span', { class: 'note' }, page.as_of) }),
-    tiles,
+    leading,
     page.setbacks?.map(setback),
     page.hasMoreRequests && notice('warn', 'Only the oldest requests for approval are shown. More appear as these are decided.',
       ' The command "tallystick approval list control" lists all of them.'),

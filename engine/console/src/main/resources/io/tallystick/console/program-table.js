@@ -1,5 +1,5 @@
 // A table that the program filters, sorts and pages.
-import { remember } from './address.js';
+import { address, remember } from './address.js';
 import { count } from './format.js';
 import { cellContent, phrase } from './program-cells.js';
 import { h, table, tableState } from './view.js';
@@ -12,6 +12,7 @@ import { h, table, tableState } from './view.js';
  * @property {string} empty
  * @property {{title: string, number: boolean, sorts: boolean, state: boolean}[]} columns
  * @property {import('./program-cells.js').Cell[][]} rows one page
+ * @property {string[]} [keys] of those rows, if they can be selected
  * @property {number} total rows that pass the filters
  * @property {number} page_rows
  * @property {Record<string, number>} states rows in each state
@@ -35,7 +36,9 @@ export function servedTable(block, { read, changed }) {
     const whole = await read({ [`${block.name}.page`]: 'all' });
     return whole.rows.flat().find((one) => one.name === block.name)?.rows ?? [];
   };
-  const element = table(block.name, block.columns.flatMap((column, at) => columnsOf(column, at, block.rows)), block.rows, block.empty, {
+  const columns = block.columns.flatMap((column, at) => columnsOf(column, at, block.rows));
+  if (block.keys) columns[0].cell = (row) => h('label', { class: 'choice' }, tickBox(block.keys[block.rows.indexOf(row)], changed), cellContent(row[0]));
+  const element = table(block.name, columns, block.rows, block.empty, {
     title: block.title, pageRows: block.page_rows, served: { total: block.total, changed }, all,
     key: (row) => row.slice(0, 3).map((cell) => cell.text).join('|'),
   });
@@ -43,7 +46,33 @@ export function servedTable(block, { read, changed }) {
   element.querySelectorAll('th').forEach((head, at) => {
     if (!block.columns[at].sorts) head.replaceChildren(h('span', { class: 'fixed' }, block.columns[at].title));
   });
+  if (block.keys) element.querySelector('.tools').append(selectionButtons(block.keys, changed));
   return element;
+}
+
+const selection = () => address().parameters.get('selected')?.split('-') ?? [];
+
+function select(keys, changed) {
+  remember({ selected: [...new Set(keys)].join('-') });
+  changed();
+}
+
+function tickBox(key, changed) {
+  const box = h('input', {
+    type: 'checkbox', checked: selection().includes(key),
+    change: (event) => select(event.currentTarget.checked ? [...selection(), key] : selection().filter((one) => one !== key), changed),
+  });
+  // Once a box has been clicked, it no longer follows its attribute.
+  box.adopt = (fresh) => {
+    box.checked = fresh.checked;
+  };
+  return box;
+}
+
+function selectionButtons(keys, changed) {
+  const button = (text, chosen) => h('button', { type: 'button', 'data-key': text, click: () => select(chosen(), changed) }, text);
+  return h('div', { class: 'chips', role: 'group', 'aria-label': 'Selection', 'data-key': 'selection' },
+    button('Select these rows', () => [...selection(), ...keys]), selection().length > 0 && button('Clear the selection', () => []));
 }
 
 /** In a saved file a currency and a second line have columns of their own, so that amounts can be added up. */

@@ -57,7 +57,8 @@ function show(program) {
     // After a click on a table, the response to the earlier address would not fit its controls.
     if (page.isDue) return;
     document.title = `${data.title} · ${program.title}`;
-    page.draw(content(data, above, { read, rights, page: path, changed: () => page.refresh() }));
+    const offering = addressOf(path, [['selected', address().parameters.get('selected')]]);
+    page.draw(content(data, above, { read, rights, page: offering, changed: () => page.refresh() }));
   });
 }
 

@@ -25,9 +25,15 @@ public final class PageContent {
   private String subtitle = "";
   private Cell state = Cell.EMPTY;
   private boolean hasAllTasks;
+  private int leadingRows;
 
   private record Heading(
-      String title, String subtitle, String asOf, boolean hasAllTasks, Cell state) {}
+      String title,
+      String subtitle,
+      String asOf,
+      boolean hasAllTasks,
+      Cell state,
+      int leadingRows) {}
 
   private record Shown(
       @JsonUnwrapped Heading heading,
@@ -93,6 +99,12 @@ public final class PageContent {
     return this;
   }
 
+  /** Keeps the rows that were added until now above the tasks and the requests for approval. */
+  public PageContent aboveTasks() {
+    leadingRows = rows.size();
+    return this;
+  }
+
   /** Adds a table, unless it has no rows. */
   public PageContent rowIfAny(Table<?> table) {
     return table.isEmpty() ? this : row(table);
@@ -113,7 +125,7 @@ public final class PageContent {
     Stream<Task> urgentFirst = tasks.stream().sorted(Comparator.comparing(Task::tone).reversed());
     return ProgramJson.tree(
         new Shown(
-            new Heading(title, subtitle, clock.caption(), hasAllTasks, state),
+            new Heading(title, subtitle, clock.caption(), hasAllTasks, state, leadingRows),
             urgentFirst.map(task -> task.toJson(options)).toList(),
             program,
             remarks,

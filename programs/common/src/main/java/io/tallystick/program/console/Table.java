@@ -1,13 +1,16 @@
 package io.tallystick.program.console;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.tallystick.program.error.ProgramError;
+import io.tallystick.program.ledger.KeyedIds;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -20,6 +23,7 @@ import java.util.stream.Stream;
  */
 public final class Table<T> implements Block {
   private static final int PAGE_ROWS = 25;
+  private static final int KEY_DIGITS = 10;
 
   /** A saved table is built in memory. */
   private static final int SAVED_ROWS_MAX = 100_000;
@@ -36,6 +40,7 @@ public final class Table<T> implements Block {
   private final List<Column<T>> columns = new ArrayList<>();
   private int pageRows = PAGE_ROWS;
   private String note = "";
+  private Optional<Function<T, String>> key = Optional.empty();
   private String empty = "None.";
 
   private record Caption(String type, String name, String title, String note, String empty) {}
@@ -48,7 +53,13 @@ public final class Table<T> implements Block {
       int total,
       int pageRows,
       List<Head> columns,
-      List<List<Cell>> rows) {}
+      @JsonUnwrapped Page page) {}
+
+  /**
+   * @param keys one for each row, if rows can be selected
+   */
+  private record Page(
+      List<List<Cell>> rows, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> keys) {}
 
   private enum Role {
     TEXT,
@@ -122,6 +133,25 @@ public final class Table<T> implements Block {
     return this;
   }
 
+  /**
+   * Gives each row a tick box. The parameter {@code selected} holds the choice, so a page has at
+   * most one such table.
+   *
+   * @param identity stays the same for a row while others come and go
+   */
+  public Table<T> selectable(Function<T, String> identity) {
+    key =
+        Optional.of(
+            identity.andThen(
+                text -> KeyedIds.hex(new KeyedIds("").digest(text)).substring(0, KEY_DIGITS)));
+    return this;
+  }
+
+  public List<T> selected(Address address) {
+    List<String> keys = List.of(address.parameter("selected").split("-", -1));
+    return rows.stream().filter(row -> keys.contains(key.orElseThrow().apply(row))).toList();
+  }
+
   public boolean isEmpty() {
     return rows.isEmpty();
   }
@@ -130,13 +160,15 @@ public final class Table<T> implements Block {
   public Record content(Address address) {
     Map<String, Integer> states = new LinkedHashMap<>();
     List<T> matching = matching(address, states);
+    List<T> page = page(matching, address.parameter(name + ".page"));
+    List<String> keys = key.stream().flatMap(page.stream()::map).toList();
     List<List<Cell>> shown =
-        page(matching, address.parameter(name + ".page")).stream()
+        page.stream()
             .map(row -> columns.stream().map(column -> column.cell().apply(row)).toList())
             .toList();
     List<Head> heads = columns.stream().map(Column::head).toList();
     Caption caption = new Caption("table", name, title, note, empty);
-    return new Shown(caption, states, matching.size(), pageRows, heads, shown);
+    return new Shown(caption, states, matching.size(), pageRows, heads, new Page(shown, keys));
   }
 
   /** A page beyond the last one is the last one. */

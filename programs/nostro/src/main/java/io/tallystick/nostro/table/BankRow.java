@@ -73,7 +73,8 @@ public record BankRow(BankRow.Fields fields) {
         date(),
         openingBalance(scale),
         /* creditLine= */ 0,
-        HabitColumns.read(fields));
+        HabitColumns.read(fields),
+        ReceiptTerms.NONE);
   }
 
   /** A member's settlement instruction. */

@@ -7,6 +7,7 @@ import io.tallystick.fx.app.event.FxEvents;
 import io.tallystick.fx.app.kind.DeskBank;
 import io.tallystick.fx.app.kind.DeskKind;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.console.Address;
 import io.tallystick.program.console.ConsolePage;
 import io.tallystick.program.console.PressedButton;
 import io.tallystick.program.console.ShownPage;
@@ -14,6 +15,7 @@ import io.tallystick.program.event.Event;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import org.junit.jupiter.api.Test;
 
 /** The pages of a bank's own desk, and their buttons. They show Central European Time. */
@@ -31,8 +33,14 @@ class BilateralPagesTest extends OwnDesk {
     return ShownPage.text(pages(), link);
   }
 
+  private String allSelected() {
+    StringJoiner keys = new StringJoiner("-");
+    ShownPage.json(pages(), "now").findPath("keys").forEach(key -> keys.add(key.asText()));
+    return "now?selected=" + keys;
+  }
+
   private void press(String button) {
-    PressedButton.now(pages(), button)
+    new PressedButton(pages().get(0).read().apply(Address.parse(allSelected())), button)
         .run(
             ledger,
             (watched, out, words) ->
@@ -108,7 +116,8 @@ class BilateralPagesTest extends OwnDesk {
     pressAndApprove("Release " + net, "1,250.00");
     ok("fixing run");
     ledger.declineAll();
-    assertThat(page("now")).containsOnlyOnce("declined, or");
+    assertThat(ShownPage.json(pages(), "now").path("tasks").toString())
+        .containsOnlyOnce("declined, or");
     assertThat(page("treasury"))
         .contains("fx fixing pay " + net + " USD")
         .doesNotContain("member pay-out", "close");
@@ -134,12 +143,15 @@ class BilateralPagesTest extends OwnDesk {
   }
 
   @Test
-  void manyTasksOfOneKindShareOne() throws IOException {
+  void cutOffsCashAndTheTableOfExceptionsComeBeforeAnyTask() throws IOException {
     for (int number = 1; number <= 12; number++) {
       ours("B", "T" + number, 100L * number, ",");
     }
-    assertThat(ShownPage.json(pages(), "now").path("tasks")).hasSize(4);
-    assertThat(page("now")).contains("Trade unconfirmed: 9 further tasks");
+    assertThat(ShownPage.json(pages(), "now").path("tasks")).hasSize(3);
+    assertThat(page("now"))
+        .containsSubsequence("EUR cut-off: 17:00", "Exceptions: 12", "Cash that each", "A/T1|B|");
+    assertThat(ShownPage.json(pages(), "now").path("leading_rows").asInt()).isEqualTo(3);
+    assertThat(ShownPage.json(pages(), allSelected()).path("tasks")).hasSize(10);
     assertThat(ShownPage.json(pages(), "banks/B").path("tasks")).hasSize(12);
   }
 
@@ -150,5 +162,15 @@ class BilateralPagesTest extends OwnDesk {
         .contains("exposure limit of B: USD 1,500.00");
     assertThat(FxEvents.read(ledger.awaitingApproval().get(0)).orElseThrow().text())
         .contains("The exposure limit of B changes from USD 0.00 to 1500.00.");
+  }
+
+  @Test
+  void oneButtonReleasesAllSelectedPayables() throws IOException {
+    confirmed("C", "T1", 1000);
+    confirmed("C", "T2", 400);
+    assertThat(pay()).isEmpty();
+
+    pressAndApprove("Release all", "T2-1");
+    assertThat(pay()).hasSize(2);
   }
 }

@@ -4,6 +4,7 @@ import io.tallystick.base.Lazy;
 import io.tallystick.fx.app.console.DeskDay;
 import io.tallystick.fx.bilateral.desk.BilateralDesk;
 import io.tallystick.fx.bilateral.event.Amount;
+import io.tallystick.fx.bilateral.rules.Wait;
 import io.tallystick.fx.bilateral.tasks.BilateralTask;
 import io.tallystick.fx.bilateral.tasks.BilateralTasks;
 import io.tallystick.fx.bilateral.tasks.PayableWaits;
@@ -41,6 +42,13 @@ public final class OwnDay extends DeskDay {
   /** Earliest cut-off first. */
   List<BilateralTask> tasks() {
     return tasks.get();
+  }
+
+  /** The tasks apart from the routine approval of payment runs. */
+  List<BilateralTask> exceptions() {
+    return tasks().stream()
+        .filter(one -> !one.code().equals(Wait.Reason.AWAITING_APPROVAL.code()))
+        .toList();
   }
 
   Member bank() {

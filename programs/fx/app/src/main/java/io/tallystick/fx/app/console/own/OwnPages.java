@@ -4,6 +4,7 @@ import io.tallystick.fx.app.console.DeskPages;
 import io.tallystick.fx.app.console.Links;
 import io.tallystick.fx.app.console.TradeViews;
 import io.tallystick.fx.bilateral.event.FixingName;
+import io.tallystick.fx.bilateral.tasks.BilateralTask;
 import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.book.TradeView;
 import io.tallystick.nostro.console.TreasuryPages;
@@ -15,6 +16,7 @@ import io.tallystick.program.console.Facts;
 import io.tallystick.program.console.ImportTasks;
 import io.tallystick.program.console.PageContent;
 import io.tallystick.program.console.RequestRemark;
+import io.tallystick.program.console.Table;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -31,7 +33,7 @@ public final class OwnPages {
   public static List<ConsolePage> all(Supplier<OwnDay> read) {
     ConsolePages<OwnDay> pages = new ConsolePages<>(content -> content.apply(read.get()));
     return List.of(
-        pages.list("now", "Now", OwnPages::now),
+        pages.of("now", "Now", OwnPages::now),
         pages.of(Links.TRADES, "Trades", OwnPages::trades),
         pages.both(Links.BANKS, "Counterparties", CounterpartyPages::new),
         pages.both(TreasuryPages.NAME, "Treasury", DeskPages::treasury),
@@ -43,15 +45,20 @@ public final class OwnPages {
                 DeskPages.search(own, at.parameter("q"), new CounterpartyPages(own)::table)));
   }
 
-  private static PageContent now(OwnDay own) {
+  private static PageContent now(OwnDay own, Address address) {
+    OwnTasks tasks = new OwnTasks(own);
+    Table<BilateralTask> exceptions = tasks.table();
     OwnTables tables = new OwnTables(own, any -> true);
     return new PageContent("Now", own.clock())
         .subtitle("The day of " + own.bank().id() + " with its counterparties.")
+        .row(DayFigures.of(own))
+        .row(tables.cash(tables.cashNeeds()))
+        .rowIfAny(exceptions)
+        .aboveTasks()
         .tasks(ImportTasks.ofFx(own.ledger(), own.clock().now()))
-        .allTasks(new OwnTasks(own).all(), own.ledger().approvalPolicy())
+        .allTasks(tasks.all(exceptions.selected(address)), own.ledger().approvalPolicy())
         .row(tables.unconfirmed())
         .row(tables.nets())
-        .row(tables.cash(tables.cashNeeds()))
         .row(OwnTables.exposure(tables.risks()), tables.overdue(tables.overdueReceipts()));
   }
 

@@ -9,21 +9,26 @@ import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.error.DeskError;
 import io.tallystick.nostro.console.BankTasks;
 import io.tallystick.program.console.Cell;
+import io.tallystick.program.console.Table;
 import io.tallystick.program.console.Task;
 import io.tallystick.program.console.Tone;
+import io.tallystick.program.console.action.Action;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The tasks of a bank's own desk, with their buttons. */
 final class OwnTasks {
-  /** Of one kind. Further ones share a task, so that a busy day cannot fill the page. */
-  private static final int ON_FIRST_PAGE_MAX = 3;
+  /** Without a selection, the first page has the steps of this many exceptions. */
+  private static final int UNSELECTED_MAX = 3;
 
+  private static final int ROWS = 10;
   private static final int OF_COUNTERPARTY_MAX = 20;
 
   /** A task whose cut-off is further away is only a notice. */
@@ -41,7 +46,37 @@ final class OwnTasks {
     this(own, new DeskActions(own));
   }
 
-  List<Task> all() {
+  Table<BilateralTask> table() {
+    return new Table<>("exceptions", "Exceptions", own.exceptions())
+        .note(
+            "Select rows to see their steps below. Without a selection, those of the first three are shown.")
+        .selectable(one -> one.code() + ' ' + one.subject())
+        .text("Subject", one -> Cell.text(one.subject()))
+        .text(
+            "With",
+            one -> one.counterparty().isEmpty() ? Cell.EMPTY : Links.bank(one.counterparty()))
+        .text("Cause", one -> Cell.text(sentence(one.text())))
+        .text("Cut-off", one -> one.deadline().map(own.clock()::deadline).orElse(Cell.EMPTY))
+        .state("Kind", one -> Cell.badge(kind(one.code()), tone(one)))
+        .rowsPerPage(ROWS);
+  }
+
+  /** One task with the steps that apply to all of several exceptions; empty if there are none. */
+  private Optional<Task> together(List<BilateralTask> selected) {
+    List<Action> steps = RemedyActions.ofAll(selected);
+    if (steps.isEmpty()) {
+      return Optional.empty();
+    }
+    Task task =
+        new Task(
+            selected.stream().map(this::tone).max(Comparator.naturalOrder()).orElseThrow(),
+            Cell.counted(selected.size(), "selected exception"),
+            "One step covers all of them.");
+    steps.forEach(step -> task.or("If it is right for each of them", actions.atDesk(step)));
+    return Optional.of(task);
+  }
+
+  List<Task> all(List<BilateralTask> selected) {
     List<Task> tasks = new ArrayList<>();
     if (own.ledger().holdsPayOuts()) {
       tasks.add(
@@ -50,7 +85,10 @@ final class OwnTasks {
               "A recovery has stopped all fixings and payments",
               "Import the trades, confirmations, advices and statements since the recovered time. Then run pay-out resume."));
     }
-    tasks.addAll(first(own.tasks(), ON_FIRST_PAGE_MAX, "Each counterparty's page has more."));
+    together(selected).ifPresent(tasks::add);
+    (selected.isEmpty() ? own.exceptions().stream().limit(UNSELECTED_MAX) : selected.stream())
+        .map(this::task)
+        .forEach(tasks::add);
     tasks.addAll(RefusedReportTasks.of(own.desk(), actions::atDesk, actions::cancel));
     // Counterparties have no debts that a pay-in would end.
     tasks.addAll(new BankTasks(own.nostros()).all(Links.BANKS, (task, debt) -> {}));
@@ -58,10 +96,7 @@ final class OwnTasks {
   }
 
   List<Task> ofCounterparty(String bank) {
-    return first(
-        own.tasks().stream().filter(one -> one.counterparty().equals(bank)).toList(),
-        OF_COUNTERPARTY_MAX,
-        "They follow as these end.");
+    return first(own.tasks().stream().filter(one -> one.counterparty().equals(bank)).toList());
   }
 
   List<Task> ofTrade(Trade trade) {
@@ -71,7 +106,7 @@ final class OwnTasks {
         .toList();
   }
 
-  private List<Task> first(List<BilateralTask> all, int ofOneKind, String whereElse) {
+  private List<Task> first(List<BilateralTask> all) {
     Map<String, List<BilateralTask>> byKind =
         all.stream()
             .collect(
@@ -79,22 +114,22 @@ final class OwnTasks {
                     BilateralTask::code, LinkedHashMap::new, Collectors.toList()));
     List<Task> tasks = new ArrayList<>();
     for (List<BilateralTask> kind : byKind.values()) {
-      kind.stream().limit(ofOneKind).forEach(one -> tasks.add(task(one)));
-      if (kind.size() > ofOneKind) {
-        tasks.add(rest(kind.subList(ofOneKind, kind.size()), whereElse));
+      kind.stream().limit(OF_COUNTERPARTY_MAX).forEach(one -> tasks.add(task(one)));
+      if (kind.size() > OF_COUNTERPARTY_MAX) {
+        tasks.add(rest(kind.subList(OF_COUNTERPARTY_MAX, kind.size())));
       }
     }
     return tasks;
   }
 
-  private Task rest(List<BilateralTask> rest, String whereElse) {
+  private Task rest(List<BilateralTask> rest) {
     BilateralTask next = rest.get(0);
     String when =
         next.deadline().map(at -> "The next cut-off is " + own.clock().due(at) + ". ").orElse("");
     return new Task(
             tone(next),
             kind(next.code()) + ": " + Cell.counted(rest.size(), "further task"),
-            when + whereElse)
+            when + "They follow as these end.")
         .see("Counterparties", Links.BANKS);
   }
 

@@ -4,6 +4,8 @@ import io.tallystick.fx.bilateral.tasks.BilateralTask;
 import io.tallystick.fx.trades.error.DeskError;
 import io.tallystick.program.console.action.Action;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Turns the remedies of a bank's own desk into buttons. */
 final class RemedyActions {
@@ -19,6 +21,61 @@ final class RemedyActions {
       action.drastic();
     }
     return action.concerns(words.get(3)).previewed();
+  }
+
+  /** The steps that each of several tasks offers, and whose commands take many subjects. */
+  static List<Action> ofAll(List<BilateralTask> tasks) {
+    return Stream.of(
+            ofAll(
+                tasks,
+                "receipt",
+                "confirm",
+                "Confirm all",
+                "Settles what is proposed for the entries %s, which may release our payments."),
+            ofAll(
+                tasks,
+                "receipt",
+                "dismiss",
+                "Book all as our own",
+                "States that the entries %s settle no trade."),
+            ofAll(
+                tasks,
+                "refusal",
+                "dismiss",
+                "Dismiss all",
+                "Ends the tasks of the refused messages %s."),
+            ofAll(
+                    tasks,
+                    "fixing",
+                    "release",
+                    "Release all",
+                    "Lets us pay %s first. If a counterparty then fails to pay, that money is lost.")
+                .map(Action::drastic))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private static Optional<Action> ofAll(
+      List<BilateralTask> tasks, String noun, String verb, String button, String effect) {
+    List<String> command = List.of("fx", noun, verb);
+    List<List<String>> offered =
+        tasks.stream()
+            .flatMap(
+                task ->
+                    task.remedies().stream()
+                        .map(BilateralTask.Remedy::words)
+                        .filter(words -> words.subList(0, 3).equals(command))
+                        .limit(1))
+            .toList();
+    if (tasks.size() < 2 || offered.size() < tasks.size()) {
+      return Optional.empty();
+    }
+    List<String> subjects =
+        offered.stream().flatMap(words -> words.stream().skip(3)).distinct().toList();
+    Action action =
+        new Action(button, effect.formatted(String.join(", ", subjects)), command).then(subjects);
+    subjects.forEach(action::concerns);
+    return Optional.of(action.previewed());
   }
 
   private static Action ofTrade(BilateralTask task, List<String> words) {

@@ -1,0 +1,52 @@
+package io.tallystick.fx.app.console.own;
+
+import io.tallystick.fx.bilateral.book.Leg;
+import io.tallystick.fx.bilateral.rules.Timetable;
+import io.tallystick.program.console.Cell;
+import io.tallystick.program.console.Facts;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The next cut-offs and the counts with which a bank's own day begins. */
+final class DayFigures {
+  private static final int CUT_OFFS_MAX = 4;
+
+  private DayFigures() {}
+
+  static Facts of(OwnDay own) {
+    Timetable timetable = own.desk().timetable();
+    Map<String, Instant> cutOffs = new TreeMap<>();
+    timetable
+        .tables()
+        .cutOffs()
+        .forEach(
+            (currency, cutOff) ->
+                cutOffs.put(
+                    currency,
+                    cutOff.on(
+                        timetable.paymentDate(currency, LocalDate.EPOCH, own.clock().now()))));
+    Facts tiles = Facts.tiles();
+    cutOffs.entrySet().stream()
+        .sorted(Map.Entry.comparingByValue())
+        .limit(CUT_OFFS_MAX)
+        .forEach(one -> tiles.add(one.getKey() + " cut-off", own.clock().deadline(one.getValue())));
+    Map<Boolean, Long> open =
+        own.desk()
+            .settlements()
+            .fixings()
+            .flatMap(one -> one.legs().stream())
+            .filter(Leg::isOpen)
+            .collect(Collectors.partitioningBy(Leg::isPayable, Collectors.counting()));
+    int exceptions = own.exceptions().size();
+    return tiles
+        .add(
+            "Open payables",
+            Cell.count(open.get(true))
+                .over(Cell.count(own.tasks().size() - exceptions).text() + " awaiting approval"))
+        .add("Open receivables", Cell.count(open.get(false)))
+        .add("Exceptions", Cell.count(exceptions));
+  }
+}
