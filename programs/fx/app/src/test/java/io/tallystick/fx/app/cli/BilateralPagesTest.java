@@ -116,7 +116,7 @@ class BilateralPagesTest extends OwnDesk {
     pressAndApprove("Release " + net, "1,250.00");
     ok("fixing run");
     ledger.declineAll();
-    assertThat(ShownPage.json(pages(), "now").path("tasks").toString())
+    assertThat(ShownPage.json(pages(), "now").findValuesAsText("why").toString())
         .containsOnlyOnce("declined, or");
     assertThat(page("treasury"))
         .contains("fx fixing pay " + net + " USD")

@@ -204,7 +204,8 @@ class ReceiptMatchingTest extends OwnDesk {
     open("no");
     nostroTerms("no", "50");
     run("table import " + folder.resolve("tables"));
-    assertThat(text).contains("claim tolerance 50");
+    assertThat(ledger.awaitingApproval())
+        .anyMatch(row -> row.note().contains("claim tolerance 50"));
     assertThat(desk().timetable().claimTolerance("EUR")).isEqualTo(1500);
 
     nostroTerms("perhaps", "");
