@@ -1,8 +1,11 @@
 package io.tallystick.fx.app.cli;
 
 import io.tallystick.fx.app.kind.Desks;
+import io.tallystick.fx.bilateral.desk.BilateralDesk;
 import io.tallystick.fx.bilateral.desk.Decisions;
 import io.tallystick.fx.bilateral.event.FixingName;
+import io.tallystick.fx.trades.book.SettlementSystem;
+import io.tallystick.fx.trades.book.TradeView;
 import io.tallystick.fx.trades.desk.Desk;
 import io.tallystick.fx.trades.load.DeskRules;
 import io.tallystick.program.cli.ProgramJson;
@@ -66,12 +69,62 @@ final class DecisionCommands {
 
     @Override
     PaymentOutcome decide(Desk desk, Decisions decisions) {
-      return Desks.own(desk).affirmations().affirm(find(desk, id));
+      BilateralDesk own = Desks.own(desk);
+      TradeView ours = own.affirmations().ourStanding(find(desk, id));
+      own.refusals().warnings(ours).forEach(this::print);
+      return own.affirmations().affirm(ours);
     }
 
     @Override
     String done() {
       return "the latest version of " + id + " is confirmed";
+    }
+  }
+
+  @Command(
+      description = {
+        "At a bank's own desk: accept that a confirmation's settlement terms differ from our tables, which still apply.",
+        "This covers every trade of the counterparty with the same difference. " + APPROVED
+      },
+      footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} A/17"})
+  static final class Accept extends Decision {
+    @Parameters(paramLabel = "ID", description = "Our side, such as A/17.")
+    String id;
+
+    @Override
+    PaymentOutcome decide(Desk desk, Decisions decisions) {
+      return Desks.own(desk).terms().accept(find(desk, id));
+    }
+
+    @Override
+    String done() {
+      return "no difference in settlement terms holds " + id;
+    }
+  }
+
+  @Command(
+      description = {
+        "At a bank's own desk: change where a trade without an order settles.",
+        APPROVED
+      },
+      footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} A/17 cls"})
+  static final class Route extends Decision {
+    @Parameters(index = "0", paramLabel = "ID", description = "Our side, such as A/17.")
+    String id;
+
+    @Parameters(index = "1", paramLabel = "SYSTEM", description = "here, cls or other.")
+    String system;
+
+    @Override
+    PaymentOutcome decide(Desk desk, Decisions decisions) {
+      return Desks.own(desk)
+          .terms()
+          .route(find(desk, id), SettlementSystem.parse("SYSTEM", system));
+    }
+
+    @Override
+    String done() {
+      return id + " settles " + SettlementSystem.parse("SYSTEM", system).text();
     }
   }
 

@@ -134,6 +134,8 @@ public final class FxCommandLine {
         context.verb("amend", AmendCommand::new),
         context.verb("cancel", TradeCommands.Cancel::new).alias("cancel"),
         context.verb("affirm", DecisionCommands.Affirm::new),
+        context.verb("accept", DecisionCommands.Accept::new),
+        context.verb("route", DecisionCommands.Route::new),
         context.verb("admit", AdmitCommand::new),
         context.verb("sample", SampleCommand::new));
   }

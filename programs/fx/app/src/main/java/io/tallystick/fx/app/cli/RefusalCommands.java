@@ -7,9 +7,11 @@ import io.tallystick.fx.trades.load.DeskRules;
 import io.tallystick.options.grammar.Noun;
 import io.tallystick.program.cli.Listing;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.RequestOptions;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code refusal list} and {@code refusal dismiss}. */
@@ -19,14 +21,14 @@ final class RefusalCommands {
   static Noun create(ProgramContext context) {
     return Noun.noun(
         "refusal",
-        "List and dismiss the drop copies that the desk has refused.",
+        "List and dismiss the reports that the desk has refused.",
         context.verb("list", ListAll::new),
         context.verb("dismiss", Dismiss::new));
   }
 
   @Command(
       description =
-          "List the refused fills, corrections and busts whose task is open; oldest first.",
+          "List the refused drop copies, rows and messages whose task is open; oldest first.",
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME}"})
   static final class ListAll extends DeskCommand {
     private record Answer(Listing<RefusedReport> refusals) {}
@@ -58,20 +60,23 @@ final class RefusalCommands {
   }
 
   @Command(
-      description = "End the tasks of refused drop copies. No trade changes.",
+      description =
+          "End the tasks of refused reports. No trade changes. At a bank's own desk, a second person approves it.",
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} 3fa22e888db5c67e"})
   static final class Dismiss extends DeskCommand {
     @Parameters(paramLabel = "ID", arity = "1..*", description = "As fx refusal list shows it.")
     List<String> ids = new ArrayList<>();
 
+    @Mixin final RequestOptions waiting = new RequestOptions();
+
     private record Answer(List<String> dismissed) {}
 
     @Override
     int run(Desk desk, DeskRules rules) {
-      desk.refusedReports().dismiss(ids);
-      printJson(new Answer(ids));
-      print("dismissed: " + String.join(", ", ids));
-      return DONE;
+      boolean waits = kind().dismiss(desk, ids).isWaiting();
+      printJson(new Answer(waits ? List.of() : ids));
+      print(waits ? WAITS : "dismissed: " + String.join(", ", ids));
+      return waiting.exitCode(waits);
     }
   }
 }

@@ -18,6 +18,7 @@ import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.money.BankBooks;
 import io.tallystick.program.console.ConsolePage;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.tables.TextTable;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -92,5 +93,11 @@ final class ClubKind implements DeskKind {
   @Override
   public boolean appliesHaircuts() {
     return true;
+  }
+
+  @Override
+  public PaymentOutcome dismiss(Desk desk, List<String> refusals) {
+    desk.refusedReports().dismiss(refusals);
+    return PaymentOutcome.DONE;
   }
 }

@@ -13,6 +13,7 @@ import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.money.BankBooks;
 import io.tallystick.program.console.ConsolePage;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.tables.TextTable;
 import java.time.InstantSource;
 import java.util.List;
@@ -60,4 +61,7 @@ public sealed interface DeskKind permits ClubKind, OwnKind {
   String aggregateLimit();
 
   boolean appliesHaircuts();
+
+  /** Ends the tasks of refused reports. */
+  PaymentOutcome dismiss(Desk desk, List<String> refusals);
 }

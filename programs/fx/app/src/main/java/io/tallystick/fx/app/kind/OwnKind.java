@@ -8,6 +8,7 @@ import io.tallystick.fx.bilateral.desk.BilateralDesk;
 import io.tallystick.fx.bilateral.messages.IncomingAdvices;
 import io.tallystick.fx.bilateral.pay.BilateralBank;
 import io.tallystick.fx.formats.file.FileCapture;
+import io.tallystick.fx.trades.book.SettlementSystem;
 import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.book.TradeId;
 import io.tallystick.fx.trades.book.TradeView;
@@ -19,6 +20,7 @@ import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.money.BankBooks;
 import io.tallystick.program.console.ConsolePage;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.tables.TextTable;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -74,6 +76,11 @@ final class OwnKind implements DeskKind {
 
   @Override
   public void addSettlement(Desk desk, TradeId trade, TextTable terms) {
+    SettlementSystem system =
+        Desks.own(desk).termsRules().system(Desks.own(desk).trade(trade).trade());
+    if (system.isElsewhere()) {
+      terms.fact("settles", system.text());
+    }
     terms.fact(
         "fixing",
         Desks.own(desk).settlements().trades().fixingsOf(trade).stream()
@@ -99,5 +106,10 @@ final class OwnKind implements DeskKind {
   @Override
   public boolean appliesHaircuts() {
     return false;
+  }
+
+  @Override
+  public PaymentOutcome dismiss(Desk desk, List<String> refusals) {
+    return Desks.own(desk).refusals().dismiss(refusals);
   }
 }

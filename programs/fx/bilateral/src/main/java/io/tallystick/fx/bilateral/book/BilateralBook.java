@@ -12,6 +12,7 @@ import io.tallystick.fx.bilateral.event.PaymentEvent;
 import io.tallystick.fx.bilateral.event.ReceiptEvent;
 import io.tallystick.fx.bilateral.event.RunEvent;
 import io.tallystick.fx.bilateral.event.StoredJson;
+import io.tallystick.fx.bilateral.event.TermsEvent;
 import io.tallystick.fx.trades.book.TradeId;
 import io.tallystick.fx.trades.history.SettlementBook;
 import io.tallystick.fx.trades.ledger.TableVersions;
@@ -34,6 +35,7 @@ public final class BilateralBook implements SettlementBook {
   private final RunBook runs = new RunBook();
   private final FixedTrades trades = new FixedTrades();
   private final ConfirmationTimes confirmations = new ConfirmationTimes();
+  private final TermsBook terms = new TermsBook();
   private final UnwrittenMessages messages = new UnwrittenMessages();
 
   /** Those that have ever had a fixing, an advice or a receipt, by name. */
@@ -79,6 +81,10 @@ public final class BilateralBook implements SettlementBook {
     return trades;
   }
 
+  public TermsBook terms() {
+    return terms;
+  }
+
   public ConfirmationTimes confirmations() {
     return confirmations;
   }
@@ -104,6 +110,8 @@ public final class BilateralBook implements SettlementBook {
   private void apply(BilateralEvent event, long atNs) {
     if (event instanceof FixingEvent ofFixing) {
       applyToFixing(ofFixing, open(ofFixing.fixing().counterparty()), atNs);
+    } else if (event instanceof TermsEvent ofTerms) {
+      terms.apply(ofTerms);
     } else if (event instanceof AdviceEvent advice) {
       open(advice.counterparty()).advices.apply(advice, atNs);
     } else if (event instanceof PaymentEvent payment) {
@@ -154,6 +162,7 @@ public final class BilateralBook implements SettlementBook {
             progress,
             runs.all().stream().map(run -> line("run", run)),
             counterparties.values().stream().flatMap(this::lines),
+            terms.notes().map(note -> "terms " + note),
             confirmations.lines().map(line -> "confirmed " + line))
         .flatMap(lines -> lines);
   }
@@ -180,6 +189,7 @@ public final class BilateralBook implements SettlementBook {
     switch (parts[0]) {
       case "messages" ->
           messages.restore(StoredJson.read(parts[1], UnwrittenMessages.Stored.class));
+      case "terms" -> apply(BilateralEvents.parse(parts[1]), 0);
       case "confirmed" -> confirmations.restore(parts[1]);
       case "trades" -> apply(StoredJson.read(parts[1], FixingEvent.TradesListed.class), 0);
       case "fixing" -> {
@@ -220,6 +230,7 @@ public final class BilateralBook implements SettlementBook {
   @Override
   public void retain(Predicate<TradeId> isInMemory) {
     confirmations.retain(isInMemory);
+    terms.retain(isInMemory);
   }
 
   @Override

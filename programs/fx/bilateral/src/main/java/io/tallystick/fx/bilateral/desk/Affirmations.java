@@ -11,6 +11,7 @@ import io.tallystick.fx.trades.book.Change;
 import io.tallystick.fx.trades.book.ChangeRules;
 import io.tallystick.fx.trades.book.ChangeState;
 import io.tallystick.fx.trades.book.NearMiss;
+import io.tallystick.fx.trades.book.RefusedReport;
 import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.book.TradeId;
 import io.tallystick.fx.trades.book.TradeMessage;
@@ -55,12 +56,7 @@ public final class Affirmations {
    * @param named any version of our side
    */
   public PaymentOutcome affirm(TradeView named) {
-    if (!desk.timetable().isOurs(named.trade())) {
-      throw DeskError.TRADE_NOT_OURS.error(
-          named.trade().label()
-              + " is a counterparty's confirmation, which creates no obligation: capture our side, or name it");
-    }
-    TradeView ours = standing(named);
+    TradeView ours = ourStanding(named);
     if (ours.state() == TradeState.ALLEGED) {
       return request(
           ours.trade(),
@@ -71,7 +67,8 @@ public final class Affirmations {
     Optional<TradeView> theirs = ours.match().map(desk::trade);
     if (ours.state() != TradeState.MATCHED
         || !(ours.change().isRequested() || theirs.orElseThrow().change().isRequested())) {
-      return PaymentOutcome.DONE_BEFORE;
+      RefusalSteps refusals = desk.refusals();
+      return refusals.dismiss(refusals.holding(ours).stream().map(RefusedReport::id).toList());
     }
     Trade wanted = ours.change().replacement().map(desk::trade).orElse(ours).trade();
     boolean isCancellation = ours.change().kind() == ChangeState.Kind.CANCEL_REQUESTED;
@@ -131,7 +128,12 @@ public final class Affirmations {
   }
 
   /** The version that is in force: not a replacement that waits, nor one that was replaced. */
-  private TradeView standing(TradeView named) {
+  public TradeView ourStanding(TradeView named) {
+    if (!desk.timetable().isOurs(named.trade())) {
+      throw DeskError.TRADE_NOT_OURS.error(
+          named.trade().label()
+              + " is a counterparty's confirmation, which creates no obligation: capture our side, or name it");
+    }
     boolean isHeld = named.change().kind() == ChangeState.Kind.HELD;
     return versions.current(isHeld ? named.trade().replaces().orElseThrow() : named.id());
   }
@@ -182,12 +184,21 @@ public final class Affirmations {
             amounts.get(1),
             ours.terms().valueDate(),
             isCancellation);
-    String version = '/' + KeyedIds.hex(message.get(0).id());
+    TradeView standing = ourStanding(desk.trade(ours.id()));
+    RefusalSteps refusals = desk.refusals();
+    List<String> warnings = refusals.warnings(standing);
+    // A further refusal makes a new request, whose approver sees it.
+    String version = '/' + KeyedIds.hex(message.get(0).id()) + String.join("", warnings);
     return desk.decisions()
         .request(
             "affirmation",
-            evidence,
+            new Evidence(Stream.concat(evidence.sentences().stream(), warnings.stream()).toList()),
             key ->
-                Stream.concat(Stream.of(event.posting(key + version)), message.stream()).toList());
+                Stream.of(
+                        List.of(event.posting(key + version)),
+                        message,
+                        RefusalSteps.ending(refusals.holding(standing), key + version))
+                    .flatMap(List::stream)
+                    .toList());
   }
 }

@@ -8,6 +8,7 @@ import io.tallystick.fx.bilateral.rules.FixingRules;
 import io.tallystick.fx.bilateral.rules.PaymentRules;
 import io.tallystick.fx.bilateral.rules.ReceiptRules;
 import io.tallystick.fx.bilateral.rules.SettlementRisk;
+import io.tallystick.fx.bilateral.rules.TermsRules;
 import io.tallystick.fx.bilateral.rules.Timetable;
 import io.tallystick.fx.bilateral.rules.UnappliedEntry;
 import io.tallystick.fx.trades.book.ChangeState;
@@ -85,7 +86,10 @@ public final class BilateralDesk extends Desk {
 
   @Override
   public List<Capture> apply(List<TradeMessage> messages) {
-    return affirmations().apply(messages, now());
+    List<Capture> captures =
+        affirmations().apply(messages.stream().map(terms()::routed).toList(), now());
+    terms().record(messages, captures);
+    return captures;
   }
 
   /** A confirmed trade stands until the counterparty cancels its side too. */
@@ -159,7 +163,19 @@ public final class BilateralDesk extends Desk {
   }
 
   public FixingRules fixingRules() {
-    return new FixingRules(book(), settlements, this::trade, timetable);
+    return new FixingRules(book(), settlements, this::trade, timetable, refusedReports().byTrade());
+  }
+
+  public TermsRules termsRules() {
+    return new TermsRules(settlements, this::trade, timetable);
+  }
+
+  public TermsSteps terms() {
+    return new TermsSteps(this);
+  }
+
+  public RefusalSteps refusals() {
+    return new RefusalSteps(this);
   }
 
   public PaymentRules paymentRules() {

@@ -58,6 +58,7 @@ public final class Retirement {
     while (hasMore) {
       hasMore =
           desk.take("end of settled trades", key -> endTrades(horizon))
+              || desk.take("end of trades settled elsewhere", key -> endUnconfirmed(horizon))
               || desk.take("end of settled fixings", key -> retire(horizon, key));
     }
     for (LocalDate date : endedDates(day(horizon))) {
@@ -123,7 +124,22 @@ public final class Retirement {
 
   private boolean isSettledElsewhere(Trade ours, Instant horizon) {
     return ours.terms().valueDate().isBefore(day(horizon))
-        && desk.timetable().isSettledElsewhere(ours);
+        && (desk.timetable().isSettledElsewhere(ours)
+            || desk.termsRules().system(ours).isElsewhere());
+  }
+
+  /** The other system matches its own trades, so their counterparties need not confirm them. */
+  private List<Posting> endUnconfirmed(Instant horizon) {
+    return desk.book()
+        .trades(TradeState.ALLEGED)
+        .filter(
+            side ->
+                side.terms().valueDate().isBefore(day(horizon))
+                    && !desk.trade(side.id()).change().isPending()
+                    && desk.termsRules().system(side).isElsewhere())
+        .limit(Steps.ROWS_MAX / 2)
+        .flatMap(ours -> new TradeRows().endedAlone(ours.id(), TradeState.EXPIRED).stream())
+        .toList();
   }
 
   /** The claims end any void that still waits for its approval. */

@@ -15,6 +15,7 @@ public sealed interface BilateralEvent extends Event
         PaymentEvent,
         RunEvent,
         CounterpartyEvent,
+        TermsEvent,
         ReceiptEvent,
         MessagesEvent,
         TradeAffirmed {

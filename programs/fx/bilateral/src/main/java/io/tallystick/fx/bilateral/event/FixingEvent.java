@@ -19,7 +19,9 @@ public sealed interface FixingEvent extends BilateralEvent {
     /** One trade, or its difference. The confirmation agrees it. */
     GROSS,
     /** An entry that two people have decided to repay. */
-    REPAYMENT
+    REPAYMENT,
+    /** Trades that another system settles. They are shown, and never fixed. */
+    ELSEWHERE
   }
 
   /**

@@ -116,7 +116,8 @@ final class MessageTexts {
                     payee(ownBank, ours.receivedCurrency()),
                     payee(ours.counterparty(), ours.paidCurrency()),
                     timetable.nets(ours),
-                    isRepeated)));
+                    isRepeated),
+                desk.termsRules().system(ours)));
   }
 
   private Message advice(FixingEvent.Made terms, NetAdvice.Function function, long atNs) {

@@ -4,6 +4,7 @@ import io.tallystick.fx.bilateral.book.BilateralBook;
 import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.event.FixingEvent;
 import io.tallystick.fx.bilateral.event.FixingName;
+import io.tallystick.fx.trades.book.RefusedReport;
 import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.book.TradeBook;
 import io.tallystick.fx.trades.book.TradeId;
@@ -56,19 +57,25 @@ public final class FixingRules {
   private final BilateralBook book;
   private final Function<TradeId, TradeView> versions;
   private final Timetable timetable;
+  private final TermsRules terms;
+  private final Map<TradeId, List<RefusedReport>> refusedChanges;
 
   /**
    * @param versions finds any version of our trades, also one that has left the book
+   * @param refusedChanges those whose tasks are open, by the side that they name
    */
   public FixingRules(
       TradeBook trades,
       BilateralBook book,
       Function<TradeId, TradeView> versions,
-      Timetable timetable) {
+      Timetable timetable,
+      Map<TradeId, List<RefusedReport>> refusedChanges) {
     this.trades = trades;
     this.book = book;
     this.versions = versions;
     this.timetable = timetable;
+    this.terms = new TermsRules(book, versions, timetable);
+    this.refusedChanges = refusedChanges;
   }
 
   BilateralBook book() {
@@ -157,15 +164,6 @@ public final class FixingRules {
     return latest;
   }
 
-  /** Our trade and the versions that it has replaced, latest first. */
-  private Stream<TradeView> lineage(TradeId ours) {
-    return Stream.iterate(
-            Optional.of(versions.apply(ours)),
-            Optional::isPresent,
-            view -> view.flatMap(one -> one.trade().replaces()).map(versions))
-        .flatMap(Optional::stream);
-  }
-
   /** Empty if the trade has missed the earlier of two cut-offs: both legs net, or neither. */
   private Optional<Instant> cutOff(Trade ours, String currency) {
     Instant first = timetable.fixingTime(ours);
@@ -176,7 +174,8 @@ public final class FixingRules {
     }
     // An amendment takes the place of the version that it replaces.
     boolean isInTime =
-        lineage(ours.id())
+        terms
+            .lineage(ours.id())
             .filter(
                 one -> one.match().isPresent() && timetable.fixingTime(one.trade()).equals(first))
             .anyMatch(one -> !book.confirmations().isAfter(one.id(), first));
@@ -185,6 +184,10 @@ public final class FixingRules {
 
   private Group group(Trade ours, String currency) {
     LocalDate valueDate = ours.terms().valueDate();
+    if (terms.system(ours).isElsewhere()) {
+      return new Group(
+          ours.counterparty(), "", FixingEvent.Basis.ELSEWHERE, valueDate, Optional.empty(), false);
+    }
     Optional<Instant> dueAt = cutOff(ours, currency);
     Optional<FixingEvent.Made> fixed = fixingOf(ours.id());
     if (fixed.isPresent()) {
@@ -245,7 +248,7 @@ public final class FixingRules {
   }
 
   private boolean isOutdated(TradeView ours) {
-    return isCancelledByBoth(ours);
+    return isCancelledByBoth(ours) || terms.system(ours.trade()).isElsewhere();
   }
 
   /** Why a trade holds the unbooked orders of its fixing. */
@@ -288,7 +291,11 @@ public final class FixingRules {
           "%s has changed the trade %s, and we have not confirmed that"
               .formatted(ours.counterparty(), ours.label()));
     }
-    return Optional.empty();
+    return Stream.of(view.id(), view.match().get())
+        .flatMap(side -> refusedChanges.getOrDefault(side, List.of()).stream())
+        .findFirst()
+        .map(refused -> "the desk has refused the " + refused.subject())
+        .or(() -> terms.mismatches(view).stream().findFirst().map(TermsRules.Mismatch::text));
   }
 
   /**
@@ -298,7 +305,7 @@ public final class FixingRules {
   public Instant dueSince(Fixing fixing) {
     Stream<Instant> earlier =
         book.trades().of(fixing.name()).stream()
-            .flatMap(line -> lineage(line.trade()))
+            .flatMap(line -> terms.lineage(line.trade()))
             .flatMap(
                 view ->
                     Stream.concat(

@@ -39,6 +39,8 @@ public final class BilateralTasks {
   public static List<BilateralTask> of(BilateralDesk desk, PayableWaits waits) {
     BilateralTasks all = new BilateralTasks(desk);
     all.tasks.addAll(TradeTasks.of(desk));
+    all.tasks.addAll(TermsTasks.of(desk));
+    all.tasks.addAll(ReleaseTasks.of(desk));
     desk.settlements().fixings().forEach(all::ofFixing);
     desk.orders()
         .open()

@@ -70,6 +70,7 @@ public record NetPosition(
   public List<Amount> open() {
     Stream<Amount> all =
         fixing.map(one -> one.legs().stream().map(Leg::open)).orElseGet(amounts::stream);
-    return all.filter(amount -> amount.minor() != 0).toList();
+    return all.filter(amount -> amount.minor() != 0 && basis != FixingEvent.Basis.ELSEWHERE)
+        .toList();
   }
 }

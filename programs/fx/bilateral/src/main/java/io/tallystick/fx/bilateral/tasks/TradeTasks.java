@@ -2,6 +2,7 @@ package io.tallystick.fx.bilateral.tasks;
 
 import io.tallystick.base.ErrorCode;
 import io.tallystick.fx.bilateral.desk.BilateralDesk;
+import io.tallystick.fx.bilateral.desk.RefusalSteps;
 import io.tallystick.fx.bilateral.desk.TradeDifferences;
 import io.tallystick.fx.bilateral.event.Amount;
 import io.tallystick.fx.bilateral.rules.AwaitedConfirmations;
@@ -9,6 +10,7 @@ import io.tallystick.fx.bilateral.rules.Draft;
 import io.tallystick.fx.bilateral.rules.Timetable;
 import io.tallystick.fx.trades.book.ChangeState;
 import io.tallystick.fx.trades.book.NearMiss;
+import io.tallystick.fx.trades.book.RefusedReport;
 import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.book.TradeBook;
 import io.tallystick.fx.trades.book.TradeId;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The trades that are not confirmed as they stand, or that the desk cannot settle. */
 final class TradeTasks {
@@ -30,18 +33,21 @@ final class TradeTasks {
   private final TradeBook book;
   private final Timetable timetable;
   private final TradeDifferences differences;
+  private final RefusalSteps refusals;
   private final List<BilateralTask> tasks = new ArrayList<>();
 
   private TradeTasks(BilateralDesk desk) {
     this.desk = desk;
     this.book = desk.book();
     this.differences = new TradeDifferences(desk);
+    this.refusals = desk.refusals();
     this.timetable = desk.timetable();
   }
 
   static List<BilateralTask> of(BilateralDesk desk) {
     TradeTasks all = new TradeTasks(desk);
     all.unmatched();
+    desk.refusedReports().open().forEach(all::refused);
     desk.fixingRules().confirmed().forEach(all::confirmed);
     return all.tasks;
   }
@@ -70,7 +76,7 @@ final class TradeTasks {
                 unknown(side, affirmed);
               } else if (misses.containsKey(side.id())) {
                 differs(side, misses.get(side.id()));
-              } else {
+              } else if (!desk.termsRules().system(side).isElsewhere()) {
                 add(
                     DeskError.TRADE_UNCONFIRMED,
                     side,
@@ -173,13 +179,36 @@ final class TradeTasks {
               .formatted(ours.counterparty(), kind(theirs), describe(ours), terms),
           affirm(ours, "it has withdrawn the change by telephone"));
     }
-    if (!timetable.settles(ours) && !timetable.isSettledElsewhere(ours)) {
+    if (!timetable.settles(ours)
+        && !timetable.isSettledElsewhere(ours)
+        && !desk.termsRules().system(ours).isElsewhere()) {
       add(
           DeskError.NOSTRO_MISSING,
           ours,
           "%s is not settled, because the table nostros lacks one of its currencies"
               .formatted(describe(ours)));
     }
+  }
+
+  private void refused(RefusedReport report) {
+    String bank = report.leg().bank();
+    Optional<Trade> ours =
+        desk.refusedReports().namedBy(report).stream()
+            .flatMap(side -> Stream.concat(Stream.of(side.id()), side.match().stream()))
+            .map(id -> book.get(id).trade())
+            .filter(timetable::isOurs)
+            .findFirst();
+    tasks.add(
+        new BilateralTask(
+            DeskError.MESSAGE_REFUSED.code(),
+            ours.map(Trade::counterparty)
+                .orElse(bank.isEmpty() ? timetable.ownBank().member() : bank),
+            report.id(),
+            refusals.describe(report),
+            ours.map(timetable::confirmationDeadline),
+            List.of(
+                BilateralTask.Remedy.of(
+                    "it is to have no effect", "refusal", "dismiss", report.id()))));
   }
 
   private static String kind(TradeView requester) {
@@ -207,12 +236,13 @@ final class TradeTasks {
   }
 
   private void add(ErrorCode code, Trade ours, String text, BilateralTask.Remedy... remedies) {
+    String warnings = String.join(" ", refusals.warnings(book.get(ours.id())));
     tasks.add(
         new BilateralTask(
             code.code(),
             ours.counterparty(),
             ours.label(),
-            text,
+            warnings.isEmpty() ? text : text + ". " + warnings.substring(0, warnings.length() - 1),
             Optional.of(timetable.confirmationDeadline(ours)),
             List.of(remedies)));
   }

@@ -310,6 +310,7 @@ final class BankInbox implements MemberFolders.Inbox, Closeable {
   }
 
   private void refuse(ReceivedFile file, TallystickException refused) throws IOException {
+    capture.refused(bank, file, refused);
     String prefix = answerPrefix(file);
     String text = refused.code() + ": " + TerminalText.of(Failures.text(refused));
     WholeFile.write(

@@ -4,6 +4,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.fx.formats.source.MessageFile;
 import io.tallystick.fx.formats.source.TradeFile;
 import io.tallystick.fx.formats.swift.Mt300File;
+import io.tallystick.fx.trades.book.MessageHeading;
 import io.tallystick.fx.trades.book.TradeRow;
 import io.tallystick.fx.trades.desk.Desk;
 import io.tallystick.fx.trades.load.DeskRules;
@@ -73,6 +74,17 @@ public final class FileCapture {
     return Mt300File.isMt(file)
         ? new Mt300File(file, tradeRow, rules.tables().bics(), settlement)
         : TradeFile.open(file, rules.scales(), tradeRow, options);
+  }
+
+  /** Raises the task of a file in a bank's folder that cannot be read at all. */
+  void refused(String bank, ReceivedFile file, TallystickException refusal) {
+    String name = file.file().getFileName().toString();
+    RefusalTasks tasks = new RefusalTasks(desk, Optional.of(bank));
+    tasks.refused(
+        0,
+        MessageHeading.unknown(name + file.changed()),
+        refusal.withMessage(name + ": " + refusal.getMessage()));
+    tasks.write();
   }
 
   Set<String> banks() {

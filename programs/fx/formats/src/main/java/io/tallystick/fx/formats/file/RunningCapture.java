@@ -7,7 +7,9 @@ import io.tallystick.fx.formats.file.CapturedFile.Row;
 import io.tallystick.fx.formats.file.WaitingChanges.Submitted;
 import io.tallystick.fx.formats.source.MessageFile;
 import io.tallystick.fx.formats.swift.Mt370File;
+import io.tallystick.fx.formats.swift.NetAdvice;
 import io.tallystick.fx.trades.book.Action;
+import io.tallystick.fx.trades.book.MessageHeading;
 import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.book.TradeId;
 import io.tallystick.fx.trades.book.TradeMessage;
@@ -48,6 +50,7 @@ final class RunningCapture implements Closeable {
   private final Optional<String> bank;
   private final RowSpool rows;
   private final WaitingChanges waiting;
+  private final RefusalTasks tasks;
 
   /** Changes whose row was spooled while they waited, by number. */
   private final Map<Long, Submitted> late = new LinkedHashMap<>();
@@ -76,6 +79,7 @@ final class RunningCapture implements Closeable {
     this.advices = advices;
     this.bank = bank;
     this.waiting = waiting;
+    this.tasks = new RefusalTasks(desk, bank);
     this.rows = new RowSpool(this::asItStands);
   }
 
@@ -91,7 +95,7 @@ final class RunningCapture implements Closeable {
         isAtEnd = message == null;
         if (!isAtEnd) {
           requireParty(message.bank());
-          part.add(new Submitted(trades.number(), message));
+          part.add(submitted(message));
           changes += message.action() == Action.NEW ? 0 : 1;
         }
       } catch (TallystickException refusal) {
@@ -99,10 +103,12 @@ final class RunningCapture implements Closeable {
           throw refusal;
         }
         outcomes.add(refused(trades.number(), "", refusal));
+        tasks.refused(trades.number(), trades.heading(), refusal);
       }
     }
     capture(part, outcomes);
     recordAdvices(isAtEnd ? Long.MAX_VALUE : trades.number(), outcomes);
+    tasks.write();
     outcomes.sort(Comparator.comparingLong(Row::number));
     for (Row row : outcomes) {
       rows.add(row);
@@ -112,6 +118,16 @@ final class RunningCapture implements Closeable {
       trades.close();
     }
     return !isAtEnd;
+  }
+
+  private Submitted submitted(TradeMessage message) {
+    if (desk.rules().tables().isClub() && message.settlement().system().isElsewhere()) {
+      throw TradeError.SETTLED_ELSEWHERE.error(
+          "line "
+              + trades.number()
+              + ": the trade would settle twice: send a club only the trades that it is to settle");
+    }
+    return new Submitted(trades.number(), message, trades.heading());
   }
 
   /** Records the file's MT370 up to a line. */
@@ -127,6 +143,11 @@ final class RunningCapture implements Closeable {
           throw refusal;
         }
         outcomes.add(refused(advice.line(), "", refusal));
+        tasks.refused(
+            advice.line(),
+            MessageHeading.unknown(
+                advice.advice().map(NetAdvice::reference).orElse("") + refusal.getMessage()),
+            refusal);
       }
     }
   }
@@ -156,6 +177,7 @@ final class RunningCapture implements Closeable {
 
   private Row outcome(Submitted one) {
     Capture capture = one.result();
+    tasks.applied(one);
     known += capture.isRepeat() ? 1 : 0;
     return capture instanceof Capture.Refused refused
         ? refused(
@@ -204,6 +226,7 @@ final class RunningCapture implements Closeable {
   CapturedFile finish() throws IOException {
     waiting.forget(late.values());
     late.forEach((number, one) -> lateRows.put(number, outcome(one)));
+    tasks.write();
     CapturedFile result = new CapturedFile(rows, known);
     isHandedOver = true;
     return result;

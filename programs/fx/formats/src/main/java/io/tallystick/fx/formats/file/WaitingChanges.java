@@ -1,6 +1,7 @@
 package io.tallystick.fx.formats.file;
 
 import io.tallystick.base.ErrorCode;
+import io.tallystick.fx.trades.book.MessageHeading;
 import io.tallystick.fx.trades.book.TradeId;
 import io.tallystick.fx.trades.book.TradeMessage;
 import io.tallystick.fx.trades.booking.Capture;
@@ -38,6 +39,7 @@ final class WaitingChanges {
   static final class Submitted {
     private final long number;
     private final TradeMessage message;
+    private final MessageHeading heading;
     private Capture result;
     private boolean isWaiting;
     private boolean hasWaited;
@@ -45,13 +47,18 @@ final class WaitingChanges {
     /**
      * @param number its line or position in the file
      */
-    Submitted(long number, TradeMessage message) {
+    Submitted(long number, TradeMessage message, MessageHeading heading) {
+      this.heading = heading;
       this.number = number;
       this.message = message;
     }
 
     long number() {
       return number;
+    }
+
+    MessageHeading heading() {
+      return heading;
     }
 
     TradeMessage message() {

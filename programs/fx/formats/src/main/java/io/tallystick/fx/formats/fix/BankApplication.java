@@ -121,7 +121,11 @@ final class BankApplication extends ApplicationAdapter {
     } catch (TallystickException refusal) {
       if (store(session).awaitFewerThan(1)) {
         requireAnswerable(fields, ReportReader.referenceTag(fields));
-        session.send(ReportAcks.refused(fields, refusal));
+        if (desk.rules().tables().isClub()) {
+          session.send(ReportAcks.refused(fields, refusal));
+        } else {
+          pass(new Received(session, fields, Optional.empty(), Optional.of(refusal)), session);
+        }
       }
       return;
     }
@@ -195,11 +199,14 @@ final class BankApplication extends ApplicationAdapter {
           unreadable.or(() -> capture.flatMap(Capture::refusal));
       if (refusal.isEmpty() && tasks.isAnyOpen()) {
         tasks.endRestatedBy(DropCopies.legs(fields, config, message.orElseThrow().action()));
+        tasks.endSupersededBy(message.orElseThrow(), capture.orElseThrow());
       } else if (refusal.isPresent() && isDropCopy()) {
         List<RefusedReport> refused = DropCopies.refused(fields, config, refusal.get());
         tasks.raise(refused);
         events.problem(
             config, "refused the " + refused.get(0).subject() + ": " + refused.get(0).reason());
+      } else if (refusal.isPresent() && !desk.rules().tables().isClub()) {
+        tasks.raiseWithinLimit(OwnDeskReports.heading(fields, config).refused(refusal.get()));
       }
     }
 
@@ -227,8 +234,10 @@ final class BankApplication extends ApplicationAdapter {
                 () -> {
                   if (!isDropCopy()) {
                     session.send(
-                        ReportAcks.of(
-                            fields, message.orElseThrow().action(), capture.orElseThrow()));
+                        unreadable.isPresent()
+                            ? ReportAcks.refused(fields, unreadable.get())
+                            : ReportAcks.of(
+                                fields, message.orElseThrow().action(), capture.orElseThrow()));
                   }
                 });
       } catch (IOException e) {

@@ -9,6 +9,7 @@ import io.tallystick.fx.trades.book.Delivery;
 import io.tallystick.fx.trades.book.FieldTable;
 import io.tallystick.fx.trades.book.LegReferences;
 import io.tallystick.fx.trades.book.Legs;
+import io.tallystick.fx.trades.book.SettlementTerms;
 import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.book.TradeMessage;
 import io.tallystick.fx.trades.book.TradeRow;
@@ -103,10 +104,11 @@ final class ReportReader {
 
   /** Fails with the refusal of the report. */
   TradeMessage read(FixFields report) {
+
     boolean isDropCopy = DropCopies.isOne(report);
     Action action = isDropCopy ? DropCopies.action(report) : action(report);
     boolean isSwap = action != Action.CANCEL && SwapLegs.isSwap(report);
-    List<FieldTable.Field> fields = checked(report, isSwap);
+    List<FieldTable.Field> fields = OwnDeskReports.unmarked(checked(report, isSwap), report, rules);
     Optional<FieldTable.Finding> refusal = FIELDS.refusal(fields, action);
     if (refusal.isPresent()) {
       throw FixFields.refused(refusal.get());
@@ -261,6 +263,7 @@ final class ReportReader {
     }
     TradeMessage message =
         rows.message(names.action, reference, names.replaces, cell)
+            .stating(SettlementTerms.in(OwnDeskReports.system(report, rules)))
             .delivered(
                 delivery(
                     names.action,

@@ -1,5 +1,6 @@
 package io.tallystick.fx.formats.source;
 
+import io.tallystick.fx.trades.book.MessageHeading;
 import io.tallystick.fx.trades.book.TradeMessage;
 import java.io.Closeable;
 import java.io.IOException;
@@ -16,4 +17,7 @@ public interface MessageFile extends Closeable {
 
   /** The first line of the latest message; in JSON its position. Both count from 1. */
   long number();
+
+  /** Of the latest message, even if it was invalid. */
+  MessageHeading heading();
 }

@@ -1,6 +1,10 @@
 package io.tallystick.fx.formats.source;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.trades.book.Action;
+import io.tallystick.fx.trades.book.MessageHeading;
+import io.tallystick.fx.trades.book.SettlementSystem;
+import io.tallystick.fx.trades.book.SettlementTerms;
 import io.tallystick.fx.trades.book.TradeMessage;
 import io.tallystick.fx.trades.book.TradeRow;
 import io.tallystick.fx.trades.currency.Scales;
@@ -16,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -25,6 +30,8 @@ import java.util.Optional;
 public final class TradeFile implements MessageFile {
   /** Most decimal places of a rate. */
   private static final int RATE_PLACES = 15;
+
+  private static final String ELSEWHERE = "settled_elsewhere";
 
   private static final List<Column> CANCELLATIONS =
       List.of(
@@ -42,6 +49,9 @@ public final class TradeFile implements MessageFile {
   private final Optional<TallystickException> columnsMissing;
 
   private long number;
+
+  /** The latest row; null if it could not be read. */
+  private Row latest;
 
   private TradeFile(
       Path file, TableReader table, TradeRow rows, Optional<TallystickException> columnsMissing)
@@ -77,6 +87,7 @@ public final class TradeFile implements MessageFile {
             Column.text("tenor").optional(),
             Column.name("uti").optional(),
             Column.name("broker_ref").optional(),
+            Column.text(ELSEWHERE).optional().harmless(),
             Column.text("action").optional().harmless(),
             Column.name("replaces").optional().harmless());
     try {
@@ -122,14 +133,42 @@ public final class TradeFile implements MessageFile {
 
   @Override
   public TradeMessage next() throws IOException {
+    latest = null;
     Row row = table.next();
+    latest = row;
     if (row == null) {
       return null;
     }
     number = json ? row.line() - 1 : row.line();
     String place = (json ? "trade " : "line ") + number;
-    return Lines.at(
-        row, place, cells -> rows.message(column -> cell(cells, column), () -> source.at(number)));
+    return Lines.at(row, place, this::message);
+  }
+
+  private TradeMessage message(Row row) {
+    TradeMessage message = rows.message(column -> cell(row, column), () -> source.at(number));
+    return message.stated().isEmpty()
+        ? message
+        : message.stating(
+            SettlementTerms.in(SettlementSystem.parse(ELSEWHERE, cell(row, ELSEWHERE))));
+  }
+
+  /** An action that cannot be read counts as an amendment. */
+  @Override
+  public MessageHeading heading() {
+    if (latest == null) {
+      return MessageHeading.unknown(source.at(number));
+    }
+    String id = latest.raw("trade_id").strip();
+    String replaces = latest.raw("replaces").strip();
+    String word = latest.raw("action").strip().toLowerCase(Locale.ROOT);
+    boolean isNew = replaces.isEmpty() && (word.isEmpty() || word.startsWith("new"));
+    Action action = isNew ? Action.NEW : word.startsWith("canc") ? Action.CANCEL : Action.AMEND;
+    return new MessageHeading(
+        latest.raw("party").strip(),
+        action,
+        id,
+        isNew || !replaces.isEmpty() ? replaces : id,
+        latest.raw());
   }
 
   private String cell(Row row, String column) {

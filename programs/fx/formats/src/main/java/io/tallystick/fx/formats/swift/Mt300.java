@@ -8,6 +8,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.fx.trades.book.Action;
 import io.tallystick.fx.trades.book.CaptureChecks;
 import io.tallystick.fx.trades.book.FieldTable;
+import io.tallystick.fx.trades.book.MessageHeading;
 import io.tallystick.fx.trades.book.PlainDates;
 import io.tallystick.fx.trades.book.TradeMessage;
 import io.tallystick.fx.trades.book.TradeRow;
@@ -24,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The fields of one MT300, and the message that they mean. */
@@ -67,17 +69,37 @@ final class Mt300 {
 
   TradeMessage message(TradeRow rows, Bics bics, Mt300File.Settlement settlement) {
     Action action = action();
-    return TradeMessage.read(
-        () -> message(action, rows, bics),
-        action == Action.CANCEL ? Optional.empty() : objection(action, settlement));
-  }
-
-  private Optional<TallystickException> objection(Action action, Mt300File.Settlement settlement) {
     List<FieldTable.Field> fields =
         tags.stream().map(tag -> new FieldTable.Field(tag.getName(), value(tag))).toList();
-    return FIELDS
-        .objection(fields, action)
-        .or(() -> SettlementMethods.objection(fields, settlement))
+    TradeMessage message =
+        TradeMessage.read(
+            () -> message(action, rows, bics),
+            action == Action.CANCEL ? Optional.empty() : objection(fields, action, settlement));
+    return settlement == Mt300File.Settlement.CLUB
+        ? message
+        : message.stating(SettlementMethods.terms(fields));
+  }
+
+  /** An operation that cannot be read counts as an amendment. */
+  MessageHeading heading(Bics bics) {
+    Action action =
+        switch (first("22A")) {
+          case "NEWT", "EXOP", "DUPL" -> Action.NEW;
+          case "CANC" -> Action.CANCEL;
+          default -> Action.AMEND;
+        };
+    String named = first("21").isEmpty() ? reference() : first("21");
+    return new MessageHeading(
+        bics.member(SettlementMethods.bic(first("82A") + first("82J"))).orElse(""),
+        action,
+        reference(),
+        action == Action.NEW ? "" : named,
+        tags.stream().map(Mt300::value).collect(Collectors.joining("\n")));
+  }
+
+  private static Optional<TallystickException> objection(
+      List<FieldTable.Field> fields, Action action, Mt300File.Settlement settlement) {
+    return SettlementMethods.objection(fields, action, settlement)
         .map(
             found ->
                 refused(

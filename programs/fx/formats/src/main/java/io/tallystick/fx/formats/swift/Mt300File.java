@@ -4,12 +4,14 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.fx.formats.source.MessageFile;
 import io.tallystick.fx.formats.source.MessageSource;
 import io.tallystick.fx.trades.book.Action;
+import io.tallystick.fx.trades.book.MessageHeading;
 import io.tallystick.fx.trades.book.TradeMessage;
 import io.tallystick.fx.trades.book.TradeRow;
 import io.tallystick.fx.trades.load.Bics;
 import io.tallystick.nostro.error.BankError;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * A file of MT300 confirmations. A message that is refused does not affect the others. A bank's own
@@ -22,6 +24,7 @@ public final class Mt300File implements MessageFile {
   private final Bics bics;
   private final Settlement settlement;
   private long number;
+  private Mt300 confirmation = new Mt300(List.of());
 
   /** How the desk settles, which decides the settlement methods that a confirmation may state. */
   public enum Settlement {
@@ -60,7 +63,7 @@ public final class Mt300File implements MessageFile {
     }
     MtBlocks.Block block = next.block();
     number = block.line();
-    Mt300 confirmation = new Mt300(block.tags());
+    confirmation = new Mt300(block.tags());
     try {
       next.requireDelivered();
       String type = block.type();
@@ -76,6 +79,11 @@ public final class Mt300File implements MessageFile {
     } catch (TallystickException e) {
       throw block.located(e, confirmation.reference());
     }
+  }
+
+  @Override
+  public MessageHeading heading() {
+    return confirmation.heading(bics);
   }
 
   @Override

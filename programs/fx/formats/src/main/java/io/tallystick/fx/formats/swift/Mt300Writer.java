@@ -2,6 +2,7 @@ package io.tallystick.fx.formats.swift;
 
 import io.tallystick.fx.trades.book.CaptureChecks;
 import io.tallystick.fx.trades.book.References;
+import io.tallystick.fx.trades.book.SettlementSystem;
 import io.tallystick.fx.trades.book.Side;
 import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.currency.Scales;
@@ -59,6 +60,11 @@ public final class Mt300Writer {
    * digits before the comma.
    */
   public static String write(Confirmation confirmation) {
+    return write(confirmation, SettlementSystem.HERE);
+  }
+
+  /** The same for a trade that may settle elsewhere, in which case no agent of ours is named. */
+  public static String write(Confirmation confirmation, SettlementSystem system) {
     Trade trade = confirmation.trade;
     BigDecimal bought = BigDecimal.valueOf(trade.receivedAmount(), confirmation.boughtScale);
     BigDecimal sold = BigDecimal.valueOf(trade.paidAmount(), confirmation.soldScale);
@@ -88,9 +94,9 @@ public final class Mt300Writer {
         .field("30V", FinText.date(trade.terms().valueDate()))
         .field("36", FinText.number(rate))
         .field("32B", FinText.amount("32B", trade.receivedCurrency(), bought));
-    addAgent(text, confirmation.sender, confirmation.isNetted);
+    addAgent(text, confirmation.sender, confirmation.isNetted, system);
     text.field("33B", FinText.amount("33B", trade.paidCurrency(), sold));
-    addAgent(text, confirmation.receiver, confirmation.isNetted);
+    addAgent(text, confirmation.receiver, confirmation.isNetted, system);
     addReferences(text, trade.references());
     return text.end(confirmation.isPossibleDuplicate);
   }
@@ -132,14 +138,19 @@ public final class Mt300Writer {
     return codes.get(0) + digits.substring(digits.length() - COMMON_DIGITS) + codes.get(1);
   }
 
-  private static void addAgent(FinText text, Party payee, boolean isNetted) {
-    if (isNetted || payee.agent().isEmpty()) {
+  private static void addAgent(
+      FinText text, Party payee, boolean isNetted, SettlementSystem system) {
+    if (system == SettlementSystem.CLS) {
+      text.field("57A", "CLSBUS33");
+    } else if (system.isElsewhere()) {
+      text.field("57J", "/NOSI/NONE");
+    } else if (isNetted || payee.agent().isEmpty()) {
       text.field("57J", isNetted ? "/NOSI/NETS" : "/NOSI/SSIS");
-      return;
+    } else {
+      String account =
+          FinText.isAccount(payee.account()) ? '/' + payee.account() + FinText.LINE_END : "";
+      text.field("57A", account + FinText.bic(payee.agent()));
     }
-    String account =
-        FinText.isAccount(payee.account()) ? '/' + payee.account() + FinText.LINE_END : "";
-    text.field("57A", account + FinText.bic(payee.agent()));
   }
 
   /** A reference that does not fit is left out: a shortened one would contradict the original. */

@@ -3,9 +3,9 @@ package io.tallystick.fx.formats.fix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.fx.club.desk.ClubDesk;
 import io.tallystick.fx.club.desk.Clubs;
 import io.tallystick.fx.club.desk.Samples;
+import io.tallystick.fx.trades.desk.Desk;
 import io.tallystick.fx.trades.load.DeskRules;
 import io.tallystick.program.cli.Failures;
 import io.tallystick.program.ledger.Ledger;
@@ -13,29 +13,32 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 
 /** A gateway's queue and desk, served on the thread of the simulation. */
 final class SimulatedGateway {
-  private final Ledger ledger;
-  private final Path snapshot;
+  private final Function<DeskRules, Desk> opener;
   private final DeskQueue queue;
-  private Optional<ClubDesk> desk = Optional.empty();
+  private Optional<Desk> desk = Optional.empty();
   private boolean isBusy;
 
   SimulatedGateway(Ledger ledger, DeskRules rules, Path snapshot) {
-    this.ledger = ledger;
-    this.snapshot = snapshot;
+    this(rules, inForce -> Clubs.open(ledger, inForce, snapshot, () -> Samples.CAPTURE));
+  }
+
+  SimulatedGateway(DeskRules rules, Function<DeskRules, Desk> opener) {
+    this.opener = opener;
     this.queue = new DeskQueue(rules, this::desk);
   }
 
-  private ClubDesk desk(DeskRules rules) {
-    desk = desk.or(() -> Optional.of(Clubs.open(ledger, rules, snapshot, () -> Samples.CAPTURE)));
+  private Desk desk(DeskRules rules) {
+    desk = desk.or(() -> Optional.of(opener.apply(rules)));
     return desk.orElseThrow();
   }
 
   void restart(boolean withSnapshot) {
     if (withSnapshot) {
-      desk.ifPresent(ClubDesk::save);
+      desk.ifPresent(Desk::save);
     }
     desk = Optional.empty();
   }

@@ -176,7 +176,7 @@ class Mt300Test {
       delimiter = '|',
       textBlock =
           """
-      # field                                  | a club reads it | a bank's own desk does
+      # field                                  | a club reads it | a bank's own desk settles it
       :57J:/NETS/                              | false | true
       :57J:/NOSI/NETS                          | false | true
       :57J:/ABIC/UKWN~/NAME/NET                | false | true
@@ -229,12 +229,15 @@ class Mt300Test {
       :57J:/NOSI/NETS~:53A:CLSBUS33            | false | false
       :57J:/NOSI/NETS~:15E:~:81A:LCHLGB2L      | false | false
       """)
-  void aDeskReadsOnlyTradesThatItIsToSettle(String field, boolean isClubs, boolean isBanks)
+  void aDeskRecognisesTheTradesThatItIsToSettle(String field, boolean isClubs, boolean isBanks)
       throws IOException {
     String message = MESSAGE.replace(":57A:BBBBUS33", field.replace('~', '\n'));
     assertThat(read(message)).containsExactly(isClubs ? READ : "settled_elsewhere");
     settlement = Mt300File.Settlement.BILATERAL;
-    assertThat(read(message)).containsExactly(isBanks ? READ : "settled_elsewhere");
+    assertThat(read(message)).containsExactly(READ);
+    try (Mt300File messages = open(message.getBytes(StandardCharsets.UTF_8))) {
+      assertThat(messages.next().settlement().system().isElsewhere()).isEqualTo(!isBanks);
+    }
   }
 
   /**

@@ -166,6 +166,8 @@ class Mt370Test {
     assertThat(read.subList(3, 6)).isEqualTo(read.subList(0, 3));
     assertThat(read.subList(0, 3))
         .flatExtracting(NetAdvice::positions)
+        .allMatch(position -> position.netting().equals("FIXING-000000001"))
+        .usingRecursiveFieldByFieldElementComparatorIgnoringFields("netting")
         .isEqualTo(advice.positions());
     assertThat(read.get(0))
         .usingRecursiveComparison()

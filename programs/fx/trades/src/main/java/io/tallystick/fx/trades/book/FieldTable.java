@@ -1,6 +1,7 @@
 package io.tallystick.fx.trades.book;
 
 import io.tallystick.base.Checks;
+import io.tallystick.fx.trades.error.TradeError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -145,6 +146,13 @@ public final class FieldTable {
   /** The first row of the other sections that does. */
   public Optional<Finding> objection(List<Field> message, Action action) {
     return first(message, action, /* isAlways= */ false);
+  }
+
+  /** Whether the objection to a field is that its trade settles outside the desk. */
+  public boolean isSettledElsewhere(Field field) {
+    return objection(List.of(field), Action.NEW)
+        .filter(found -> found.code.equals(TradeError.SETTLED_ELSEWHERE.code()))
+        .isPresent();
   }
 
   private Optional<Finding> first(List<Field> message, Action action, boolean isAlways) {

@@ -1,10 +1,11 @@
 package io.tallystick.fx.trades.book;
 
 /**
- * A drop copy that the desk has refused. The venue gets no answer, so a person has to follow it up.
+ * A refusal that a person has to follow up: of a drop copy, whose venue gets no answer, or of any
+ * row or message at a bank's own desk.
  *
  * @param id the same for each copy of the report
- * @param named the ExecID that a correction or a bust names; otherwise empty
+ * @param named the ExecID or reference that a change names; otherwise empty
  * @param details its side, dealt currency, counterparty and trade date, in words
  * @param reason the code of the refusal and its text
  */
@@ -47,6 +48,12 @@ public record RefusedReport(
 
   /** Such as {@code bust E9 of E7 that VENUE reported for A}. */
   public String subject() {
+    if (!leg.isDropCopy()) {
+      return leg.kind()
+          + (leg.execId().isEmpty() ? "" : ' ' + leg.execId())
+          + (named.isEmpty() ? "" : " of " + named)
+          + (leg.bank().isEmpty() ? "" : " from " + leg.bank());
+    }
     return "%s %s%s that %s reported for %s"
         .formatted(
             leg.kind(),

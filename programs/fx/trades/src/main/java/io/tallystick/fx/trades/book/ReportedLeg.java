@@ -4,7 +4,8 @@ package io.tallystick.fx.trades.book;
  * A fill, correction or bust as its report states it, whether or not the desk can capture it. A
  * swap has two.
  *
- * @param execId empty if the report has none
+ * @param venue empty unless it is a drop copy
+ * @param execId of a drop copy, or else the reference of the message; empty if it has none
  * @param secondaryExecId and the following: empty if the report does not state them
  */
 public record ReportedLeg(
@@ -60,12 +61,16 @@ public record ReportedLeg(
     return action == Action.CANCEL;
   }
 
-  /** {@code fill}, {@code correction} or {@code bust}. */
+  public boolean isDropCopy() {
+    return !venue.isEmpty();
+  }
+
+  /** Its action in the words of its route. */
   public String kind() {
     return switch (action) {
-      case NEW, DUPLICATE -> "fill";
-      case AMEND -> "correction";
-      case CANCEL -> "bust";
+      case NEW, DUPLICATE -> isDropCopy() ? "fill" : "message";
+      case AMEND -> isDropCopy() ? "correction" : "amendment";
+      case CANCEL -> isDropCopy() ? "bust" : "cancellation";
     };
   }
 

@@ -79,7 +79,13 @@ public record Trade(
         side,
         terms,
         references,
-        Origin.of(own, reference, "", "", Optional.of(report)));
+        Origin.of(own, reference, "", "", Optional.of(report)).settledIn(origin.system()));
+  }
+
+  Trade settledIn(SettlementSystem system) {
+    return system == origin.system()
+        ? this
+        : new Trade(id, counterparty, side, terms, references, origin.settledIn(system));
   }
 
   /** An equal trade that takes less memory: it uses the parts that its match states alike. */

@@ -5,6 +5,7 @@ import io.tallystick.base.TallystickException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * A row of a file, an MT300 or a FIX report, independent of its format.
@@ -23,7 +24,8 @@ public record TradeMessage(
    *     unless the message repeats one that the desk has taken: an acknowledgement stays valid,
    *     even if it was given by a release that ignored the field
    */
-  record Stated(Trade trade, Optional<TallystickException> objection) implements Content {}
+  record Stated(Trade trade, Optional<TallystickException> objection, SettlementTerms settlement)
+      implements Content {}
 
   /**
    * @param legs the currencies and amounts that a cancellation states, if its format has them
@@ -56,7 +58,7 @@ public record TradeMessage(
 
   /** A message of the trade's party. */
   public static TradeMessage of(Action action, String reference, String replaces, Trade trade) {
-    Content content = new Stated(trade, Optional.empty());
+    Content content = new Stated(trade, Optional.empty(), SettlementTerms.UNSTATED);
     return new TradeMessage(action, trade.party(), reference, replaces, content, Local.FILE);
   }
 
@@ -81,8 +83,32 @@ public record TradeMessage(
 
   /** Fails for a cancellation: any trade can be cancelled. */
   public TradeMessage objecting(TallystickException refusal) {
-    Content objected = new Stated(trade(), Optional.of(refusal));
+    Content objected = new Stated(trade(), Optional.of(refusal), settlement());
     return new TradeMessage(action, bank, reference, replaces, objected, route);
+  }
+
+  /** The same message with settlement terms. A cancellation has none. */
+  public TradeMessage stating(SettlementTerms terms) {
+    return withEachLeg(leg -> new Stated(leg.trade, leg.objection, terms));
+  }
+
+  /** The same message, whose trade is stored with the system in which it settles. */
+  public TradeMessage settledIn(SettlementSystem system) {
+    return withEachLeg(
+        leg -> new Stated(leg.trade.settledIn(system), leg.objection, leg.settlement));
+  }
+
+  private TradeMessage withEachLeg(UnaryOperator<Stated> change) {
+    if (!(content instanceof Stated stated)) {
+      return this;
+    }
+    TradeMessage near =
+        new TradeMessage(action, bank, reference, replaces, change.apply(stated), route);
+    return isSwap() ? near.withFarLeg(legs().get(1).withEachLeg(change)) : near;
+  }
+
+  public SettlementTerms settlement() {
+    return content instanceof Stated stated ? stated.settlement : SettlementTerms.UNSTATED;
   }
 
   /** The same cancellation with the legs that it states. */

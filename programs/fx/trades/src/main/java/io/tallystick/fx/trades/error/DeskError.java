@@ -68,8 +68,7 @@ public enum DeskError implements ErrorCode {
       "A payable waits, because paying it would exceed the counterparty's exposure limit."),
   FIXING_HELD(
       UNPROCESSABLE,
-      "A payable waits, because you have amended or cancelled one of its trades, and that is"
-          + " not confirmed."),
+      "A payable waits, because one of its trades has an unconfirmed change or other settlement terms."),
   FIXING_NOT_VOIDABLE(UNPROCESSABLE, "Money has moved for the fixing, so it cannot be made again."),
   FIXING_OFFSET(
       UNPROCESSABLE,
@@ -95,6 +94,7 @@ public enum DeskError implements ErrorCode {
       UNPROCESSABLE,
       "The loss, or the banks that share it, changed while the request waited for approval."),
   MEMBERS_MISSING(UNPROCESSABLE, "No member is left to share the loss."),
+  MESSAGE_REFUSED(UNPROCESSABLE, "Task: the desk has refused a row, a message or a file."),
   NET_DIFFERS(
       UNPROCESSABLE,
       "The counterparty's net advice differs from the net that the desk calculated."),
@@ -127,10 +127,14 @@ public enum DeskError implements ErrorCode {
       "Task: an entry may settle a receivable or payable, if two people confirm it."),
   RECEIPT_UNAPPLIED(UNPROCESSABLE, "Task: a counterparty's entry settles no fixing by itself."),
   REFERENCE_MALFORMED(UNPROCESSABLE, "A reference has an invalid character or length."),
+  RELEASE_NEEDED(
+      UNPROCESSABLE, "Task: a net waits for a receipt that may not come before its cut-off."),
   REPORT_FAILED(INTERNAL, "Alarm: the report of a value date could not be written."),
   ROW_NEEDED(UNPROCESSABLE, "The new tables lack a member or currency that is still in use."),
   RUN_WAITING(
       UNPROCESSABLE, "Another payment run of the currency and value date waits for approval."),
+  SETTLEMENT_DIFFERS(
+      UNPROCESSABLE, "Task: a confirmation has other settlement terms than your tables."),
   SHORT_POSITION_LIMIT(
       UNPROCESSABLE,
       "The trade waits, because the bank would exceed its short limit in one currency."),
@@ -145,6 +149,9 @@ public enum DeskError implements ErrorCode {
   TRADE_NOT_OURS(
       UNPROCESSABLE,
       "A bank's own desk is no party to the trade, or the step names the counterparty's side."),
+  TRADE_ORDERED(
+      UNPROCESSABLE,
+      "An order for the trade is booked, or the trade has ended, so it cannot settle in another system."),
   TRADE_UNCONFIRMED(UNPROCESSABLE, "The counterparty has not confirmed the trade."),
   TRADES_TOO_MANY(UNPROCESSABLE, "The list of trades would be too long."),
   VALUE_DATE_EMPTY(UNPROCESSABLE, "The value date has no matched trades."),

@@ -1,6 +1,7 @@
 package io.tallystick.fx.trades.load;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.fx.trades.book.SettlementSystem;
 import io.tallystick.fx.trades.book.Tolerance;
 import io.tallystick.fx.trades.error.DeskError;
 import io.tallystick.tables.Row;
@@ -12,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The tables {@code own-bank} and {@code netting}, which make a desk one bank's own. */
+/** The tables that make a desk one bank's own. */
 final class OwnBankTables {
   /** All amounts of a fixing have to fit into one note. */
   private static final int NETTED_CURRENCIES_MAX = 25;
@@ -46,6 +47,8 @@ final class OwnBankTables {
         TableColumns.NETTING,
         row -> add(row, own, members.keySet(), currencies, netting));
     Map<String, PaymentTimes> paymentTimes = PaymentTimes.read(files, own.isEmpty());
+    Map<String, Map<String, SettlementSystem>> elsewhere =
+        elsewhere(files, own, members.keySet(), currencies);
     if (own.isEmpty()) {
       return Optional.empty();
     }
@@ -75,7 +78,7 @@ final class OwnBankTables {
             "short limits apply to a club only: state a counterparty's limit in the column aggregate_limit_usd of members");
       }
     }
-    return Optional.of(new OwnBank(own.get(), netting, paymentTimes));
+    return Optional.of(new OwnBank(own.get(), netting, paymentTimes, elsewhere));
   }
 
   private static OwnBank.Netting add(
@@ -86,13 +89,7 @@ final class OwnBankTables {
       Map<String, Map<String, OwnBank.Netting>> netting) {
     String member = row.required("member");
     String currency = row.required("currency");
-    if (own.isEmpty() || own.get().equals(member) || !members.contains(member)) {
-      throw Lines.invalid(
-          "member", member, "a counterparty in members, of the bank that the table own-bank names");
-    }
-    if (!currencies.contains(currency)) {
-      throw Lines.invalid("currency", currency, "a currency that the table currencies lists");
-    }
+    requireKnown(row, own, members, currencies);
     String days = Lines.whole(row.text("days_before"));
     if (!DAYS_BEFORE.matcher(days).matches()) {
       throw Lines.invalid(
@@ -114,6 +111,41 @@ final class OwnBankTables {
           "at most " + NETTED_CURRENCIES_MAX + " currencies are netted with one counterparty");
     }
     return terms;
+  }
+
+  private static Map<String, Map<String, SettlementSystem>> elsewhere(
+      TableFiles files, Optional<String> own, Set<String> members, Set<String> currencies)
+      throws IOException {
+    Map<String, Map<String, SettlementSystem>> systems = new HashMap<>();
+    files.readIfThere(
+        TableFiles.SETTLED_ELSEWHERE,
+        TableColumns.SETTLED_ELSEWHERE,
+        row -> {
+          requireKnown(row, own, members, currencies);
+          SettlementSystem system = SettlementSystem.parse("system", row.required("system"));
+          String currency = row.text("currency");
+          if (systems
+                  .computeIfAbsent(row.text("member"), any -> new HashMap<>())
+                  .put(currency, system)
+              != null) {
+            throw Lines.repeated("currency", currency);
+          }
+          return system;
+        });
+    return systems;
+  }
+
+  private static void requireKnown(
+      Row row, Optional<String> own, Set<String> members, Set<String> currencies) {
+    String member = row.required("member");
+    String currency = row.required("currency");
+    if (own.isEmpty() || own.get().equals(member) || !members.contains(member)) {
+      throw Lines.invalid(
+          "member", member, "a counterparty in members, of the bank that the table own-bank names");
+    }
+    if (!currencies.contains(currency)) {
+      throw Lines.invalid("currency", currency, "a currency that the table currencies lists");
+    }
   }
 
   private static TallystickException refused(TableFiles files, String table, String rule) {

@@ -45,6 +45,9 @@ final class TableColumns {
 
   static final List<Column> OWN_BANK = List.of(Column.name("member"));
 
+  static final List<Column> SETTLED_ELSEWHERE =
+      List.of(Column.name("member"), Column.currency("currency"), Column.text("system"));
+
   static final List<Column> NETTING =
       List.of(
           Column.name("member"),
@@ -154,6 +157,7 @@ final class TableColumns {
       case TableFiles.FIX_SESSIONS -> FIX_SESSIONS;
       case TableFiles.OWN_BANK -> OWN_BANK;
       case TableFiles.NETTING -> NETTING;
+      case TableFiles.SETTLED_ELSEWHERE -> SETTLED_ELSEWHERE;
       case TableFiles.NOSTROS -> nostros(scales);
       case TableFiles.INSTRUCTIONS -> BankTableRows.instructionColumns();
       default -> throw new IllegalArgumentException(table);

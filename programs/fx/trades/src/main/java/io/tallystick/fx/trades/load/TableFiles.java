@@ -53,6 +53,9 @@ public final class TableFiles {
   /** Optional table: with whom a bank's own desk nets. */
   static final String NETTING = "netting";
 
+  /** Optional table: the trades that a bank's own desk leaves to another system. */
+  static final String SETTLED_ELSEWHERE = "settled-elsewhere";
+
   /** Names of the tables. The files end with {@code .csv} or {@code .xlsx}. */
   public static final List<String> NAMES =
       List.of(
@@ -67,7 +70,8 @@ public final class TableFiles {
           DAY,
           FIX_SESSIONS,
           OWN_BANK,
-          NETTING);
+          NETTING,
+          SETTLED_ELSEWHERE);
 
   /** The format written by {@link #text}. */
   public static final ReadOptions PLAIN = ReadOptions.AUTOMATIC.withDecimal(DecimalSign.POINT);

@@ -2,7 +2,6 @@ package io.tallystick.fx.app.console.own;
 
 import io.tallystick.fx.app.console.DeskActions;
 import io.tallystick.fx.app.console.Links;
-import io.tallystick.fx.app.console.RefusedReportTasks;
 import io.tallystick.fx.bilateral.rules.Wait;
 import io.tallystick.fx.bilateral.tasks.BilateralTask;
 import io.tallystick.fx.trades.book.Trade;
@@ -89,7 +88,6 @@ final class OwnTasks {
     (selected.isEmpty() ? own.exceptions().stream().limit(UNSELECTED_MAX) : selected.stream())
         .map(this::task)
         .forEach(tasks::add);
-    tasks.addAll(RefusedReportTasks.of(own.desk(), actions::atDesk, actions::cancel));
     // Counterparties have no debts that a pay-in would end.
     tasks.addAll(new BankTasks(own.nostros()).all(Links.BANKS, (task, debt) -> {}));
     return tasks;

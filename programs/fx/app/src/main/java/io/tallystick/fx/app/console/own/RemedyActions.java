@@ -1,6 +1,7 @@
 package io.tallystick.fx.app.console.own;
 
 import io.tallystick.fx.bilateral.tasks.BilateralTask;
+import io.tallystick.fx.trades.book.SettlementSystem;
 import io.tallystick.fx.trades.error.DeskError;
 import io.tallystick.program.console.action.Action;
 import java.util.List;
@@ -88,6 +89,18 @@ final class RemedyActions {
               "States that %s agrees with our latest version of %s. That version then settles, or the trade ends if we have cancelled it."
                   .formatted(bank, trade),
               words);
+      case "accept" ->
+          new Action(
+              "Accept the terms of " + trade,
+              "Settles by our own terms, also on other trades with the same difference. "
+                  + OwnTasks.sentence(task.text()),
+              words);
+      case "route" ->
+          new Action(
+              "Route " + trade,
+              "Has %s settle %s. No message is sent, so tell %s yourself."
+                  .formatted(trade, SettlementSystem.parse("system", words.get(4)).text(), bank),
+              words);
       case "amend" ->
           new Action(
               "Amend " + trade,
@@ -115,6 +128,11 @@ final class RemedyActions {
     String bank = task.counterparty();
     String cause = " " + OwnTasks.sentence(task.text());
     return switch (words.get(1) + ' ' + words.get(2)) {
+      case "refusal dismiss" ->
+          new Action(
+              "Dismiss " + subject,
+              "Ends this task and its hold. No trade changes." + cause,
+              words);
       case "fixing agree" ->
           new Action(
               "Agree " + subject,

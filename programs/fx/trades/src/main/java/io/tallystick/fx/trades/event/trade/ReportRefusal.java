@@ -9,9 +9,10 @@ import io.tallystick.fx.trades.ledger.Ids;
 import io.tallystick.program.event.Event;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.TransferRow;
+import io.tallystick.protocol.Id;
 import java.util.Locale;
 
-/** The task of a refused drop copy begins or ends. The first word of the note says which. */
+/** The task of a refused report begins or ends. The first word of the note says which. */
 public sealed interface ReportRefusal extends Event {
 
   static ReportRefusal of(TransferRow row) {
@@ -48,11 +49,13 @@ public sealed interface ReportRefusal extends Event {
 
   /** A report has one task, however often it is sent. */
   record Raised(RefusedReport report) implements ReportRefusal {
+    public static Id id(String refusal, int attempt) {
+      return new Ids().attempt("refused/" + refusal, attempt);
+    }
+
     @Override
     public Posting posting(int attempt) {
-      return Posting.of(
-              new Ids().attempt("refused/" + report.id(), attempt), code(), Accounts.none())
-          .with(note());
+      return Posting.of(id(report.id(), attempt), code(), Accounts.none()).with(note());
     }
 
     @Override

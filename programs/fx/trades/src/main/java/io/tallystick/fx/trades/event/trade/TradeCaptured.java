@@ -8,6 +8,7 @@ import io.tallystick.client.UserData;
 import io.tallystick.fx.trades.book.Origin;
 import io.tallystick.fx.trades.book.PlainDates;
 import io.tallystick.fx.trades.book.References;
+import io.tallystick.fx.trades.book.SettlementSystem;
 import io.tallystick.fx.trades.book.SharedValues;
 import io.tallystick.fx.trades.book.Side;
 import io.tallystick.fx.trades.book.Terms;
@@ -119,6 +120,10 @@ public record TradeCaptured(Trade trade) implements Event {
     add(json, "reference", trade.origin().reference());
     add(json, "replaces", trade.origin().replaces());
     add(json, "source", trade.origin().source());
+    add(
+        json,
+        "system",
+        trade.origin().system().isElsewhere() ? trade.origin().system().name() : "");
     trade.origin().report().ifPresent(report -> add(json, report));
     return json.append('}').toString();
   }
@@ -202,7 +207,8 @@ public record TradeCaptured(Trade trade) implements Event {
             members.getOrDefault("reference", ""),
             members.getOrDefault("replaces", ""),
             members.getOrDefault("source", ""),
-            report(members, shared));
+            report(members, shared),
+            SettlementSystem.valueOf(members.getOrDefault("system", "HERE")));
     return origin.equals(Origin.NONE) ? Origin.NONE : origin;
   }
 

@@ -1,0 +1,114 @@
+package io.tallystick.fx.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tallystick.fx.bilateral.book.BilateralBook;
+import io.tallystick.fx.bilateral.desk.BilateralDesk;
+import io.tallystick.fx.bilateral.event.FixingName;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A nets euros with B at 10:00, and dollars at 11:00. */
+class BilateralCutOffsTest extends OwnDesk {
+  @BeforeEach
+  void separateTheCutOffs() throws IOException {
+    table("netting", "member,currency,cut_off,zone", "B,EUR,10:00,UTC\nB,USD,11:00,UTC");
+    importTables();
+  }
+
+  /** The number, currency and amount of each net that stands after a round at a time. */
+  private List<String> netsAt(String time) throws IOException {
+    at(DAY, time);
+    ok("fixing run");
+    assertThat(desk().save()).isTrue();
+    return legs().stream()
+        .filter(row -> !row.endsWith("void"))
+        .map(row -> row.replaceFirst("B/N270113-(.*) \\w+", "$1"))
+        .toList();
+  }
+
+  @Test
+  void eachCurrencyIsNettedAtItsOwnCutOff() throws IOException {
+    confirmed("B", "T1", 1000);
+    confirmed("B", "T2", -400);
+    advice("ADV1", "", 600, -750);
+
+    assertThat(netsAt("10:01")).containsExactly("1 EUR 600");
+    assertThat(netsAt("11:01")).containsExactly("1 EUR 600", "2 USD -750");
+    assertThat(messages("B"))
+        .containsSubsequence("NETT//N270113-1", "TRAD//002", "NETT//N270113-2", "TRAD//002");
+    BilateralBook book = desk().settlements();
+    assertThat(book.of("B").theirNetting(book.get(FixingName.parse("B/N270113-2")), "USD"))
+        .contains("ADV1");
+  }
+
+  @Test
+  void aTradeThatMissesOneCutOffJoinsNeitherNetUntilTwoPeopleMergeThem() throws IOException {
+    confirmed("B", "T1", 1000);
+    at(DAY, "10:30");
+    confirmed("B", "T2", 400);
+    assertThat(netsAt("11:01"))
+        .containsExactly("1 EUR 1000", "2 EUR 400", "2 USD -500", "3 USD -1250");
+
+    approved("fixing void B/N270113-1 B/N270113-2 B/N270113-3");
+
+    assertThat(netsAt("11:05")).containsExactly("4 EUR 1400", "5 USD -1750");
+  }
+
+  @Test
+  void anAmendmentBetweenTheCutOffsTakesThePlaceOfItsTrade() throws IOException {
+    confirmed("B", "T1", 1000);
+    confirmed("B", "T2", 400);
+    netsAt("10:01");
+    confirmed("B", "T3", 800, "amend,T2");
+
+    assertThat(netsAt("11:01")).containsExactly("2 EUR 1800", "3 USD -2250");
+    assertThat(messages("B")).contains(":23G:CANC", "PREV//N270113-1");
+    BilateralDesk desk = desk();
+    assertThat(desk.fixingRules().dueSince(desk.settlements().get(FixingName.parse("B/N270113-3"))))
+        .isEqualTo(DAY + "T10:00:00Z");
+  }
+
+  @Test
+  void aCancellationLeavesADifferenceOnlyInTheCurrencyThatIsOrdered() throws IOException {
+    limitOfB("1000000");
+    importTables();
+    confirmed("B", "T1", -1000);
+    advice("ADV1", "", -1000, 1250);
+    netsAt("11:01");
+    assertThat(pay()).hasSize(1);
+
+    confirmed("B", "T2", -1000, "cancel,T1");
+
+    assertThat(netsAt("11:05")).containsExactly("1 EUR -1000", "3 EUR 1000");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "16:00, 10:01, false",
+    "16:00, 13:59, false",
+    "16:00, 14:01, true",
+    "21:00, 10:01, true"
+  })
+  void aReleaseIsAskedForIfBothWaitOrOurCurrencyClosesFirst(
+      String dollarsClose, String time, boolean isAsked) throws IOException {
+    table(
+        "currencies",
+        "currency,cut_off,zone,instalments",
+        "EUR,16:00,UTC,\nUSD," + dollarsClose + ",UTC,");
+    importTables();
+    confirmed("B", "T1", -1000);
+    advice("ADV1", "", -1000, 1250);
+    at(DAY, time);
+
+    assertThat(pay()).isEmpty();
+    assertThat(tasks().contains("release_needed " + NET)).isEqualTo(isAsked);
+
+    approved("fixing release " + NET);
+    assertThat(pay()).containsExactly("B/EUR/N270113-1-B 1000");
+  }
+}
