@@ -23,13 +23,12 @@ import io.tallystick.rehearsal.StoredNotes;
 import io.tallystick.rehearsal.bilateral.Market.Currency;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,7 +51,9 @@ final class Auditor {
   /** Every order that was ever booked, as its pay-out, amount and date. */
   private final Set<String> booked = new HashSet<>();
 
-  private Set<String> unattended = Set.of();
+  /** The payables without an order or task, with the time of the run that must take each. */
+  private Map<String, Instant> unattended = Map.of();
+
   private Tally tally = new Tally();
   private long readNs;
 
@@ -100,7 +101,7 @@ final class Auditor {
   void recount() {
     tally = new Tally();
     readNs = 0;
-    unattended = Set.of();
+    unattended = Map.of();
     forEachNew(tally::count);
   }
 
@@ -247,23 +248,31 @@ final class Auditor {
         order);
   }
 
-  /** Checks the tasks after a round. A payable has one further round in which to get its order. */
+  /**
+   * Checks the tasks after a round. A payable has until its run, and at least one further round.
+   */
   void checkTasks(List<BilateralTask> tasks) {
     read();
     Set<String> subjects = tasks.stream().map(BilateralTask::subject).collect(Collectors.toSet());
-    Set<String> found = new TreeSet<>();
+    Map<String, Instant> found = new TreeMap<>();
     for (Tally.Fixed fixing : Market.BANKS.stream().flatMap(tally::of).toList()) {
       String name = fixing.terms.fixing().toString();
       Stream.of(Currency.values())
           .filter(
               one ->
                   fixing.amount(one) < 0 && tally.open(fixing, one) > 0 && !subjects.contains(name))
-          .map(one -> name + ' ' + one)
-          .filter(payable -> !subjects.contains(payable))
-          .forEach(found::add);
+          .forEach(
+              one ->
+                  found.put(
+                      name + ' ' + one,
+                      unattended.getOrDefault(name + ' ' + one, site.nextRun(one))));
     }
+    found.keySet().removeAll(subjects);
     Check.PAYABLES_ARE_ATTENDED.that(
-        Collections.disjoint(found, unattended),
+        found.keySet().stream()
+            .filter(unattended::containsKey)
+            .map(found::get)
+            .allMatch(world.now()::isBefore),
         "%s has no order, request or task for %s",
         site.name,
         found);

@@ -228,7 +228,8 @@ final class Clerk {
     boolean isFixingToCome =
         site.ledger.holdsPayOuts()
             || desk().fixingRules().drafts().stream()
-                .anyMatch(one -> one.counterparty().equals(task.counterparty()))
+                .anyMatch(
+                    one -> one.isSettledHere() && one.counterparty().equals(task.counterparty()))
             || tasks.stream()
                 .anyMatch(
                     one ->
@@ -323,7 +324,7 @@ final class Clerk {
     if (words.get(1).equals("pay")) {
       site.requestedSingly.add(FixingName.parse(words.get(2)));
     }
-    if (words.get(1).matches("amend|accept|confirm|dismiss|route")) {
+    if (words.get(1).matches("amend|confirm|dismiss|route")) {
       site.machine.command(String.join(" ", words) + " --again");
     } else {
       site.machine.perform(String.join(" ", words), life -> call(life, words));
@@ -338,6 +339,7 @@ final class Clerk {
       case "trade affirm" ->
           life.desk.affirmations().affirm(life.desk.find(TradeId.ofLabel(first)).orElseThrow());
       case "trade cancel" -> life.desk.cancel(TradeId.ofLabel(first)).state();
+      case "trade accept" -> life.desk.terms().accept(life.desk.trade(TradeId.ofLabel(first)));
       case "payment stop" -> {
         life.desk.stops().stop(first, "clerk");
         yield "stopped";

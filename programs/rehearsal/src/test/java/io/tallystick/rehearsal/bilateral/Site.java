@@ -19,6 +19,8 @@ import io.tallystick.tables.ReadOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -53,6 +55,9 @@ final class Site {
 
   /** The payables whose orders the clerk has requested outside a run. */
   final Set<FixingName> requestedSingly = new HashSet<>();
+
+  /** In the zone of each currency; empty if runs are requested at once. */
+  final List<LocalTime> runsAt;
 
   /** The order files that it has sent. */
   final SortedMap<Path, String> sentOrders = new TreeMap<>();
@@ -93,6 +98,7 @@ final class Site {
         dice.chance(50)
             ? InMemoryLedger.signed(Code::isOurs)
             : InMemoryLedger.unsigned(Code::isOurs);
+    runsAt = dice.chance(30) ? List.of(LocalTime.of(8, 0), LocalTime.of(13, 0)) : List.of();
     machine = new Machine(world, name, defect.apply(ledger));
     approver = new Approver(world, this);
     auditor = new Auditor(world, this, bank);
@@ -109,6 +115,18 @@ final class Site {
         new Policy(false, Policy.NO_LIMIT, List.of(), List.of(), List.of(), 0, 0, 86_400, 0));
     Check.WINDS_UP.that(machine.command(line) == 0, "%s has refused its tables", name);
     ledger.setPolicy(InMemoryLedger.Policy.APPROVERS);
+  }
+
+  Instant nextRun(Market.Currency currency) {
+    return world
+        .today()
+        .minusDays(1)
+        .datesUntil(world.today().plusDays(3))
+        .flatMap(
+            day -> runsAt.stream().map(time -> day.atTime(time).atZone(currency.zone).toInstant()))
+        .filter(world.now()::isBefore)
+        .findFirst()
+        .orElse(world.now());
   }
 
   void keepTime() {

@@ -139,7 +139,9 @@ final class Story {
     return site.hasReadAll()
         && site.ledger.waiting().isEmpty()
         && !site.ledger.holdsPayOuts()
-        && site.machine.server().desk.fixingRules().drafts().isEmpty();
+        && site.machine.server().desk.orders().open().isEmpty()
+        && site.machine.server().desk.fixingRules().drafts().stream()
+            .noneMatch(one -> one.isSettledHere());
   }
 
   private void pass(int hours) {

@@ -23,7 +23,7 @@ final class Tables {
   /** Returns their folder. */
   static Path write(World world, Site site) {
     Dice dice = world.newDice("tables " + site.name);
-    String runsAt = dice.chance(30) ? "08:00/13:00" : "";
+    String runsAt = site.runsAt.stream().map(Object::toString).collect(Collectors.joining("/"));
     List<String> others = Market.others(site.name);
     Map<String, Stream<String>> tables = new TreeMap<>();
     tables.put("own-bank member", Stream.of(site.name));
