@@ -293,4 +293,15 @@ class BilateralTermsTest extends OwnDesk {
     VenueOfA.send(desk(), amendment);
     assertThat(pay()).containsExactly(PAID);
   }
+
+  @Test
+  void theApproverOfARunSeesAnAcceptedDifference() throws IOException {
+    confirmedByC("T1", "57A:/998877~OTHRUS33");
+    confirmedByC("T2", STANDARD);
+    approved("trade accept A/T1");
+    ok("fixing run");
+
+    assertThat(ledger.awaitingApproval())
+        .anyMatch(row -> row.note().contains("overridden settlement terms, USD 1,250.00: C/T1-1."));
+  }
 }

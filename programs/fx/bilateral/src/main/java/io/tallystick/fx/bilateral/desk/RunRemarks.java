@@ -97,6 +97,7 @@ final class RunRemarks {
         ours -> ours.match().filter(AffirmedSides::isAffirmed).isPresent());
     addByTrade(
         "With an overridden change", ours -> ours.match().filter(overridden::contains).isPresent());
+    addByTrade("With overridden settlement terms", desk.termsRules()::isOverridden);
     add("Released despite the risk", one -> !one.fixing().releases().isEmpty());
     add("Repayments", one -> one.fixing().terms().basis() == FixingEvent.Basis.REPAYMENT);
     add("Ordered again", one -> one.leg().orders().attempt() > 1);

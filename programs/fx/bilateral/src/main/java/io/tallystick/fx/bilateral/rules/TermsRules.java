@@ -86,6 +86,16 @@ public final class TermsRules {
 
   /** The differences of our trade that two people have not accepted. */
   public List<Mismatch> mismatches(TradeView view) {
+    return differences(view).stream().filter(one -> !book.terms().isAccepted(one.key)).toList();
+  }
+
+  /** Whether two people have accepted a difference of our trade, or changed where it settles. */
+  public boolean isOverridden(TradeView view) {
+    return book.terms().route(firstVersion(view.trade()).id()).isPresent()
+        || differences(view).stream().anyMatch(one -> book.terms().isAccepted(one.key));
+  }
+
+  private List<Mismatch> differences(TradeView view) {
     Trade ours = view.trade();
     SettlementTerms theirs = view.match().map(this::stated).orElse(SettlementTerms.UNSTATED);
     SettlementSystem system = system(ours);
@@ -96,7 +106,7 @@ public final class TermsRules {
       mark(ours, ours.counterparty(), theirs.system()).ifPresent(all::add);
       theirs.agents().forEach(agent -> agent(ours, agent).ifPresent(all::add));
     }
-    all.removeIf(one -> book.terms().isAccepted(one.key));
+
     return all;
   }
 
