@@ -319,4 +319,25 @@ class PaymentRunTest extends PayingDesk {
 
     assertThat(requests()).contains("With an overridden change, USD 1,250.00: C/T1-1");
   }
+
+  @Test
+  void onASharedNostroALostOrdersDebitIsNotTakenForOurOwnMoney() throws IOException {
+    table(
+        "nostros",
+        "nostro,currency,use,bic,account,own_bic,zone,from,credit_line,shared",
+        "EUR-1,EUR,fx,NOSTDEFF,111111,AAAADEFF,UTC,2027-01-04,,\nUSD-1,USD,fx,NOSTDEFF,222222,AAAADEFF,UTC,2027-01-04,9000,yes");
+    importTables();
+    ledger.recover(ledger.newestNs(), 0);
+    entry("USD", "D", 500, "AAAAFF0125CCCCFF//BK1");
+    grossTrades(2, DAY);
+    ledger.confirmRestore();
+    round();
+    run("bank order release --all");
+    ledger.approveAll();
+
+    assertThat(pay()).isEmpty();
+    assertThat(legs())
+        .filteredOn(leg -> leg.matches(".* (pay_out_undecided|debit_unapplied)"))
+        .hasSize(2);
+  }
 }
