@@ -8,8 +8,8 @@ const payIn = (row) => `Pay-in of ${money(row.amount, row)} by ${member(row)}`;
 /** By code: the titles of requests whose member and amount are in the transfer, and not in its note. */
 const TITLES = { 722: payIn, 762: (row) => `Write off ${money(row.amount, row)} of the debt of ${member(row)}`, 820: payIn };
 
-/** The text of `FixingEvent.Voided`. One request may void several fixings. */
-const VOID = /^Voids the fixing (\S+), /;
+/** The text of `FixingEvent.Voided`. One request may void several nets. */
+const VOID = /^Voids (\S+), /;
 const isVoid = (row) => row.code === 870 && VOID.test(row.text ?? '');
 
 /** Whether a row is that of `Evidence.java`. A waiting one counts only if the approval covers its note. */
@@ -28,7 +28,7 @@ export function decision(rows) {
   const [, title, rest] = /^(.+?)(?:\. (.*)|\.?)$/s.exec(row?.text ?? '') ?? [];
   const further = noted.filter((one) => one !== row && isVoid(row) && isVoid(one));
   if (further.length === 0) return { title, rest, row };
-  return { title: `Voids the fixings ${[row, ...further].map((one) => VOID.exec(one.text)[1]).join(', ')}`,
+  return { title: `Voids ${[row, ...further].map((one) => VOID.exec(one.text)[1]).join(', ')}`,
     rest: [row, ...further].map((one) => one.text).join(' '), row };
 }
 

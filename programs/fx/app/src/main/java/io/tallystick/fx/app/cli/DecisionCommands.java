@@ -130,7 +130,7 @@ final class DecisionCommands {
 
   @Command(
       description = {
-        "State that the counterparty has agreed a net, in place of its MT370, or a gross fixing that another one offsets.",
+        "State that the counterparty has agreed a net, in place of its MT370, or a gross payable that a receivable offsets.",
         APPROVED
       },
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} B/N260107-1"})
@@ -148,7 +148,7 @@ final class DecisionCommands {
 
   @Command(
       description = {
-        "Void fixings that have no order yet. Their trades are fixed again, and their receipts count for the new fixing.",
+        "Void nets or gross amounts that have no order yet. Their trades are booked again, and keep their receipts.",
         APPROVED
       },
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} B/N260107-1 B/N260107-2"})
@@ -211,7 +211,7 @@ final class DecisionCommands {
 
   @Command(
       description = {
-        "Settle fixings with a counterparty's entry, as far as it goes. A rest stays open.",
+        "Settle receivables or payables with a counterparty's entry, as far as it goes. A rest stays open.",
         APPROVED
       },
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} ITEM B/N260107-1"})

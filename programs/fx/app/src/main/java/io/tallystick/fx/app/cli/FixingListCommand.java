@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 /** {@code fixing list}. */
 @Command(
     description = {
-      "List the payables and receivables of recent fixings, with what is open and why.",
+      "List recent payables and receivables, with what is open and why.",
       "We receive positive amounts and pay negative ones."
     },
     footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} --counterparty B"})
@@ -34,7 +34,7 @@ final class FixingListCommand extends DeskCommand {
             .sorted(Comparator.comparing(Fixing::valueDate))
             .toList();
     PayableWaits waits = new PayableWaits(own, new PayableOrders(own).money());
-    print(new BilateralView(own).fixings(fixings, waits), "No fixings.");
+    print(new BilateralView(own).fixings(fixings, waits), "No payables or receivables.");
     return DONE;
   }
 }

@@ -176,7 +176,7 @@ public final class FxCommandLine {
   private Noun receipt() {
     return noun(
         "receipt",
-        "End a counterparty's entry that settles no fixing by itself.",
+        "End a counterparty's entry that settles nothing by itself.",
         context.verb("list", ReceiptCommands.ListEntries::new),
         context.verb("confirm", ReceiptCommands.Confirm::new),
         context.verb("dismiss", ReceiptCommands.Dismiss::new),

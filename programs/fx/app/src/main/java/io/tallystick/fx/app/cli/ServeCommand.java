@@ -52,7 +52,7 @@ import picocli.CommandLine.Mixin;
     description = {
       "Settle open value dates continuously, and capture files that banks place in in/BANK.",
       "With the table day it also opens and closes each value date, and pays out long balances.",
-      "At a bank's own desk it confirms, fixes and pays, as fx fixing run does.",
+      "At a bank's own desk it confirms, nets and pays, as fx fixing run does.",
       "Results, trades and dues of each bank are written to out/BANK. Runs until stopped; it is"
           + " safe to kill, and several can run at once: one is active, and the others are standbys."
           + " With --json each event is one line."

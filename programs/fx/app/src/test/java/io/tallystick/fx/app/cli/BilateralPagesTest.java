@@ -78,7 +78,7 @@ class BilateralPagesTest extends OwnDesk {
             link ->
                 assertThat(page(link))
                     .doesNotContain("pay-in", "Funding", "Default", "Unmatched", "expires"));
-    assertThat(page("trades/A%2FT1")).contains("[Confirmed]", "Fixing: " + NET);
+    assertThat(page("trades/A%2FT1")).contains("[Confirmed]", "Booked as: " + NET);
     assertThat(page("search?q=Bank")).contains("B|1|0.00 USD|0.00 USD||Within limit");
     assertThat(page("banks/A")).contains("Our own bank");
   }

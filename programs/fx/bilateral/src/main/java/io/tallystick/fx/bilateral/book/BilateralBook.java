@@ -245,7 +245,7 @@ public final class BilateralBook implements SettlementBook {
               amount -> {
                 throw RowsInUse.needed(
                     book.counterparty() + ' ' + amount.currency(),
-                    "it has a recent fixing or an open item");
+                    "it has a recent payable or receivable, or an open item");
               });
     }
   }

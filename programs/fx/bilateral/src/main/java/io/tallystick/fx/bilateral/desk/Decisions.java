@@ -80,7 +80,7 @@ public final class Decisions {
         .flatMap(leg -> desk.paymentRules().offsetting(fixing, leg).stream())
         .map(
             other ->
-                "the trade was amended or cancelled. By its fixing %s we %s"
+                "the trade was amended or cancelled. By %s we %s"
                     .formatted(other.name(), other.terms().payments()))
         .distinct()
         .toList();
@@ -230,8 +230,7 @@ public final class Decisions {
   public Fixing live(FixingName name) {
     Fixing fixing = book.get(name);
     if (fixing.has(Fixing.Mark.VOID)) {
-      throw DeskError.FIXING_VOID.error(
-          name + " is void: fx fixing list shows the fixing that replaces it");
+      throw DeskError.FIXING_VOID.error(name + " is void: fx fixing list shows what replaces it");
     }
     return fixing;
   }
@@ -241,9 +240,7 @@ public final class Decisions {
     return fixing
         .leg(currency)
         .orElseThrow(
-            () ->
-                DeskError.NOTHING_OPEN.error(
-                    "the fixing " + fixing.name() + " has no amount in " + currency));
+            () -> DeskError.NOTHING_OPEN.error(fixing.name() + " has no amount in " + currency));
   }
 
   static PaymentOutcome repeated(boolean isDone, String otherwise) {
@@ -265,7 +262,7 @@ public final class Decisions {
           List<Posting> all = new ArrayList<>(rows.apply("decision/" + attempt));
           if (all.size() > ROWS_MAX) {
             throw DeskError.FIXINGS_TOO_MANY.error(
-                "one approval cannot cover this many fixings: name fewer");
+                "one approval cannot cover this many payables and receivables: name fewer");
           }
           String ids =
               all.stream().map(row -> KeyedIds.hex(row.id())).collect(Collectors.joining());

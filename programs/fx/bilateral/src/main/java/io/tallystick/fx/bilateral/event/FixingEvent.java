@@ -52,7 +52,7 @@ public sealed interface FixingEvent extends BilateralEvent {
 
     @Override
     public String text() {
-      return "Fixing %s: we %s.".formatted(fixing, payments());
+      return "Books %s: we %s.".formatted(fixing, payments());
     }
   }
 
@@ -77,7 +77,7 @@ public sealed interface FixingEvent extends BilateralEvent {
 
     @Override
     public String text() {
-      return "Fixing %s includes %d trades and takes out %d."
+      return "%s includes %d trades and takes out %d."
           .formatted(fixing, added.size(), removed.size());
     }
   }
@@ -95,7 +95,7 @@ public sealed interface FixingEvent extends BilateralEvent {
 
     @Override
     public String text() {
-      return "States that %s has agreed the fixing %s, by which we %s."
+      return "States that %s has agreed %s, by which we %s."
           .formatted(fixing().counterparty(), fixing(), terms.payments());
     }
   }
@@ -109,7 +109,7 @@ public sealed interface FixingEvent extends BilateralEvent {
 
     @Override
     public String text() {
-      return "Voids the fixing %s, by which we %s. Its trades are fixed again, and need a new agreement and new approvals."
+      return "Voids %s, by which we %s. Its trades are booked again, and need a new agreement and new approvals."
           .formatted(fixing(), terms.payments());
     }
   }
@@ -145,7 +145,7 @@ public sealed interface FixingEvent extends BilateralEvent {
       implements FixingEvent {
     @Override
     public String text() {
-      return "The fixing %s and its differences are settled for good.".formatted(fixing);
+      return "%s and its differences are settled for good.".formatted(fixing);
     }
   }
 }

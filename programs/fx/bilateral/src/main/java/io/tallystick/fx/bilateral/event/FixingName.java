@@ -29,7 +29,7 @@ public record FixingName(String counterparty, String series, int number) {
 
   public static TallystickException notFound(String text) {
     return TradeError.FIXING_NOT_FOUND.error(
-        "there is no fixing "
+        "there is no net, payable or receivable "
             + text
             + ": fx fixing list shows them, with names such as B/N260107-1");
   }

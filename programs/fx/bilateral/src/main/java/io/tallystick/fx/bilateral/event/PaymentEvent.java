@@ -18,7 +18,7 @@ public sealed interface PaymentEvent extends BilateralEvent {
       implements PaymentEvent {
     @Override
     public String text() {
-      return "Orders the payment of %s for the fixing %s.".formatted(amount.text(), fixing);
+      return "Orders the payment of %s for %s.".formatted(amount.text(), fixing);
     }
   }
 
@@ -49,7 +49,7 @@ public sealed interface PaymentEvent extends BilateralEvent {
       implements PaymentEvent {
     @Override
     public String text() {
-      return "The %s order for the fixing %s will not be booked.".formatted(currency, fixing);
+      return "The %s order for %s will not be booked.".formatted(currency, fixing);
     }
   }
 
@@ -61,7 +61,7 @@ public sealed interface PaymentEvent extends BilateralEvent {
       implements PaymentEvent {
     @Override
     public String text() {
-      return "The %s payable of the fixing %s is ordered again.".formatted(currency, fixing);
+      return "The %s payable of %s is ordered again.".formatted(currency, fixing);
     }
   }
 
@@ -77,7 +77,7 @@ public sealed interface PaymentEvent extends BilateralEvent {
       implements PaymentEvent {
     @Override
     public String text() {
-      return "Lets us pay the fixing %s before %s has paid us. It then owes us %s, against a limit of %s.%s"
+      return "Lets us pay %s before %s has paid us. It then owes us %s, against a limit of %s.%s"
           .formatted(
               fixing,
               fixing.counterparty(),
@@ -94,9 +94,9 @@ public sealed interface PaymentEvent extends BilateralEvent {
     @Override
     public String text() {
       return amount.minor() > 0
-          ? "Writes off %s that %s owes us for the fixing %s. We bear the loss."
+          ? "Writes off %s that %s owes us for %s. We bear the loss."
               .formatted(amount.text(), fixing.counterparty(), fixing)
-          : "Writes off %s that we owe %s for the fixing %s. It is never paid."
+          : "Writes off %s that we owe %s for %s. It is never paid."
               .formatted(amount.text(), fixing.counterparty(), fixing);
     }
   }

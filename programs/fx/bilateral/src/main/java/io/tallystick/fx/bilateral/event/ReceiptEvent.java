@@ -59,8 +59,7 @@ public sealed interface ReceiptEvent extends BilateralEvent {
 
     @Override
     public String text() {
-      return "Settles %s of the fixing %s with the entry %s."
-          .formatted(amount.text(), fixing, receipt);
+      return "Settles %s of %s with the entry %s.".formatted(amount.text(), fixing, receipt);
     }
   }
 
@@ -97,7 +96,7 @@ public sealed interface ReceiptEvent extends BilateralEvent {
 
     @Override
     public String text() {
-      return "Repays the entry %s of %s: by the new fixing %s we %s."
+      return "Repays the entry %s of %s: by %s we %s."
           .formatted(receipt, counterparty(), terms.fixing(), terms.payments());
     }
   }

@@ -107,7 +107,7 @@ public final class BilateralBank extends FxBank {
       public Evidence evidence() {
         FixingEvent.Made terms = own.orders().require(payOut).fixing().terms();
         return Evidence.NONE.and(
-            "It pays the fixing %s, by which we %s.".formatted(terms.fixing(), terms.payments()));
+            "It pays %s, by which we %s.".formatted(terms.fixing(), terms.payments()));
       }
 
       @Override

@@ -183,7 +183,6 @@ public final class PayableOrders implements PayOutSchedule {
   }
 
   private static TallystickException nothingOpen(FixingName name, String currency) {
-    return DeskError.NOTHING_OPEN.error(
-        "the fixing %s has no open payable in %s".formatted(name, currency));
+    return DeskError.NOTHING_OPEN.error("%s has no open payable in %s".formatted(name, currency));
   }
 }

@@ -75,10 +75,7 @@ public final class PaymentRules {
     String counterparty = fixing.name().counterparty();
     if (!fixing.isAgreed()) {
       return waits(
-          Wait.Reason.FIXING_UNAGREED,
-          "%s has not agreed the fixing %s",
-          counterparty,
-          fixing.name());
+          Wait.Reason.FIXING_UNAGREED, "%s has not agreed %s", counterparty, fixing.name());
     }
     Optional<String> hold = fixings.hold(fixing);
     if (hold.isPresent()) {
@@ -189,7 +186,7 @@ public final class PaymentRules {
       return waits(
           Wait.Reason.COUNTERPARTY_OVERDUE,
           fixing.legs().stream().anyMatch(leg -> !leg.isPayable() && leg.writtenOff() > 0)
-              ? "%s has failed to pay %s, including what is written off for this fixing: the order waits for two people"
+              ? "%s has failed to pay %s, including what is written off for this deal: the order waits for two people"
               : "%s is overdue with %s: the order waits for that receipt, or for two people",
           risk.counterparty(),
           risk.overdue().text());

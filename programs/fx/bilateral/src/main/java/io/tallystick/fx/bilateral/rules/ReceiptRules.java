@@ -46,11 +46,11 @@ public final class ReceiptRules {
   public enum Doubt {
     PROPOSED("proposed: see its task, and fx receipt confirm"),
     EARLY("early: it settles its receivable on the value date"),
-    AMBIGUOUS("ambiguous: several fixings have this amount"),
+    AMBIGUOUS("ambiguous: several receivables or payables have this amount"),
     SHORT("short: less than the open amount"),
     EXCESS("more than the open amount"),
-    SURPLUS("left over from a payment that has settled a fixing"),
-    UNEXPECTED("unexpected: no fixing has an open amount in this currency");
+    SURPLUS("left over from a payment that has settled its receivable or payable"),
+    UNEXPECTED("unexpected: nothing is open in this currency");
 
     private final String text;
 

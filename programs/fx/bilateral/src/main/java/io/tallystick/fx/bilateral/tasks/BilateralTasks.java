@@ -62,7 +62,7 @@ public final class BilateralTasks {
         ofClaim(fixing, leg);
       } else if (SettlementRisk.isOverdue(fixing, leg, timetable, desk.clock().instant())) {
         String text =
-            "%s has not paid %s for the fixing %s. Import the latest statement, or ask it"
+            "%s has not paid %s for %s. Import the latest statement, or ask it"
                 .formatted(name.counterparty(), leg.open().text(), name);
         add(
             DeskError.RECEIPT_OVERDUE.code(),
@@ -169,8 +169,7 @@ public final class BilateralTasks {
         wait.reason().code(),
         fixing,
         leg,
-        "%s for the fixing %s is not paid: %s"
-            .formatted(leg.open().text(), fixing.name(), wait.text()),
+        "%s for %s is not paid: %s".formatted(leg.open().text(), fixing.name(), wait.text()),
         remedies);
   }
 
@@ -192,7 +191,7 @@ public final class BilateralTasks {
             ? writeOff(fixing, payable, "neither bank pays these opposite amounts")
             : BilateralTask.Remedy.of("only the trade's latest terms are to settle", together),
         BilateralTask.Remedy.of(
-            "both banks pay each fixing in full", "fixing", "agree", fixing.name()));
+            "both banks pay each amount in full", "fixing", "agree", fixing.name()));
   }
 
   private static BilateralTask.Remedy writeOff(Fixing fixing, Leg leg, String when) {

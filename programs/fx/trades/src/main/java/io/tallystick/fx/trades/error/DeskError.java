@@ -69,16 +69,18 @@ public enum DeskError implements ErrorCode {
   FIXING_HELD(
       UNPROCESSABLE,
       "A payable waits, because one of its trades has an unconfirmed change or other settlement terms."),
-  FIXING_NOT_VOIDABLE(UNPROCESSABLE, "Money has moved for the fixing, so it cannot be made again."),
+  FIXING_NOT_VOIDABLE(
+      UNPROCESSABLE, "Money has moved for the net or trade, so it cannot be booked again."),
   FIXING_OFFSET(
       UNPROCESSABLE,
-      "A payable waits, because another fixing of the same gross trade has [the opposite"
+      "A payable waits, because a receivable of the same gross trade has [the opposite"
           + " amount](bilateral.md#opposite-amounts)."),
   FIXING_UNAGREED(
       UNPROCESSABLE, "A net waits, because the counterparty's advice is missing or differs."),
-  FIXING_VOID(UNPROCESSABLE, "Two people have voided the fixing."),
+  FIXING_VOID(UNPROCESSABLE, "The net, payable or receivable is void."),
   FIXINGS_TOO_MANY(
-      UNPROCESSABLE, "The command names more fixings than fit into one request for approval."),
+      UNPROCESSABLE,
+      "The command names more payables and receivables than fit into one request for approval."),
   FUNDS_NEEDED(
       UNPROCESSABLE,
       "A server does not book a pay-out, because the bank needs the balance for its trades."),
@@ -120,12 +122,12 @@ public enum DeskError implements ErrorCode {
   RATE_UNUSUAL(UNPROCESSABLE, "A rate is far from its expected value, and must be confirmed."),
   RECEIPT_DOES_NOT_FIT(
       UNPROCESSABLE,
-      "The entry has another counterparty, currency or direction than the fixing's open amount."),
+      "The entry has another counterparty, currency or direction than the open amount."),
   RECEIPT_OVERDUE(UNPROCESSABLE, "Task and alarm: a receivable is open after its cut-off."),
   RECEIPT_PROPOSED(
       UNPROCESSABLE,
       "Task: an entry may settle a receivable or payable, if two people confirm it."),
-  RECEIPT_UNAPPLIED(UNPROCESSABLE, "Task: a counterparty's entry settles no fixing by itself."),
+  RECEIPT_UNAPPLIED(UNPROCESSABLE, "Task: a counterparty's entry settles nothing by itself."),
   REFERENCE_MALFORMED(UNPROCESSABLE, "A reference has an invalid character or length."),
   RELEASE_NEEDED(
       UNPROCESSABLE, "Task: a net waits for a receipt that may not come before its cut-off."),

@@ -36,7 +36,8 @@ public enum TradeError implements ErrorCode {
       UNAVAILABLE,
       "Alarm: a FIX session has not got past a message for a minute, so later reports wait."),
   FIXING_NOT_FOUND(
-      NOT_FOUND, "No fixing has this name, or its trades have left the desk's memory."),
+      NOT_FOUND,
+      "No net, payable or receivable has this name, or its trades have left the desk's memory."),
   LEDGER_UNKNOWN(UNPROCESSABLE, "The currency is not one of the program's currencies."),
   LEGS_UNSUPPORTED(
       INVALID, "A FIX report has several legs. Report each leg of a swap as a trade of its own."),

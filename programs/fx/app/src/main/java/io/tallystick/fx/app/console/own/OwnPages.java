@@ -93,7 +93,7 @@ public final class OwnPages {
             Facts.tiles()
                 .add("We pay", isOurs ? paid : received)
                 .add("We receive", isOurs ? received : paid)
-                .add("Fixing", Cell.text(fixing.map(FixingName::toString).orElse("None open"))))
+                .add("Booked as", Cell.text(fixing.map(FixingName::toString).orElse("None open"))))
         .row(TradeViews.terms(trade), new TradeViews(own).history(view));
   }
 }

@@ -94,7 +94,7 @@ final class OwnTables {
     return new Table<>("nets", "Nets and gross payments", payments)
         .note("From today on, and earlier ones that are still open.")
         .text("With", one -> Links.bank(one.net.counterparty()))
-        .text("Fixing", OwnTables::fixing)
+        .text("Booked as", OwnTables::fixing)
         .text("Value date", one -> Links.valueDate(one.net.valueDate()))
         .number("We pay", one -> one.amount.minor() < 0 ? OwnDay.money(one.amount) : Cell.EMPTY)
         .number("We receive", one -> one.amount.minor() > 0 ? OwnDay.money(one.amount) : Cell.EMPTY)
@@ -191,7 +191,7 @@ final class OwnTables {
     Bars bars =
         new Bars(
                 "Exposure against limit",
-                "Still owed to us on fixings that we have paid, in USD." + rest,
+                "Still owed to us on deals that we have paid, in USD." + rest,
                 "No counterparty is loaded.")
             .means(Tone.PLAIN, "within the limit")
             .means(Tone.BAD, "above the limit, or overdue");
@@ -228,7 +228,7 @@ final class OwnTables {
     Timetable timetable = own.desk().timetable();
     return new Table<>("overdue", "Overdue receipts", receipts)
         .text("From", one -> Links.bank(one.fixing.name().counterparty()))
-        .text("Fixing", one -> Cell.text(one.fixing.name()))
+        .text("Booked as", one -> Cell.text(one.fixing.name()))
         .text(
             "Was due",
             one -> own.clock().deadline(timetable.deadline(one.fixing, one.leg.currency())))

@@ -81,7 +81,7 @@ final class OwnTasks {
       tasks.add(
           new Task(
               Tone.WARN,
-              "A recovery has stopped all fixings and payments",
+              "A recovery has stopped all netting and payments",
               "Import the trades, confirmations, advices and statements since the recovered time. Then run pay-out resume."));
     }
     together(selected).ifPresent(tasks::add);

@@ -136,7 +136,7 @@ final class RemedyActions {
       case "fixing agree" ->
           new Action(
               "Agree " + subject,
-              "States that %s has agreed our fixing, so that it can be paid.".formatted(bank)
+              "States that %s has agreed our amounts, so that they can be paid.".formatted(bank)
                   + cause,
               words);
       case "fixing void" ->
@@ -194,7 +194,7 @@ final class RemedyActions {
       case "receipt repay" ->
           new Action(
               "Repay",
-              "Makes this entry a fixing of its own, by which the money is paid back." + cause,
+              "Makes this entry a payable or receivable, by which the money is paid back." + cause,
               words);
       case "receipt write-off" ->
           new Action(
