@@ -6,6 +6,8 @@ import io.tallystick.fx.bilateral.book.BilateralBook;
 import io.tallystick.fx.bilateral.desk.BilateralDesk;
 import io.tallystick.fx.bilateral.event.FixingName;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -110,5 +112,34 @@ class BilateralCutOffsTest extends OwnDesk {
 
     approved("fixing release " + NET);
     assertThat(pay()).containsExactly("B/EUR/N270113-1-B 1000");
+  }
+
+  @Test
+  void pairsWithDifferentCutOffsShareOneDollarNet() throws IOException {
+    table(
+        "currencies",
+        "currency,cut_off,zone,instalments",
+        "EUR,16:00,UTC,\nUSD,16:00,UTC,\nGBP,16:00,UTC,");
+    table(
+        "rates",
+        "currency,usd_rate,haircut_ppm,valid_from",
+        "EUR,1.25,0,2026-01-01\nGBP,1.5,0,2026-01-01");
+    table(
+        "netting",
+        "member,currency,cut_off,zone",
+        "B,EUR,10:00,UTC\nB,USD,10:00,UTC\nB,GBP,08:00,UTC");
+    Path nostros = folder.resolve("tables/nostros.csv");
+    Files.writeString(
+        nostros,
+        Files.readString(nostros) + "\nGBP-1,GBP,fx,NOSTDEFF,333333,AAAADEFF,UTC,2027-01-04,0,0");
+    importTables();
+    confirmed("B", "T1", 1000);
+    String terms = "GBP,USD,100,150,1.5,2027-01-11," + DAY + ",,\n";
+    ok("trade import " + file(TRADE_COLUMNS + "T2,A,B,sell," + terms + "XT2,B,A,buy," + terms));
+
+    assertThat(netsAt("08:01")).containsExactly("1 GBP -100");
+    assertThat(netsAt("10:01")).containsExactly("1 GBP -100", "2 EUR 1000", "2 USD -1100");
+    assertThat(messages("B"))
+        .containsSubsequence("NETT//EUR1000", "TRAD//001", "NETT//NUSD1100", "TRAD//002");
   }
 }
