@@ -21,6 +21,7 @@ import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.register.DuplicateCredits;
 import io.tallystick.nostro.register.MoneyRows;
 import io.tallystick.nostro.register.Register;
+import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Posting;
 import java.time.LocalDate;
 import java.util.List;
@@ -320,8 +321,7 @@ final class EntryBook {
     }
   }
 
-  private static EntryNote note(
-      String key, Placement placement, ReportedEntry entry, Position position) {
+  private EntryNote note(String key, Placement placement, ReportedEntry entry, Position position) {
     return new EntryNote(
         key,
         placement,
@@ -330,7 +330,9 @@ final class EntryBook {
         position.statement(),
         position.line(),
         position.batch(),
-        Wording.of(entry.entry()));
+        batch.register().account().nostro().use() == Nostro.Use.FX
+            ? Wording.withReferences(entry.entry())
+            : Wording.of(entry.entry()));
   }
 
   private static String text(ReportedEntry entry) {

@@ -30,21 +30,23 @@ public final class PackedEntry {
   /** Flags a booking time. Only intraday entries have one, and their pages are never stored. */
   private static final int TIMED = 2;
 
+  private static final int SUPPLEMENTED = 4;
+
   private PackedEntry() {}
 
   public static byte[] pack(BankEntry entry) {
-    return pack(entry, /* hasAddresses= */ true);
+    return pack(entry, /* isWhole= */ true);
   }
 
-  /** Without what only a return requires, so that a page has the same key in every release. */
+  /** Without addresses and the supplement, so that a page has the same key in every release. */
   public static byte[] identity(byte[] packed) {
-    return pack(unpack(packed), /* hasAddresses= */ false);
+    return pack(unpack(packed), /* isWhole= */ false);
   }
 
-  private static byte[] pack(BankEntry entry, boolean hasAddresses) {
+  private static byte[] pack(BankEntry entry, boolean isWhole) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
     try {
-      write(new DataOutputStream(bytes), entry, hasAddresses);
+      write(new DataOutputStream(bytes), entry, isWhole);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -59,13 +61,17 @@ public final class PackedEntry {
     }
   }
 
-  private static void write(DataOutputStream out, BankEntry entry, boolean hasAddresses)
+  private static void write(DataOutputStream out, BankEntry entry, boolean isWhole)
       throws IOException {
     List<String> seen = new ArrayList<>();
     out.writeBoolean(entry.side() == Side.CREDIT);
     out.writeLong(entry.amount());
     boolean isTimed = entry.bookingTime().isKnown();
-    out.writeByte((entry.isReversal() ? REVERSAL : 0) | (isTimed ? TIMED : 0));
+    boolean hasSupplement = isWhole && !entry.supplement().isEmpty();
+    out.writeByte(
+        (entry.isReversal() ? REVERSAL : 0)
+            | (isTimed ? TIMED : 0)
+            | (hasSupplement ? SUPPLEMENTED : 0));
     if (isTimed) {
       out.writeLong(entry.bookingTime().fromMs());
     }
@@ -75,7 +81,7 @@ public final class PackedEntry {
     List<String> fields = new ArrayList<>(List.of(entry.bankReference(), entry.uetr()));
     fields.addAll(List.of(party.account(), party.bic(), party.name(), party.agent()));
     fields.addAll(List.of(entry.text(), entry.endToEndId()));
-    if (hasAddresses && (party.isCompany() || !party.address().isEmpty())) {
+    if (isWhole && (party.isCompany() || !party.address().isEmpty())) {
       fields.add(Boolean.toString(party.isCompany()));
       fields.addAll(party.address().parts());
     }
@@ -83,9 +89,12 @@ public final class PackedEntry {
     write(out, entry.references(), seen);
     write(out, entry.identifiers(), seen);
     write(out, entry.returnReason().stream().toList(), seen);
+    if (hasSupplement) {
+      write(out, List.of(entry.supplement()), seen);
+    }
     out.writeInt(entry.details().size());
     for (BankEntry detail : entry.details()) {
-      write(out, detail, hasAddresses);
+      write(out, detail, isWhole);
     }
   }
 
@@ -124,6 +133,7 @@ public final class PackedEntry {
     List<String> references = texts(in, seen);
     List<String> identifiers = texts(in, seen);
     Optional<String> returnReason = texts(in, seen).stream().findFirst();
+    String supplement = (flags & SUPPLEMENTED) != 0 ? texts(in, seen).get(0) : "";
     List<BankEntry> details = new ArrayList<>();
     for (int left = in.readInt(); left > 0; left--) {
       details.add(read(in));
@@ -144,7 +154,8 @@ public final class PackedEntry {
         details,
         identifiers,
         fields.get(7),
-        returnReason);
+        returnReason,
+        supplement);
   }
 
   private static Counterparty party(List<String> fields) {

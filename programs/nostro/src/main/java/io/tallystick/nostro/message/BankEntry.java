@@ -26,6 +26,7 @@ import java.util.Optional;
  * @param endToEndId the payer's reference; empty if not stated
  * @param returnReason present if the entry returns a payment: a code such as {@code AC04}, or an
  *     empty text if the bank states none
+ * @param supplement field 61, subfield 9; empty for none. It plays no part in telling entries apart
  */
 public record BankEntry(
     Side side,
@@ -43,7 +44,8 @@ public record BankEntry(
     List<BankEntry> details,
     List<String> identifiers,
     String endToEndId,
-    Optional<String> returnReason) {
+    Optional<String> returnReason,
+    String supplement) {
   public BankEntry {
     references = List.copyOf(references);
     details = List.copyOf(details);
@@ -68,7 +70,8 @@ public record BankEntry(
         details,
         identifiers,
         endToEndId,
-        returnReason);
+        returnReason,
+        supplement);
   }
 
   public boolean isReturn() {

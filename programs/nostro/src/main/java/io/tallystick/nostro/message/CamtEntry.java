@@ -181,7 +181,8 @@ final class CamtEntry {
         batch,
         references(detail, DETAIL_IDENTIFIERS, ENTRY_IDENTIFIERS),
         first(detail, "Refs/EndToEndId").flatMap(References::stated).orElse(""),
-        returnReason(detail));
+        returnReason(detail),
+        /* supplement= */ "");
   }
 
   private boolean isBooked() {

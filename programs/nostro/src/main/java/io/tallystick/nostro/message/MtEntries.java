@@ -53,7 +53,8 @@ final class MtEntries {
         List.of(),
         References.of(identifiers),
         information.endToEndId().orElse(""),
-        information.returnReason().or(() -> line.isReturn() ? Optional.of("") : Optional.empty()));
+        information.returnReason().or(() -> line.isReturn() ? Optional.of("") : Optional.empty()),
+        line.supplement().orElse(""));
   }
 
   /**
@@ -96,7 +97,8 @@ final class MtEntries {
         List.of(),
         References.of(identifiers),
         information.endToEndId().orElse(""),
-        information.returnReason());
+        information.returnReason(),
+        /* supplement= */ "");
   }
 
   /** Without remittance text, the whole field may still tell an operator what the entry is. */

@@ -52,10 +52,13 @@ class BilateralInBrowserTest {
         assertThat(browser.text()).contains("Counterparties").doesNotContain("Defaults");
         anna.look("bilateral");
 
+        anna.press("Select these rows");
+        anna.awaitText("Clear the selection");
         anna.begin("Affirm A/T2");
         anna.press("Continue");
         anna.sign("A/T2", WAITS);
         ben.approve("A/T2");
+        anna.press("Clear the selection");
         anna.awaitText("Nostro short: C/T2-1 EUR");
 
         anna.begin("Agree B/N260107-1");

@@ -16,6 +16,7 @@ import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.message.Side;
 import io.tallystick.nostro.message.TimeSpan;
 import io.tallystick.program.file.IsoText;
+import io.tallystick.program.ledger.Posting;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.Optional;
@@ -65,9 +66,29 @@ public record EntryNote(
     FORWARD_DATED
   }
 
-  /** The texts of an entry that operators see. */
-  public record Wording(String bankReference, Counterparty party, String text) {
+  /**
+   * The texts of an entry that operators see.
+   *
+   * @param references what the entry quotes beyond the stored part of its text; may be empty
+   */
+  public record Wording(String bankReference, Counterparty party, String text, String references) {
     public static final Wording NONE = new Wording("", Counterparty.UNKNOWN, "");
+
+    public Wording(String bankReference, Counterparty party, String text) {
+      this(bankReference, party, text, "");
+    }
+
+    /** With all that may name a trade. */
+    public static Wording withReferences(BankEntry entry) {
+      String text = text(entry);
+      String stored = line(text, TEXT_MAX);
+      String references =
+          Stream.concat(Stream.of(entry.supplement()), entry.references().stream())
+              .filter(one -> !stored.contains(one) && !one.equals(entry.bankReference()))
+              .distinct()
+              .collect(Collectors.joining(" "));
+      return new Wording(entry.bankReference(), entry.counterparty(), text, references);
+    }
 
     public static Wording of(BankEntry entry) {
       return new Wording(entry.bankReference(), entry.counterparty(), text(entry));
@@ -111,10 +132,26 @@ public record EntryNote(
       String plain = note.toString();
       if (Notes.fits(plain)) {
         String full = wording.party().address().isEmpty() ? plain : withAddress(note).orElse(plain);
-        return report.listing().equals(Listing.NONE) ? full : withListing(full).orElse(full);
+        return withReferences(
+            report.listing().equals(Listing.NONE) ? full : withListing(full).orElse(full));
       }
       Checks.that(divisor <= TEXT_MAX, "a note without wording fits");
     }
+  }
+
+  /**
+   * Adds as many whole words as the note has room for, since a part of a reference may be another.
+   */
+  private String withReferences(String note) {
+    String words = line(wording.references(), Posting.NOTE_BYTES_MAX);
+    while (!words.isEmpty()) {
+      String longer = ((ObjectNode) Notes.read(note)).put("quotes", words).toString();
+      if (Notes.fits(longer)) {
+        return longer;
+      }
+      words = words.substring(0, Math.max(0, words.lastIndexOf(' ')));
+    }
+    return note;
   }
 
   /** An address may shorten the text, but never the payer's name or account. */
@@ -258,6 +295,7 @@ public record EntryNote(
             note.path("agent").asText(),
             OrderNote.address(note),
             note.path("company").asBoolean()),
-        note.path("text").asText());
+        note.path("text").asText(),
+        note.path("quotes").asText());
   }
 }

@@ -83,6 +83,46 @@ class ReceiptMatchingTest extends OwnDesk {
   }
 
   @Test
+  void aReferenceCountsInTheSupplementAndAtTheEndOfALongText() throws IOException {
+    confirmed("C", "T2", 400);
+    open("yes");
+    entry("EUR", "C", 1000, "NONREF//BK1\nDEAL XT1\n:86:TRANSFER");
+    entry(
+        "EUR",
+        "C",
+        400,
+        "NONREF//BK2\n:86:" + "AS AGREED WITH YOUR DEALERS BY TELEPHONE \n".repeat(4) + "DEAL XT2");
+    assertThat(pay()).hasSize(2);
+  }
+
+  @Test
+  void oneCommandConfirmsMoreProposalsThanOneApprovalHolds() throws IOException {
+    open("yes");
+    StringBuilder trades = new StringBuilder(TRADE_COLUMNS);
+    StringBuilder lines = new StringBuilder();
+    for (int number = 0; number < 70; number++) {
+      for (String parties : List.of("A,C,buy", "C,A,sell")) {
+        trades.append("G%d,%s,EUR,USD,4,5,1.25,2027-01-11,%s,,\n".formatted(number, parties, DAY));
+      }
+      lines.append(
+          ":61:270113C4,NTRFNONREF//BK%d\n:86:/ORDP/CCCCDEFF/REMI/%s\n"
+              .formatted(number, "TEXT ".repeat(28)));
+    }
+    ok("trade import " + file(trades.toString()));
+    ok("fixing run");
+    ok(
+        "bank import "
+            + file(
+                ":20:S\n:25:111111\n:28C:1/1\n:60F:C270113EUR0,\n"
+                    + lines
+                    + ":62F:C270113EUR280,\n-\n"));
+
+    ok("receipt confirm " + proposed());
+    ledger.approveAll();
+    assertThat(legs()).filteredOn(one -> one.endsWith("received")).hasSize(70);
+  }
+
+  @Test
   void aReferenceOfTwoCounterpartiesNeedsThePayer() throws IOException {
     open("no");
     ours("B", "T2", 1000, ",");

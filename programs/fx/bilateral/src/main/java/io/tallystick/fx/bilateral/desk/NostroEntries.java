@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The entries of all nostro accounts as the desk last read them, and the rows that move one. Not
@@ -264,7 +265,14 @@ public final class NostroEntries implements BankDoubts {
       traits.add(Trait.FORWARD_DATED);
     }
     String text =
-        texts.stream().map(Wording::text).distinct().collect(Collectors.joining(" ")).strip();
+        texts.stream()
+            .flatMap(
+                one ->
+                    Stream.of(
+                        one.references().contains(one.text()) ? "" : one.text(), one.references()))
+            .filter(one -> !one.isEmpty())
+            .distinct()
+            .collect(Collectors.joining(" "));
     Set<Long> references =
         payment.reports().stream()
             .flatMap(one -> one.references().all().boxed())

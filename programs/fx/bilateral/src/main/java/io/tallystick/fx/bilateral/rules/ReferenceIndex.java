@@ -22,7 +22,7 @@ final class ReferenceIndex {
   ReferenceIndex(List<Expected> all) {
     for (Expected one : all) {
       for (String reference : one.references()) {
-        Stream.of(reference, PayOutTerms.plain(reference), one.counterparty() + '/' + reference)
+        Stream.of(reference, PayOutTerms.plain(reference))
             .forEach(
                 form ->
                     byHash.computeIfAbsent(Hashes.of(form), any -> new LinkedHashSet<>()).add(one));

@@ -2,6 +2,7 @@ package io.tallystick.fx.bilateral.rules;
 
 import io.tallystick.fx.bilateral.book.Receipt;
 import io.tallystick.fx.bilateral.event.Amount;
+import io.tallystick.nostro.event.entry.EntryNote;
 import io.tallystick.nostro.match.Hashes;
 import java.time.LocalDate;
 import java.util.Optional;
@@ -20,6 +21,8 @@ public record UnappliedEntry(
    * weekend.
    */
   public static final int EARLY_DAYS_MAX = 5;
+
+  private static final int SHOWN_TEXT_MAX = 140;
 
   /**
    * What the bank has reported.
@@ -63,6 +66,8 @@ public record UnappliedEntry(
             isCredit ? "credit" : "debit",
             rest.text(),
             details.payer.isEmpty() ? "" : (isCredit ? " from " : " for ") + details.payer,
-            details.text.isEmpty() ? "" : " (" + details.text + ')');
+            details.text.isEmpty()
+                ? ""
+                : " (" + EntryNote.line(details.text, SHOWN_TEXT_MAX) + ')');
   }
 }
