@@ -164,7 +164,7 @@ public final class Outboxes {
     for (Packet.Part part : packet.parts()) {
       system
           .provider()
-          .resolveActorRef(system.systemGuardian().path().child(part.receiver()))
+          .resolveActorRef(system.provider().rootPath().child("system").child(part.receiver()))
           .tell(part.message(), akka.actor.ActorRef.noSender());
     }
     return Behaviors.same();
