@@ -16,7 +16,6 @@ import io.tallystick.nostro.event.order.OrderNote;
 import io.tallystick.nostro.event.order.OrderRequested;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PaymentOrder;
-import io.tallystick.program.cli.Failures;
 import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.PaymentOutcome;
@@ -96,7 +95,8 @@ public final class PaymentRuns {
     try {
       new RunRequest(run, money).submit();
     } catch (TallystickException | CompletionException e) {
-      if (!(Failures.own(e) instanceof TallystickException cause
+      Throwable failure = e instanceof CompletionException ? e.getCause() : e;
+      if (!(failure instanceof TallystickException cause
           && cause.is(ProgramError.APPROVALS_WAITING))) {
         throw e;
       }
