@@ -2,6 +2,8 @@ package io.tallystick.fx.week;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -85,6 +87,12 @@ final class Staff {
   private Optional<Step> remedy(JsonNode task) {
     String bank = task.path("counterparty").asText();
     String code = task.path("code").asText();
+    // She takes the risk of paying an overdue bank only for what cannot wait until tomorrow.
+    if (code.equals("counterparty_overdue")
+        && Instant.parse(task.path("deadline").asText())
+            .isAfter(office.now().plus(Duration.ofDays(1)))) {
+      return Optional.empty();
+    }
     if (code.equals("receipt_unapplied") && bank.equals(Incident.LUMP_SUM.bank)) {
       String text = task.path("text").asText().replace(",", "");
       for (Payment sum : List.copyOf(market.lumpSums.keySet())) {
