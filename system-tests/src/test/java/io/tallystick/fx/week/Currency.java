@@ -11,8 +11,8 @@ enum Currency {
   USD(2, "US33", 22),
   JPY(0, "JPJT", 5);
 
-  /** National Foundation Day. */
-  private static final LocalDate TOKYO_HOLIDAY = LocalDate.of(2027, 2, 11);
+  /** The Emperor's Birthday, a Tuesday. */
+  private static final LocalDate TOKYO_HOLIDAY = LocalDate.of(2027, 2, 23);
 
   final int scale;
   final String nostroBic;

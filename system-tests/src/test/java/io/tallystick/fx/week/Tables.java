@@ -6,7 +6,7 @@ import java.util.Map;
 
 /** Bank A's reference data. Its limits and cash suffice for every payment. */
 final class Tables {
-  static final LocalDate MONDAY = LocalDate.of(2027, 2, 8);
+  static final LocalDate START = LocalDate.of(2027, 2, 18);
   static final List<String> BANKS =
       List.of("B", "C", "D", "E", "F", "G", "H", "I", "J", "K", "L", "M");
   static final List<String> NETTING = BANKS.subList(0, 4);
@@ -33,7 +33,7 @@ final class Tables {
                   one,
                   one.nostroBic,
                   one.account("A"),
-                  MONDAY,
+                  START,
                   one.decimal(OPENING_BALANCE),
                   one == Currency.USD ? "yes,25.00" : "no,"));
       for (String bank : BANKS) {

@@ -50,7 +50,7 @@ final class Week {
 
   /** Leaves the staff's diary and the server's log in {@code target/desk-week}. */
   static void playAndCheck(Path folder, long seed, int tradesPerDay) throws IOException {
-    Instant start = Tables.MONDAY.atStartOfDay().toInstant(ZoneOffset.UTC);
+    Instant start = Tables.START.atStartOfDay().toInstant(ZoneOffset.UTC);
     Clock clock = TestClock.from(start.minus(Duration.ofHours(1)));
     int port = FreePorts.next();
     try (TemporaryNode node =
@@ -67,7 +67,7 @@ final class Week {
       node.requireSignatures();
       office.setUp(node.operatorKey(), Tables.all());
       Week week = new Week(office, seed);
-      LocalDate day = Tables.MONDAY;
+      LocalDate day = Tables.START;
       for (int number = 0; number < 8; number++, day = Currency.USD.dayAfter(day)) {
         try {
           week.play(day, number < 5 ? tradesPerDay : 0);
