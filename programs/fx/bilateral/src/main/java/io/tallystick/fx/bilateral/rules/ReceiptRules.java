@@ -173,7 +173,14 @@ public final class ReceiptRules {
                     .thenComparing(one -> one.name().toString()))
             .toList();
     List<Expected> own = best.stream().filter(one -> entry.isFrom(one.counterparty())).toList();
-    return own.isEmpty() ? best : own;
+    return own.isEmpty() ? narrowedByAmount(entry, best) : own;
+  }
+
+  /** Each counterparty has a net named like N260107-1, so only the amount tells those apart. */
+  private static List<Expected> narrowedByAmount(UnappliedEntry entry, List<Expected> all) {
+    long names = all.stream().map(one -> one.name().reference()).distinct().count();
+    List<Expected> exact = all.stream().filter(one -> one.amount().equals(entry.rest())).toList();
+    return names == 1 && exact.size() == 1 ? exact : all;
   }
 
   /**
