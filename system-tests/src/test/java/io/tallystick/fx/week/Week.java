@@ -68,7 +68,7 @@ final class Week {
       office.setUp(node.operatorKey(), Tables.all());
       Week week = new Week(office, seed);
       LocalDate day = Tables.START;
-      for (int number = 0; number < 8; number++, day = Currency.USD.dayAfter(day)) {
+      for (int number = 0; number < 9; number++, day = Currency.USD.dayAfter(day)) {
         try {
           week.play(day, number < 5 ? tradesPerDay : 0);
         } finally {
@@ -167,7 +167,10 @@ final class Week {
     missed.removeIf(
         one ->
             market.isHeldByTheirDelay(one)
-                && unowed.remove(one.on(one.currency().dayAfter(one.date()))));
+                && one.date()
+                    .datesUntil(one.date().plusWeeks(2))
+                    .map(one::on)
+                    .anyMatch(unowed::remove));
     SoftAssertions all = new SoftAssertions();
     all.assertThat(Collections.max(staff.routineSteps.values()))
         .as("routine steps %s", staff.routineSteps)

@@ -2,10 +2,12 @@ package io.tallystick.rehearsal.bilateral;
 
 import io.tallystick.client.Balances;
 import io.tallystick.client.RowResult;
+import io.tallystick.fx.trades.ledger.Accounts;
 import io.tallystick.fx.trades.ledger.Code;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Restore;
 import io.tallystick.program.memory.InMemoryLedger;
@@ -98,15 +100,21 @@ enum Defect {
     return submitting(ledger, rows -> ledger.submit(rows.stream().map(change).toList()));
   }
 
-  /** Neither the request nor the record of it reaches the ledger. */
+  /** The rows of a payment run reach the ledger without their content. */
   private static Ledger withoutOrderRequests(Ledger ledger) {
+    Predicate<Posting> lists = row -> row.note().startsWith("run-listed ");
+    UnaryOperator<Posting> blank =
+        row ->
+            lists.test(row) || row.code() == Codes.BANK_ORDER_REQUEST
+                ? Posting.of(row.id(), Code.BILATERAL, Accounts.none())
+                : row;
     return submitting(
         ledger,
         rows ->
-            rows.stream().anyMatch(row -> row.code() == Codes.BANK_ORDER_REQUEST)
-                ? CompletableFuture.completedFuture(
-                    Collections.nCopies(rows.size(), RowResult.of("created")))
-                : dropping(ledger, row -> row.code() == Codes.BANK_ORDER).submit(rows));
+            ledger.submit(
+                rows.stream().anyMatch(lists)
+                    ? Ops.chain(rows.stream().map(blank).toList())
+                    : rows));
   }
 
   private static Ledger withoutRecovery(Ledger ledger) {

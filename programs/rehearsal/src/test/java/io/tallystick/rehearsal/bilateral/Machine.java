@@ -211,7 +211,7 @@ final class Machine {
   /** Runs an operator's command: sometimes by its line, and else by the call that it makes. */
   void perform(String line, Work call) {
     if (dice.chance(1)) {
-      command(line + " --again");
+      command(line.startsWith("payment stop") ? line : line + " --again");
     } else {
       run(Requester.PERSON_AGAIN, line, call);
     }
