@@ -7,6 +7,7 @@ import io.tallystick.cards.scheme.card.CardResponse;
 import io.tallystick.cards.scheme.event.cardholder.ResponseCode;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -110,7 +111,7 @@ final class Deadlines implements AutoCloseable {
         .whenComplete(
             (decided, thrown) -> {
               CardResponse response =
-                  thrown == null ? decided : CardResponse.of(log.report(thrown));
+                  thrown == null ? decided : CardResponse.of(codeOf(thrown, answer.isDone()));
               boolean isLate = !answer.complete(response);
               boolean mayHold = thrown != null || (isLate && response.code().isApproval());
               if (mayHold && decider.isWithdrawnIfLate(request)) {
@@ -119,6 +120,13 @@ final class Deadlines implements AutoCloseable {
                 places.release();
               }
             });
+  }
+
+  /** A decider may cancel its work on a message that has been answered. */
+  private ResponseCode codeOf(Throwable thrown, boolean isAnswered) {
+    return isAnswered && thrown.getCause() instanceof CancellationException
+        ? ResponseCode.LEDGER_UNAVAILABLE
+        : log.report(thrown);
   }
 
   private int nextCopy() {

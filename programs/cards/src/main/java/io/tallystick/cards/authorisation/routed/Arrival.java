@@ -53,6 +53,13 @@ final class Arrival {
     return key(request, id);
   }
 
+  /** The key that follows from element 90 alone, for the card and acquirer of a message. */
+  static RouteKey alias(CardRequest message, String stan, String transmission) {
+    return key(
+        message,
+        new Ids().of("route-alias/" + message.key().token() + '/' + stan + '/' + transmission));
+  }
+
   /** The place of an advice that shares its key with a request. */
   RouteKey keyBesideRequest() {
     return key(request, MessageKey.part(id, WireNames.of(request.type()), new Ids()));

@@ -6,10 +6,14 @@ import io.tallystick.cards.authorisation.routed.log.RoutedAuthorisation;
 import io.tallystick.cards.authorisation.routed.log.RoutedRequest;
 import io.tallystick.cards.scheme.error.CardError;
 import io.tallystick.cards.scheme.event.route.Change;
+import io.tallystick.cards.scheme.event.route.RouteKey;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +28,7 @@ final class LateApprovals {
   /** For each issuer: more than can have been waiting for it. */
   private static final int QUEUED_MAX = 2 * Issuers.WAITING_MAX;
 
-  /** For each issuer, since a search occupies one of the threads that all messages share. */
+  /** For each issuer, since all messages share the {@link Searches}. */
   private static final int RUNNING_MAX = 4;
 
   private static final Duration RETRY = Duration.ofSeconds(1);
@@ -34,6 +38,9 @@ final class LateApprovals {
   private final Map<String, Lane> lanes = new HashMap<>();
 
   private static final class Lane {
+    /** The keys of the latest unanswered requests, oldest first. Any other costs a search. */
+    final Map<Trace, RouteKey> expected = new LinkedHashMap<>();
+
     final Set<Trace> queued = new LinkedHashSet<>();
     int running;
     boolean hasOverflowed;
@@ -42,6 +49,22 @@ final class LateApprovals {
   LateApprovals(RouterHost host, Supplier<StepWriter> writers) {
     this.host = host;
     this.writers = writers;
+  }
+
+  synchronized void expect(Trace request, RouteKey key) {
+    Map<Trace, RouteKey> expected =
+        lanes.computeIfAbsent(request.issuer(), any -> new Lane()).expected;
+    expected.put(request, key);
+    if (expected.size() > QUEUED_MAX) {
+      expected.remove(expected.keySet().iterator().next());
+    }
+  }
+
+  private synchronized Optional<RouteKey> expectedKey(Trace approval) {
+    return approval.candidates().stream()
+        .map(lanes.get(approval.issuer()).expected::get)
+        .filter(Objects::nonNull)
+        .findFirst();
   }
 
   synchronized void add(Trace approval) {
@@ -94,9 +117,10 @@ final class LateApprovals {
    * False while a request is undecided: the total is then unknown, and this may be the duplicate of
    * an answer that will stand.
    */
-  private static CompletableFuture<Boolean> judge(Trace approval, StepWriter steps) {
-    return steps
-        .search(logs -> logs.withNetworkId(approval.networkId()))
+  private CompletableFuture<Boolean> judge(Trace approval, StepWriter steps) {
+    return expectedKey(approval)
+        .map(key -> steps.read(key).thenApply(log -> List.of(log)))
+        .orElseGet(() -> steps.search(logs -> logs.withNetworkId(approval.networkId())))
         .thenCompose(
             all -> {
               for (RoutedAuthorisation found : all) {

@@ -82,7 +82,7 @@ final class Originals {
                 return completedFuture(first);
               }
               return or(
-                      search(),
+                      underOtherKey(),
                       () ->
                           named
                               .key()
@@ -131,26 +131,55 @@ final class Originals {
             .anyMatch(one -> one.stan().equals(message.key().stan()));
   }
 
+  /** Searches only if no lookup by id decides. */
+  private CompletableFuture<Optional<Found>> underOtherKey() {
+    return or(
+        byNetworkIdAndStan(),
+        () ->
+            wasTurnedAway()
+                .thenCompose(isAbsent -> isAbsent ? completedFuture(Optional.empty()) : search()));
+  }
+
+  private CompletableFuture<Optional<Found>> byNetworkIdAndStan() {
+    return named.networkId() == 0
+        ? completedFuture(Optional.empty())
+        : steps
+            .read(arrival.key().with(named.networkId()))
+            .thenApply(log -> only(candidates(List.of(log)), this::hasStan));
+  }
+
+  /** Whether element 90 names a request of which no copy was recorded. */
+  private CompletableFuture<Boolean> wasTurnedAway() {
+    return steps
+        .read(Arrival.alias(message, named.stan(), named.transmission()))
+        .thenCompose(
+            alias ->
+                alias
+                    .redirection()
+                    .map(
+                        key ->
+                            read(key)
+                                .thenApply(log -> !log.hasMessage() && log.redirection().isEmpty()))
+                    .orElseGet(() -> completedFuture(false)));
+  }
+
   private CompletableFuture<Optional<Found>> search() {
     return steps
         .search(logs -> logs.ofCard(message.key().token(), reachNs))
+        .thenApply(this::candidates)
         .thenApply(
-            logs -> {
-              List<Found> all =
-                  logs.stream()
-                      .filter(log -> log.key().acquirer().equals(message.acquirer()))
-                      .filter(log -> log.message().type() != MessageType.DECLINE_ADVICE)
-                      .filter(log -> log.redirection().isEmpty() || hasRecorded(log))
-                      .flatMap(log -> log.requests().map(one -> new Found(log, one)))
-                      .toList();
-              return only(
-                      all,
-                      one ->
-                          hasStan(one)
-                              && one.authorisation().key().networkId() == named.networkId())
-                  .or(() -> only(all, one -> hasStan(one) && isSentAsNamed(one)))
-                  .or(() -> only(all, this::isNamedByCode));
-            });
+            all ->
+                only(all, one -> hasStan(one) && isSentAsNamed(one))
+                    .or(() -> only(all, this::isNamedByCode)));
+  }
+
+  private List<Found> candidates(List<RoutedAuthorisation> logs) {
+    return logs.stream()
+        .filter(log -> log.hasMessage() && log.key().acquirer().equals(message.acquirer()))
+        .filter(log -> log.message().type() != MessageType.DECLINE_ADVICE)
+        .filter(log -> log.redirection().isEmpty() || hasRecorded(log))
+        .flatMap(log -> log.requests().map(one -> new Found(log, one)))
+        .toList();
   }
 
   /** A completion stands for its request, so the two are no ambiguity. */

@@ -250,11 +250,16 @@ final class RequestFlow {
   }
 
   private CompletableFuture<RequestState> refuse() {
+    steps.cancelIfAbandoned();
     return writeLast(unused(), received(response.digits()));
   }
 
   private CompletableFuture<RequestState> turnAway() {
-    return steps.read(arrival.key()).thenApply(own -> own.isEmpty() ? DONE : READ);
+    // By another writer, or a failure would block the key against a repeat at another acceptor.
+    return router
+        .newWriter()
+        .noteTurnedAway(request)
+        .thenCombine(steps.read(arrival.key()), (noted, own) -> own.isEmpty() ? DONE : READ);
   }
 
   private CompletableFuture<RequestState> reserve() {
@@ -320,6 +325,9 @@ final class RequestFlow {
 
   private RequestState answered(Optional<IssuerAnswer> answer) {
     RoutedRequest asked = recorded.request();
+    if (answer.isEmpty()) {
+      router.lateApprovals().expect(trace(), found.key());
+    }
     answer
         .flatMap(one -> one.failure(asked))
         .ifPresent(cause -> router.issuers().failed(found.issuer(), cause));
@@ -336,6 +344,7 @@ final class RequestFlow {
             (next, thrown) -> {
               boolean hasLost = next == RESPOND && !own.hasWon(found);
               if (own.mayHoldAtIssuer() && (thrown != null || hasLost)) {
+                router.lateApprovals().expect(trace(), found.key());
                 router.lateApprovals().add(trace());
               }
             });

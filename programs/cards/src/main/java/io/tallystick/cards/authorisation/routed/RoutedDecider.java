@@ -18,8 +18,10 @@ final class RoutedDecider implements Decider {
   private final Router router;
   private final Payload payload;
   private final Decider unrouted;
-  private final StepWriter steps;
   private boolean isHandedOver;
+
+  /** Set by {@link #respond}. */
+  private StepWriter steps;
 
   /** The message as its way reads it. Set before any step is submitted. */
   private CardRequest judged;
@@ -28,11 +30,11 @@ final class RoutedDecider implements Decider {
     this.router = router;
     this.payload = payload;
     this.unrouted = unrouted;
-    this.steps = router.newWriter();
   }
 
   @Override
   public CompletableFuture<CardResponse> respond(CardRequest request, BooleanSupplier isLate) {
+    steps = router.newWriter(isLate);
     Arrival arrival =
         new Arrival(
             request,
@@ -85,7 +87,10 @@ final class RoutedDecider implements Decider {
     if (isHandedOver) {
       return unrouted.withdraw(request);
     }
-    return steps.hasSubmitted() ? withdraw(judged, router.newWriter()) : completedFuture(null);
+    StepWriter writer = router.newWriter();
+    return steps.hasSubmitted()
+        ? withdraw(judged, writer).thenCompose(done -> writer.noteTurnedAway(request))
+        : writer.noteTurnedAway(request);
   }
 
   private static CompletableFuture<Void> withdraw(CardRequest request, StepWriter writer) {

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,6 +43,7 @@ public final class Router {
   private final FolderWatch folder;
   private final NumberMemory numbers;
   private final Deliveries deliveries;
+  private final Searches searches;
   private final LateApprovals lateApprovals;
   private final UndecidedRequests undecided;
   private Instant tidied = Instant.EPOCH;
@@ -59,6 +61,7 @@ public final class Router {
     this.folder = new FolderWatch(ledger, host, settings);
     this.numbers = new NumberMemory(host, settings);
     this.deliveries = new Deliveries(ledger, host, settings, issuers, numbers, this::mark);
+    this.searches = new Searches(host);
     this.lateApprovals = new LateApprovals(host, this::newWriter);
     this.undecided =
         new UndecidedRequests(ledger, host, settings.abandonedAfter(), this::newWriter);
@@ -179,7 +182,11 @@ public final class Router {
   }
 
   StepWriter newWriter() {
-    return new StepWriter(host, deliveries);
+    return newWriter(() -> false);
+  }
+
+  StepWriter newWriter(BooleanSupplier isLate) {
+    return new StepWriter(host, deliveries, searches, isLate);
   }
 
   RouterHost host() {

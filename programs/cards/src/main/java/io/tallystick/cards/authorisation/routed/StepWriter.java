@@ -5,10 +5,13 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.tallystick.cards.authorisation.routed.log.RouteLogs;
 import io.tallystick.cards.authorisation.routed.log.RoutedAuthorisation;
 import io.tallystick.cards.authorisation.routed.log.StepPlan;
+import io.tallystick.cards.scheme.card.CardRequest;
 import io.tallystick.cards.scheme.card.MessageRows;
 import io.tallystick.cards.scheme.error.CardError;
+import io.tallystick.cards.scheme.event.cardholder.MessageKey;
 import io.tallystick.cards.scheme.event.route.Change;
 import io.tallystick.cards.scheme.event.route.RouteKey;
+import io.tallystick.cards.scheme.ledger.Ids;
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.Ops;
@@ -22,7 +25,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** The ledger calls of one attempt to change an authorisation, one after another. */
@@ -32,6 +37,8 @@ final class StepWriter {
 
   private final RouterHost host;
   private final Deliveries deliveries;
+  private final Searches searches;
+  private final BooleanSupplier isLate;
 
   /** Those whose holds the ledger has refused to void. */
   private final Set<RouteKey> expired = new HashSet<>();
@@ -40,9 +47,11 @@ final class StepWriter {
   private boolean hasSubmitted;
   private long settledNs;
 
-  StepWriter(RouterHost host, Deliveries deliveries) {
+  StepWriter(RouterHost host, Deliveries deliveries, Searches searches, BooleanSupplier isLate) {
     this.host = host;
     this.deliveries = deliveries;
+    this.searches = searches;
+    this.isLate = isLate;
   }
 
   CompletableFuture<RoutedAuthorisation> read(RouteKey key) {
@@ -59,11 +68,24 @@ final class StepWriter {
   CompletableFuture<List<RoutedAuthorisation>> search(
       Function<RouteLogs, List<RoutedAuthorisation>> query) {
     countRead();
-    return host.read(ledger -> query.apply(new RouteLogs(ledger)))
+    return searches
+        .run(query, this::isAbandoned)
         .thenApply(found -> found.stream().map(this::current).toList());
   }
 
+  /** The acquirer has got 91, and nothing was begun that has to be finished. */
+  private boolean isAbandoned() {
+    return !hasSubmitted && isLate.getAsBoolean();
+  }
+
+  void cancelIfAbandoned() {
+    if (isAbandoned()) {
+      throw new CancellationException();
+    }
+  }
+
   private void countRead() {
+    cancelIfAbandoned();
     if (++reads > READS_MAX) {
       throw CardError.HOLD_BUSY.error(
           "an authorisation was read " + READS_MAX + " times for one message, and kept changing");
@@ -84,6 +106,17 @@ final class StepWriter {
 
   StepPlan plan(RoutedAuthorisation found, Change change) {
     return StepPlan.of(found, change, nowNs());
+  }
+
+  /**
+   * Points a request's element 90 to its key, so that its reversal learns without a search that it
+   * has no record. The key stays free for a repeat.
+   */
+  CompletableFuture<Void> noteTurnedAway(CardRequest request) {
+    RouteKey alias = Arrival.alias(request, request.key().stan(), request.transmission());
+    long networkId = MessageKey.networkId(request.key().id(new Ids()));
+    return write(new RoutedAuthorisation(alias), new Change.Redirected(networkId))
+        .thenAccept(isFirst -> {});
   }
 
   /** Times out the undecided request. */

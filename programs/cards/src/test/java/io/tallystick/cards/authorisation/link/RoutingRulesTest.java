@@ -264,8 +264,36 @@ class RoutingRulesTest {
       approved b 1 2=4111110000000005; owed 1
       """;
 
+  private static final String READS =
+      """
+      the reversal of a request that was turned away costs no search, and stops its repeat
+      unlink; a 0100 500 -> 91; r 0420 500 of=a @2 -> 00; r 0421 500 of=a -> 00; a 0101 500 @2 -> 12
+      b 0100 500 -> 91; s 0400 500 of=b 37=X -> 25; b 0101 500 @2 -> 12; searches 0; owed 0
+
+      it still finds a repeat that another acceptor has approved
+      unlink; a 0100 500 -> 91; a 0101 500 @2; issuer 0100 @2 -> 00; a gets 00
+      r 0400 500 of=a 37=X @2 -> 00; issuer 0420; reserved 0
+
+      a network id saves the search, as does an increment that was turned away
+      approved a 500; unlink; i 0100 1 id=a -> 91; r 0420 1 of=i id=a -> 00; reserved 500
+      s 0420 500 of=a id=a 37=X @2 -> 00; issuer 0420; reserved 0; searches 0
+
+      a time-out, its reversal and its late approval cost no search
+      a 0100 500; issuer 0100; wait 3; a gets 91; issuer 0420 -> 00; r 0420 500 of=a -> 00
+      answer 1 00; issuer 0420 of=1; searches 0
+
+      two searches run at a time, and one whose message has got 91 never begins
+      stall-searches; r 0420 1 of=x; s 0420 1 of=x 2=4111110000000005; t 0420 1 of=x 2=4111110000000013
+      searches 2; wait 5; r gets 91; s gets 91; t gets 91; approved a 1; u 0420 1 of=y; quiet
+      resume-searches; u gets 00; searches 3
+
+      a message that has got 91 reads no further, and is not recorded
+      approved a 500; stall-reads; i 0100 1 id=a; r 0420 1 of=x; wait 6; i gets 91; r gets 91
+      resume-reads; lookups 1; s 0420 1 of=i id=a -> 00; searches 0; reserved 500
+      """;
+
   static Stream<Arguments> rules() {
-    return Stream.of(REQUESTS, TIME_OUTS, FOLLOW_UPS, OWED)
+    return Stream.of(REQUESTS, TIME_OUTS, FOLLOW_UPS, OWED, READS)
         .flatMap(rules -> Stream.of(rules.split("\n\n", -1)))
         .map(rule -> Arguments.of((Object[]) rule.split("\n", 2)));
   }

@@ -29,8 +29,12 @@ import io.tallystick.iso8583.FrameDecoder;
 import io.tallystick.iso8583.Management;
 import io.tallystick.iso8583.MessageDraft;
 import io.tallystick.iso8583.ReceivedMessage;
+import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.PublicId;
+import io.tallystick.program.ledger.Query;
+import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.protocol.Id;
 import java.io.IOException;
@@ -67,8 +71,9 @@ import java.util.stream.Stream;
  * wait SECONDS | pass DURATION | kill | restart | unlink | stall | resume | lose | table NAME ROWS
  * stray (restart with another folder) | unmount | mount | ready BOOLEAN | failed ISSUER:CAUSE:COUNT...
  * deaf (a further link of B that never answers) | swallowed COUNT | stall-reads | resume-reads
- * block | unblock (the folder) | aside COUNT (of authorisations)
+ * block | unblock (the folder) | aside COUNT (of authorisations) | searches COUNT | lookups COUNT
  * forwarding MEMBERS | time-out SECONDS (restarts) | old-acceptor | old-server (0.7 writes a row)
+ * stall-searches | resume-searches
  * </pre>
  */
 final class RoutingScript implements AcceptorEvents {
@@ -79,6 +84,22 @@ final class RoutingScript implements AcceptorEvents {
 
   final InMemoryLedger ledger = InMemoryLedger.signed(Code::isOurs);
   private final Ledger limited = new LimitedLedger(ledger);
+  private final Ledger counted =
+      new ForwardingLedger(limited) {
+        @Override
+        public List<Settled> latest(Query query, int limit) {
+          searches++;
+          return super.latest(query, limit);
+        }
+
+        @Override
+        public List<Optional<Settled>> findAllStored(List<PublicId> ids) {
+          lookups++;
+          return super.findAllStored(ids);
+        }
+      };
+  private int searches;
+  private int lookups;
   private Instant now;
   private final InstantSource clock = () -> now;
   private final InMemoryCardNumbers numbers = new InMemoryCardNumbers(clock);
@@ -124,6 +145,7 @@ final class RoutingScript implements AcceptorEvents {
     final Routing routing;
     CompletableFuture<Void> stall = completedFuture(null);
     CompletableFuture<Void> reads = completedFuture(null);
+    CompletableFuture<Void> scans = completedFuture(null);
     boolean isDead;
 
     Node(int number, CardNumberStore folder) {
@@ -184,7 +206,12 @@ final class RoutingScript implements AcceptorEvents {
 
     @Override
     public <T> CompletableFuture<T> read(Function<Ledger, T> query) {
-      return stall.thenCombine(reads, (resumed, read) -> query.apply(limited));
+      int before = searches;
+      return stall
+          .thenCombine(reads, (resumed, read) -> query.apply(counted))
+          .thenCompose(
+              found ->
+                  searches > before ? scans.thenApply(ended -> found) : completedFuture(found));
     }
 
     @Override
@@ -285,6 +312,8 @@ final class RoutingScript implements AcceptorEvents {
         assertThat(alarms).isEmpty();
       }
       case "ready" -> assertThat(node.routing.router().isFolderAvailable()).hasToString(subject);
+      case "searches" -> assertThat(searches).hasToString(subject);
+      case "lookups" -> assertThat(lookups).hasToString(subject);
       case "swallowed" -> assertThat(swallowed).hasToString(subject);
       case "failed" ->
           assertThat(node.routing.router().issuers().newFailures())
@@ -332,6 +361,8 @@ final class RoutingScript implements AcceptorEvents {
       case "stall-reads" -> node.reads = new CompletableFuture<>();
       case "resume" -> node.stall.complete(null);
       case "resume-reads" -> node.reads.complete(null);
+      case "stall-searches" -> node.scans = new CompletableFuture<>();
+      case "resume-searches" -> node.scans.complete(null);
       case "lose" -> numbers.erase(Instant.MAX, Set.of());
       case "table" ->
           Clearer.load(ledger, Map.of(TableName.valueOf(subject), words.get(2).replace('/', '\n')));
