@@ -205,7 +205,8 @@ public final class ReceiptRules {
   }
 
   /**
-   * Equal amounts are no doubt once all of them have arrived. Returns the entries that it has used.
+   * Equal amounts are no doubt once all of them have arrived, and neither is the total of all that
+   * is due. Returns the entries that it has used.
    */
   private Set<UnappliedEntry> settleByPayer(List<UnappliedEntry> entries) {
     Set<UnappliedEntry> settled = new HashSet<>();
@@ -225,7 +226,12 @@ public final class ReceiptRules {
             .values();
     for (List<UnappliedEntry> equal : groups) {
       List<Expected> due = withAmountOf(equal.get(0));
-      if (due.size() <= equal.size()) {
+      UnappliedEntry first = equal.get(0);
+      List<Expected> total = paidBy(first, ofPayer(first), 0);
+      if (total.size() > 1 && first.rest().minor() > 0) {
+        settle(first, total);
+        settled.add(first);
+      } else if (due.size() <= equal.size()) {
         for (int at = 0; at < due.size(); at++) {
           settle(equal.get(at), List.of(due.get(at)));
           settled.add(equal.get(at));
