@@ -405,4 +405,62 @@ class BilateralConfirmationTest extends OwnDesk {
     assertThat(desk().history().taken()).as("transfers after the snapshot").isZero();
     assertThat(legs()).hasSize(2).isEqualTo(legs);
   }
+
+  /** C cancels its confirmation 1, and confirms the same trade again as 3. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          3 1250; request; approve                              | true
+          3 1250; request; approve; 3 1250; 2 1250 cancel 1     | true
+          3 1250; request; approve; 4 1250 cancel 3             | false
+          3 1250; request; approve; 4 1260 amend 3              | false
+          3 1250; request; 4 1250 cancel 3; approve             | false
+          3 1250; drop; request; approve; 4 1250 cancel 3       | false
+          request; 3 1250; approve; 4 1250 cancel 3             | false
+          request; 3 1250; approve; 4 1260 amend 3              | false
+          request; 3 1250; approve; drop; 4 1250 cancel 3       | false
+          request; 3 1250; 4 1250 cancel 3; approve             | false
+          """)
+  void aChangeOfAReissuedConfirmationHoldsTheTrade(String steps, boolean isPaid)
+      throws IOException {
+    ours("C", "T1", 1000, ",");
+    fromC("1 1250 + 2 1250 cancel 1");
+    for (String step : steps.split("; ", -1)) {
+      switch (step) {
+        case "request" -> request("trade affirm A/T1");
+        case "approve" -> ledger.approveAll();
+        case "drop" -> ok("trade cancel C/3");
+        default -> fromC(step);
+      }
+    }
+    receive("C", "EUR", 1000, "");
+
+    assertThat(pay()).hasSize(isPaid ? 1 : 0);
+    assertThat(tradeTasks()).isEqualTo(isPaid ? List.of() : List.of("change_requested A/T1"));
+  }
+
+  @Test
+  void anEqualTradeAfterAReissueIsAFurtherOne() throws IOException {
+    ours("C", "T1", 1000, ",");
+    fromC("1 1250 + 2 1250 cancel 1 + 3 1250");
+    assertThat(ok("fixing run")).contains("C/3 confirms the same trade again");
+    approved("trade affirm A/T1");
+    confirmed("C", "T2", 1000);
+
+    assertThat(tradeTasks()).isEmpty();
+  }
+
+  @Test
+  void aReissueWithTheTermsOfOurAmendmentBelongsToThatTrade() throws IOException {
+    confirmed("C", "T1", 1000);
+    ours("C", "T2", 800, "amend,T1");
+    theirs("C", "T2", 1000, "cancel,T1");
+    theirs("C", "T3", 800, ",");
+    approved("trade affirm A/T1");
+    theirs("C", "T4", 800, "cancel,T3");
+
+    assertThat(tradeTasks()).containsExactly("change_requested A/T2");
+  }
 }

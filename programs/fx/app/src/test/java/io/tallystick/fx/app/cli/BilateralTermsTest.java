@@ -304,4 +304,13 @@ class BilateralTermsTest extends OwnDesk {
     assertThat(ledger.awaitingApproval())
         .anyMatch(row -> row.note().contains("overridden settlement terms, USD 1,250.00: C/T1-1."));
   }
+
+  @Test
+  void theTermsOfAReissuedConfirmationAreComparedOnceItIsAffirmed() throws IOException {
+    confirmedByC("T1", STANDARD);
+    mt300("C", "CANC", "X2", STANDARD, STANDARD);
+    mt300("C", "NEWT", "X3", CLS, CLS);
+    approved("trade affirm A/T1");
+    assertThat(tasks()).containsExactly("settlement_differs A/T1", "fixing_held C/T1-1 USD");
+  }
 }

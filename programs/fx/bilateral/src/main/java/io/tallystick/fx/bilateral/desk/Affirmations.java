@@ -2,6 +2,7 @@ package io.tallystick.fx.bilateral.desk;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.bilateral.event.Amount;
+import io.tallystick.fx.bilateral.event.TermsEvent;
 import io.tallystick.fx.bilateral.event.TradeAffirmed;
 import io.tallystick.fx.bilateral.rules.AwaitedConfirmations;
 import io.tallystick.fx.bilateral.rules.Draft;
@@ -78,7 +79,16 @@ public final class Affirmations {
                 AffirmedSides.agreement(
                     theirs.orElseThrow(), isCancellation ? Optional.empty() : Optional.of(wanted)));
     List<Posting> chain = new ArrayList<>(rows.changed(change, List.of()));
-    awaited()
+    AwaitedConfirmations awaited = awaited();
+    Optional<Trade> reissue = awaited.reissueOf(theirs.orElseThrow(), wanted);
+    if (reissue.isPresent()) {
+      chain.addAll(tie(reissue.get().id(), change.reported()));
+      String remark =
+          "The confirmation %s replaces the cancelled one, and is no further trade."
+              .formatted(reissue.get().label());
+      return request(wanted, isCancellation, chain, Evidence.NONE.and(remark));
+    }
+    awaited
         .confirmationOfAmendment(theirs.orElseThrow().id())
         .ifPresent(
             confirmation ->
@@ -86,6 +96,17 @@ public final class Affirmations {
                     rows.endedAlone(
                         confirmation, TradeState.CANCELLED, List.of(change.reported()))));
     return request(wanted, isCancellation, chain, Evidence.NONE);
+  }
+
+  /** The side takes over the references and the settlement terms of a reissued confirmation. */
+  private List<Posting> tie(TradeId reissue, TradeId side) {
+    List<Posting> chain =
+        new ArrayList<>(rows.endedAlone(reissue, TradeState.CANCELLED, List.of(side)));
+    chain.add(rows.referenced(AffirmedSides.reissued(reissue, side)));
+    chain.add(
+        new TermsEvent.Stated(side.toString(), desk.termsRules().stated(reissue))
+            .posting("reissue/" + reissue));
+    return chain;
   }
 
   public AwaitedConfirmations awaited() {
@@ -100,7 +121,25 @@ public final class Affirmations {
     }
     // The ledger books an affirmation when it is approved, without this desk.
     desk.history().catchUp();
+    messages.stream()
+        .filter(one -> !one.isNew() && !one.bank().equals(ownBank) && one.objection().isEmpty())
+        .forEach(this::redirectFromReissue);
     return trades.apply(messages, moment, awaited()::concerns, this::restate);
+  }
+
+  /**
+   * A confirmation may be reissued while the affirmation waits for its approval. Until that
+   * approval, an amended one may still be a further trade.
+   */
+  private void redirectFromReissue(TradeMessage change) {
+    unmatchedEndedBy(change)
+        .ifPresent(
+            old ->
+                awaited()
+                    .sideReissuedBy(old)
+                    .filter(
+                        side -> change.action() == Action.CANCEL || !side.change().isRequested())
+                    .ifPresent(side -> trades.drop(old.id(), side.id())));
   }
 
   private TradeMessage restate(TradeMessage message) {
@@ -109,15 +148,15 @@ public final class Affirmations {
       awaited
           .sideOf(message.trade())
           .ifPresent(
-              side -> unmatchedAmendedBy(message).ifPresent(old -> trades.drop(old.id(), side)));
+              side -> unmatchedEndedBy(message).ifPresent(old -> trades.drop(old.id(), side)));
     }
     return awaited.recognise(message);
   }
 
-  private Optional<TradeView> unmatchedAmendedBy(TradeMessage amendment) {
+  private Optional<TradeView> unmatchedEndedBy(TradeMessage message) {
     try {
-      return Optional.of(new ChangeRules(versions).decide(amendment))
-          .filter(change -> change.replacement().isPresent())
+      return Optional.of(new ChangeRules(versions).decide(message))
+          .filter(change -> change.ending().isPresent())
           .map(Change::standing)
           .filter(standing -> standing.state() == TradeState.ALLEGED);
     } catch (TallystickException e) {

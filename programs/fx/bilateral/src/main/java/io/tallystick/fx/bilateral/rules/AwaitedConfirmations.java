@@ -254,4 +254,36 @@ public final class AwaitedConfirmations {
         .flatMap(one -> book.allegedTo(ownBank).stream().filter(one::isAmendedTo).findFirst())
         .map(Trade::id);
   }
+
+  /** The unmatched confirmation of our terms, if the counterparty has cancelled its side. */
+  public Optional<Trade> reissueOf(TradeView side, Trade ours) {
+    return book.allegedTo(ownBank).stream()
+        .filter(one -> isCancelling(side) && MatchKey.canMatch(ours, one))
+        .findFirst();
+  }
+
+  /** The side that its bank has cancelled alone, and whose terms an unmatched confirmation has. */
+  public Optional<TradeView> sideReissuedBy(TradeView confirmation) {
+    if (confirmation.state() != TradeState.ALLEGED || confirmation.change().isPending()) {
+      return Optional.empty();
+    }
+    Stream<TradeView> overridden =
+        affirmed.values().stream()
+            .filter(one -> one.isRetracted && one.isAwaited())
+            .map(one -> one.side);
+    Stream<TradeView> requested =
+        book.amendments().requestsTo(ownBank).stream()
+            .map(request -> book.get(request.theirs().id()))
+            .filter(AwaitedConfirmations::isCancelling);
+    return Stream.concat(overridden, requested)
+        .filter(
+            side ->
+                MatchKey.canMatch(
+                    book.get(side.match().orElseThrow()).trade(), confirmation.trade()))
+        .findFirst();
+  }
+
+  private static boolean isCancelling(TradeView side) {
+    return side.change().kind() == ChangeState.Kind.CANCEL_REQUESTED;
+  }
 }

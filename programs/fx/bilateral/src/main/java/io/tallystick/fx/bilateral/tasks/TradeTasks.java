@@ -34,6 +34,7 @@ final class TradeTasks {
   private final Timetable timetable;
   private final TradeDifferences differences;
   private final RefusalSteps refusals;
+  private final AwaitedConfirmations awaited;
   private final List<BilateralTask> tasks = new ArrayList<>();
 
   private TradeTasks(BilateralDesk desk) {
@@ -41,6 +42,7 @@ final class TradeTasks {
     this.book = desk.book();
     this.differences = new TradeDifferences(desk);
     this.refusals = desk.refusals();
+    this.awaited = desk.affirmations().awaited();
     this.timetable = desk.timetable();
   }
 
@@ -55,7 +57,6 @@ final class TradeTasks {
   private void unmatched() {
     Map<TradeId, NearMiss> misses = new HashMap<>();
     Set<TradeId> explained = new HashSet<>();
-    AwaitedConfirmations awaited = desk.affirmations().awaited();
     for (NearMiss miss : awaited.differing()) {
       explained.add(miss.theirs());
       differsFromAffirmed(book.get(miss.ours()), miss);
@@ -177,7 +178,12 @@ final class TradeTasks {
           ours,
           "%s has sent its %s of %s%s. Its unbooked orders are held until we send the same, or affirm our version"
               .formatted(ours.counterparty(), kind(theirs), describe(ours), terms),
-          affirm(ours, "it has withdrawn the change by telephone"));
+          affirm(
+              ours,
+              awaited
+                  .reissueOf(theirs, ours)
+                  .map(one -> one.label() + " confirms the same trade again")
+                  .orElse("it has withdrawn the change by telephone")));
     }
     if (!timetable.settles(ours)
         && !timetable.isSettledElsewhere(ours)

@@ -1,6 +1,5 @@
 package io.tallystick.fx.trades.book;
 
-
 import java.util.Optional;
 
 /**
@@ -59,6 +58,12 @@ public final class AffirmedSides {
             ours.terms(),
             References.NONE);
     return TradeMessage.of(Action.AMEND, reference, theirs.trade().reference(), stated);
+  }
+
+  /** Records that the counterparty has confirmed a side again, so that no message is awaited. */
+  public static TradeReference reissued(TradeId confirmation, TradeId side) {
+    TradeId id = new TradeId(side.bank(), "reissued-" + TradeId.hash(confirmation.id(), DIGITS));
+    return new TradeReference(id, Action.DUPLICATE, side, "", Optional.empty());
   }
 
   /** Whether a side or a reference stems from an affirmation. */

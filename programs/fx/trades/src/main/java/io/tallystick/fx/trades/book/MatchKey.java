@@ -30,7 +30,7 @@ public record MatchKey(
   }
 
   /** Whether they also match without an operator: their UTIs do not contradict each other. */
-  static boolean canMatch(Trade one, Trade other) {
+  public static boolean canMatch(Trade one, Trade other) {
     return areMirrored(one, other) && !one.references().hasOtherUti(other.references());
   }
 
