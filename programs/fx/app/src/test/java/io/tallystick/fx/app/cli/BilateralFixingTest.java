@@ -172,4 +172,22 @@ class BilateralFixingTest extends OwnDesk {
     ok("fixing run");
     assertThat(legs()).contains("B/N270113-2 EUR 80 expected").hasSize(4);
   }
+
+  @Test
+  void aTotalThatIncludesAPaidNetIsExplainedAndNoVoidIsOffered() throws IOException {
+    agreedNet();
+    receive("B", "EUR", 1000, "");
+    pay();
+    confirmed("B", "T2", 400);
+    advice("CAN1", "ADV1", 1000, -1250);
+    advice("ADV2", "", 1400, -1750);
+    assertThat(ok("fixing run"))
+        .contains("the total of B/N270113-1 and B/N270113-2", "fixing agree B/N270113-2")
+        .doesNotContain("fixing void");
+
+    approved("fixing agree B/N270113-2");
+    receive("B", "EUR", 400, "");
+    assertThat(pay()).containsExactly("B/USD/N270113-1-B 1250", "B/USD/N270113-2-B 500");
+    assertThat(tasks()).isEmpty();
+  }
 }

@@ -4,6 +4,7 @@ import io.tallystick.fx.bilateral.book.Advice;
 import io.tallystick.fx.bilateral.book.CounterpartyBook;
 import io.tallystick.fx.bilateral.book.Fixing;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Compares a net that is not agreed with the counterparty's advices for its value date. */
 public final class NetDifferences {
@@ -26,7 +27,7 @@ public final class NetDifferences {
                     .orElseGet(() -> net.terms().amounts().contains(advice.amount().with(0))))
         .map(
             advice ->
-                "%s advises that we %s (%s), and by our net we %s"
+                "%s advises that we %s (%s), and by our net we %s%s"
                     .formatted(
                         book.counterparty(),
                         advice.amount().directed(),
@@ -34,7 +35,39 @@ public final class NetDifferences {
                             + (advice.trades() == 0 ? "" : ", trades: " + advice.trades()),
                         net.leg(advice.amount().currency())
                             .map(leg -> leg.amount().directed())
-                            .orElse("settle nothing in that currency")))
+                            .orElse("settle nothing in that currency"),
+                        asTotal(advice, net, book)))
         .toList();
+  }
+
+  /** Empty unless the advice is the total of several nets, of which one cannot be voided. */
+  private static String asTotal(Advice advice, Fixing net, CounterpartyBook book) {
+    String currency = advice.amount().currency();
+    List<Fixing> nets =
+        book.series(net.name()).stream().filter(one -> one.leg(currency).isPresent()).toList();
+    long total =
+        nets.stream().mapToLong(one -> one.leg(currency).orElseThrow().amount().minor()).sum();
+    if (total != advice.amount().minor()
+        || nets.stream().noneMatch(one -> one.has(Fixing.Mark.BEGUN))) {
+      return "";
+    }
+    return nets.stream()
+        .map(one -> one.name().toString())
+        .collect(
+            Collectors.joining(
+                " and ", " (its amount is the total of ", ", which settle separately)"));
+  }
+
+  /** Whether a void would only make the same net again, since all that it could join has begun. */
+  public static boolean isRemainder(Fixing net, CounterpartyBook book) {
+    List<Fixing> others =
+        book.series(net.name()).stream().filter(one -> !one.name().equals(net.name())).toList();
+    return net.legs().stream()
+        .allMatch(
+            leg -> {
+              List<Fixing> same =
+                  others.stream().filter(one -> one.leg(leg.currency()).isPresent()).toList();
+              return !same.isEmpty() && same.stream().allMatch(one -> one.has(Fixing.Mark.BEGUN));
+            });
   }
 }

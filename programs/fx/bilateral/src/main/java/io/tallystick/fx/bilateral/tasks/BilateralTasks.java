@@ -92,7 +92,7 @@ public final class BilateralTasks {
                                 && !one.has(Fixing.Mark.BEGUN))
                     .map(Fixing::name))
             .toArray();
-    if (!net.has(Fixing.Mark.BEGUN)) {
+    if (!net.has(Fixing.Mark.BEGUN) && !NetDifferences.isRemainder(net, book)) {
       remedies.add(BilateralTask.Remedy.of("the date's trades are to be netted again", together));
     }
     String text =
