@@ -10,7 +10,6 @@ import io.tallystick.program.ledger.PaymentOutcome;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -92,12 +91,10 @@ final class ReceiptCommands {
                           .map(one -> Line.of(one.entry(), one.text())))
               .toList();
       printJson(lines);
-      print(
-          lines.isEmpty()
-              ? "no entries"
-              : lines.stream()
-                  .map(one -> one.entry() + "  " + one.what())
-                  .collect(Collectors.joining("\n")));
+      if (lines.isEmpty()) {
+        print("no entries");
+      }
+      lines.forEach(one -> print(one.entry() + "  " + one.what()));
       return 0;
     }
   }

@@ -44,6 +44,11 @@ class ReceiptMatchingTest extends OwnDesk {
           no  | 1000 | NONREF           | /ORDP/CCCCDEFF             | settles
           yes | 1000 | XT1              | /ORDP/CCCCDEFF             | settles
           yes | 1400 | XT1              | AND XT2                    | settles
+          no  | 1400 | NONREF           | /ORDP/CCCCDEFF             | settles
+          no  | 1399 | NONREF           | /ORDP/CCCCDEFF             | item
+          yes | 1400 | NONREF           |                            | only the amount fits
+          yes | 1399 | NONREF           |                            | own
+          yes | 1400 | NONREF           | /ORDP/BBBBDEFF             | own
           yes |  985 | XT1              |                            | settles
           no  |  984 | XT1              | /ORDP/CCCCDEFF             | item
           no  |  985 | NONREF           | /ORDP/CCCCDEFF             | item
@@ -159,6 +164,7 @@ class ReceiptMatchingTest extends OwnDesk {
     entry("EUR", "C", 1000, "NONREF//BK1");
     entry("EUR", "C", 1000, "NONREF//BK2");
 
+    assertThat(ok("receipt list")).contains("amount fits " + proposed().split(" ", -1)[1]);
     approved("receipt confirm " + proposed());
     assertThat(pay()).hasSize(2);
   }
@@ -265,5 +271,38 @@ class ReceiptMatchingTest extends OwnDesk {
 
     ledger.approve(request("bank item dismiss " + item()));
     assertThat(pay()).contains(ORDER);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"400, C/N270113-1 EUR 400 received", "1000, ''"})
+  void onlyTheAmountTellsEquallyNamedNetsApart(long eurosOfC, String received) throws IOException {
+    table(
+        "netting",
+        "member,currency,cut_off,zone",
+        "B,EUR,10:00,UTC\nB,USD,10:00,UTC\nC,EUR,10:00,UTC\nC,USD,10:00,UTC");
+    importTables();
+    confirmed("C", "T2", eurosOfC);
+    agreedNet();
+    entry("EUR", "C", eurosOfC, "N270113-1//BK1");
+
+    assertThat(String.join(", ", legs().stream().filter(one -> one.endsWith("received")).toList()))
+        .isEqualTo(received);
+    assertThat(json("receipt list")).hasSize(received.isEmpty() ? 1 : 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"AAAAFF0125CCCCFF, apply ITEM C/T1-1, 0", "MANUAL1, dismiss ITEM, 1"})
+  void anEqualDebitOnTheDesksOwnNostroHoldsAnApprovedOrder(
+      String reference, String decision, int orders) throws IOException {
+    open("no");
+    ledger.approveAll();
+    entry("USD", "D", 1250, reference + "//BK1");
+    entry("EUR", "C", 1000, "XT1//BK2");
+    assertThat(pay()).isEmpty();
+    assertThat(tasks()).containsExactly("debit_unapplied C/T1-1 USD");
+
+    approved("receipt " + decision.replace("ITEM", item()));
+    assertThat(pay()).hasSize(orders);
+    assertThat(tasks()).isEmpty();
   }
 }

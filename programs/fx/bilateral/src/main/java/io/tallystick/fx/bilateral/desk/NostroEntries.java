@@ -62,7 +62,7 @@ public final class NostroEntries implements BankDoubts {
   private final Map<Nostro, EntryWordings> wordings = new HashMap<>();
   private final Map<String, Located> byName = new LinkedHashMap<>();
   private final Map<String, Located> disputed = new HashMap<>();
-  private final Map<Amount, List<Located>> sharedDebits = new HashMap<>();
+  private final Map<Amount, List<Located>> unexplainedDebits = new HashMap<>();
 
   /** By the payment's key, since each name costs a digest. */
   private Map<String, String> names = Map.of();
@@ -96,7 +96,7 @@ public final class NostroEntries implements BankDoubts {
     }
     byName.clear();
     disputed.clear();
-    sharedDebits.clear();
+    unexplainedDebits.clear();
     long atNs = desk.ledger().newestNs();
     desk.timetable().banks().nostros().forEach(nostro -> read(registers.catchUp(nostro, atNs)));
     names =
@@ -119,8 +119,8 @@ public final class NostroEntries implements BankDoubts {
       if (inDoubt.contains(payment)) {
         disputed.put(name, entry);
       }
-      if (payment.amount() < 0 && isUndecided(entry)) {
-        sharedDebits.computeIfAbsent(amount(entry), any -> new ArrayList<>()).add(entry);
+      if (payment.amount() < 0 && (isOtherBusiness(entry) || isUnidentified(entry))) {
+        unexplainedDebits.computeIfAbsent(amount(entry), any -> new ArrayList<>()).add(entry);
       }
     }
   }
@@ -146,7 +146,7 @@ public final class NostroEntries implements BankDoubts {
   @Override
   public Optional<String> equalDebit(Amount payable, LocalDate valueDate) {
     read();
-    return sharedDebits.getOrDefault(payable, List.of()).stream()
+    return unexplainedDebits.getOrDefault(payable, List.of()).stream()
         .filter(one -> !one.day().plusDays(UnappliedEntry.EARLY_DAYS_MAX).isBefore(valueDate))
         .map(Located::name)
         .findFirst();
@@ -293,8 +293,12 @@ public final class NostroEntries implements BankDoubts {
   /** An item with a remark names an order, is a return or was reopened, so only people end it. */
   private boolean isUndecided(Located entry) {
     return isOtherBusiness(entry)
-        || (entry.payment.placement().atOnce().equals(Placement.SUSPENSE)
+        || (isUnidentified(entry)
             && (entry.payment.amount() > 0 || entry.nostro().receipts().isShared()));
+  }
+
+  private static boolean isUnidentified(Located entry) {
+    return entry.payment.placement().atOnce().equals(Placement.SUSPENSE);
   }
 
   private boolean isOtherBusiness(Located entry) {

@@ -10,6 +10,6 @@ public interface BankDoubts {
   /** Whether a held correction of a statement lacks the credit. */
   boolean isDisputed(Receipt receipt);
 
-  /** The name of a debit on a shared account by which treasury may have paid an amount. */
+  /** The name of an unexplained debit by which treasury may have paid an amount. */
   Optional<String> equalDebit(Amount payable, LocalDate valueDate);
 }

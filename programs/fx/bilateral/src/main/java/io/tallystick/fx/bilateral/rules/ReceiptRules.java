@@ -82,7 +82,10 @@ public final class ReceiptRules {
     left.removeIf(one -> settleByReference(one, tolerance(one)));
     left.removeAll(settleByPayer(left));
     left.forEach(this::proposeByReference);
-    left.stream().filter(one -> !proposals.containsKey(one.name())).forEach(this::proposeByAmount);
+    LumpSums sums = new LumpSums(unsettled, this::open);
+    left.stream()
+        .filter(one -> !proposals.containsKey(one.name()))
+        .forEach(one -> proposeByAmount(one, sums));
     left.forEach(this::leave);
   }
 
@@ -225,8 +228,8 @@ public final class ReceiptRules {
                     Collectors.toList()))
             .values();
     for (List<UnappliedEntry> equal : groups) {
-      List<Expected> due = withAmountOf(equal.get(0));
       UnappliedEntry first = equal.get(0);
+      List<Expected> due = withAmountOf(first);
       List<Expected> total = paidBy(first, ofPayer(first), 0);
       if (total.size() > 1 && first.rest().minor() > 0) {
         settle(first, total);
@@ -251,9 +254,10 @@ public final class ReceiptRules {
     }
   }
 
-  private void proposeByAmount(UnappliedEntry entry) {
+  private void proposeByAmount(UnappliedEntry entry, LumpSums sums) {
     List<Expected> best = bestNamed(entry);
     List<Expected> equal = withAmountOf(entry);
+    List<Expected> fitting = equal.isEmpty() ? sums.partsOf(entry) : equal;
     UnaryOperator<List<Expected>> exact = some -> paidBy(entry, some, 0);
     if (!best.isEmpty()) {
       propose(entry, Reason.OTHER_REFERENCE, equal, exact);
@@ -261,14 +265,14 @@ public final class ReceiptRules {
         propose(entry, Reason.OTHER_AMOUNT, best, some -> some);
       }
     } else if (entry.hasKnownPayer() && entry.is(Trait.SHARED)) {
-      propose(entry, Reason.SHARED_NOSTRO, equal.isEmpty() ? ofPayer(entry) : equal, exact);
+      propose(entry, Reason.SHARED_NOSTRO, fitting.isEmpty() ? ofPayer(entry) : fitting, exact);
     } else if (entry.receipt().isEmpty() && entry.rest().minor() < 0) {
       propose(entry, Reason.MANUAL_PAYMENT, equal, exact);
     } else if (entry.receipt().isEmpty()) {
       propose(
           entry,
           Reason.AMOUNT_ALONE,
-          equal.stream().filter(one -> !entry.details().day().isBefore(one.valueDate())).toList(),
+          fitting.stream().filter(one -> !entry.details().day().isBefore(one.valueDate())).toList(),
           exact);
     }
   }
