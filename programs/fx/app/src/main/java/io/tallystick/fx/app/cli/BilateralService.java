@@ -45,8 +45,8 @@ final class BilateralService implements Runnable, BilateralRound.Log {
   private final RoundParts parts;
   private final List<Attempts.Work> steps;
   private final Set<String> alarmed = new HashSet<>();
-  private Instant nextRound = Instant.MIN;
-  private Instant nextWatch = Instant.MIN;
+  private final Cooldown afterRound = new Cooldown(BETWEEN_ROUNDS);
+  private final Cooldown afterWatch = new Cooldown(BETWEEN_WATCHES);
 
   BilateralService(
       PayableOrders payables, DeskFolder place, RoundParts parts, ServerLog log, String who) {
@@ -63,21 +63,21 @@ final class BilateralService implements Runnable, BilateralRound.Log {
 
   @Override
   public void run() {
-    if (!desk.clock().instant().isBefore(nextRound)) {
+    if (afterRound.isOver(desk.clock().instant())) {
       for (int step = 0; step < steps.size(); step++) {
         parts.run("step " + step, steps.get(step));
       }
       parts.run("watch", this::watch);
-      nextRound = desk.clock().instant().plus(BETWEEN_ROUNDS);
+      afterRound.begin(desk.clock().instant());
     }
   }
 
   private void watch() {
     Instant now = desk.clock().instant();
-    if (now.isBefore(nextWatch)) {
+    if (!afterWatch.isOver(now)) {
       return;
     }
-    nextWatch = now.plus(BETWEEN_WATCHES);
+    afterWatch.begin(now);
     Map<String, BilateralTask> urgent = new LinkedHashMap<>();
     for (BilateralTask task : BilateralTasks.of(desk, new PayableWaits(desk, payables.money()))) {
       if (task.deadline().filter(now.plus(WARNING_TIME)::isAfter).isPresent()) {

@@ -22,7 +22,7 @@ final class ClubService implements Runnable {
   private final RoundParts parts;
   private final WaitingView waiting;
   private final BankReports reports;
-  private Instant nextPayOuts = Instant.MIN;
+  private final Cooldown afterPayOuts = new Cooldown(BETWEEN_PAY_OUTS);
 
   /**
    * @param filesRead when the latest round began that left no complete file of trades
@@ -47,8 +47,8 @@ final class ClubService implements Runnable {
   public void run() {
     parts.run("settlement", () -> runs.log(desk.settle(), waiting));
     Instant now = desk.clock().instant();
-    if (!now.isBefore(nextPayOuts)) {
-      nextPayOuts = now.plus(BETWEEN_PAY_OUTS);
+    if (afterPayOuts.isOver(now)) {
+      afterPayOuts.begin(now);
       parts.run("pay-outs", day::finishPayOuts);
     }
     parts.run("day", () -> day.run(filesRead.get()));

@@ -187,6 +187,7 @@ class ReceiptMatchingTest extends OwnDesk {
     entry("USD", "C", 50_000, "INV1//BK1");
     entry("USD", "D", 50_001, "INV2//BK2");
     entry("EUR", "C", 1003, "INV3//BK3");
+    assertThat(ok("receipt list --own " + DAY)).contains("(INV1)", "(INV2)", "(INV3)");
     assertThat(items()).isEmpty();
 
     approved(
