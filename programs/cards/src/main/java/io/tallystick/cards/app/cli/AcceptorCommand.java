@@ -131,7 +131,7 @@ final class AcceptorCommand extends LedgerCommand {
     Runtime.getRuntime().addShutdownHook(new Thread(acceptor::close, "card-acceptor-stop"));
     try (ServerTasks tasks = new ServerTasks(3, log::failure)) {
       tasks.every(FAILURES_EVERY, () -> logFailures(counts, log));
-      tasks.every(FAILURES_EVERY, () -> logIssuerFailures(acceptor, log));
+      tasks.every(FAILURES_EVERY, () -> logCauses(acceptor, log));
       tasks.every(CardDirectory.REFRESH, Attempts.of(directory::refresh, log));
       tasks.every(
           CardDirectory.REFRESH, Attempts.of(() -> directory.shares().refresh(places), log));
@@ -171,7 +171,15 @@ final class AcceptorCommand extends LedgerCommand {
         () -> acceptor.routingFigures().oldestOwedSeconds());
   }
 
-  private static void logIssuerFailures(Acceptor acceptor, ServerLog log) {
+  private static void logCauses(Acceptor acceptor, ServerLog log) {
+    for (var total : acceptor.newOverloads().entrySet()) {
+      log.log(
+          "messages in the last %d s that %s: %d"
+              .formatted(FAILURES_EVERY.toSeconds(), total.getKey().text(), total.getValue()),
+          log.event("overload")
+              .put("cause", WireNames.of(total.getKey()))
+              .put("count", total.getValue()));
+    }
     for (IssuerFailure total : acceptor.newIssuerFailures()) {
       log.log(
           "requests for issuer %s that failed in the last %d s because %s: %d"

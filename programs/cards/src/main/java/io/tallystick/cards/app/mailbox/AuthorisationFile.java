@@ -3,6 +3,7 @@ package io.tallystick.cards.app.mailbox;
 import io.tallystick.base.WholeFile;
 import io.tallystick.cards.authorisation.routed.log.PeriodChange;
 import io.tallystick.cards.authorisation.routed.log.RoutedAuthorisation;
+import io.tallystick.cards.scheme.card.ProcessingCode;
 import io.tallystick.cards.scheme.event.route.Change;
 import io.tallystick.cards.scheme.event.route.RoutedMessage;
 import io.tallystick.cards.scheme.file.WireNames;
@@ -64,6 +65,10 @@ final class AuthorisationFile {
 
   /** Adds a row for each role that the member has in an authorisation. */
   void add(PeriodChange change) {
+    if (change.after().first().isIncrement() && change.after().presented() == 0) {
+      // The switch has refused it, and keeps it under its own key only to answer repeats.
+      return;
+    }
     if (change.after().key().acquirer().equals(member)) {
       add("acquirer", change);
     }
@@ -75,7 +80,9 @@ final class AuthorisationFile {
   private void add(String role, PeriodChange change) {
     RoutedAuthorisation one = change.after();
     RoutedMessage first = one.message();
-    List<String> group = List.of(role, one.currency(), WireNames.of(first.kind()));
+    boolean isEnquiry = ProcessingCode.ENQUIRY.includes(first.pointOfSale().processingCode());
+    List<String> group =
+        List.of(role, one.currency(), isEnquiry ? "enquiry" : WireNames.of(first.kind()));
     Sums sums = new Sums(1, change.isNew() ? 1 : 0, change.authorisedChange(), change.held());
     totals.merge(group, sums, Sums::plus);
     write(
@@ -84,7 +91,7 @@ final class AuthorisationFile {
         sums,
         one.key().networkId(),
         one.nextStep() - 1,
-        WireNames.of(one.status()),
+        isEnquiry && one.isReversible() ? "answered" : WireNames.of(one.status()),
         first.amount(),
         one.authorised(),
         one.presented(),

@@ -38,6 +38,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -238,6 +239,11 @@ public final class Acceptor implements AutoCloseable {
   /** The totals since the last call. */
   public List<IssuerFailure> newIssuerFailures() {
     return routing.router().issuers().newFailures();
+  }
+
+  /** The totals since the last call. */
+  public Map<Overload, Long> newOverloads() {
+    return deadlines.newOverloads();
   }
 
   private Runnable after(Duration delay, Runnable task) {

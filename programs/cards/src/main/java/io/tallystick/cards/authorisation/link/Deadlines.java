@@ -6,6 +6,7 @@ import io.tallystick.cards.scheme.card.CardRequest;
 import io.tallystick.cards.scheme.card.CardResponse;
 import io.tallystick.cards.scheme.event.cardholder.ResponseCode;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -39,6 +40,7 @@ final class Deadlines implements AutoCloseable {
   private final Semaphore places = new Semaphore(UNFINISHED_MAX);
   private final FailureLog log;
   private final LongAccumulator longestMs;
+  private final Map<Overload, Long> overloads = new EnumMap<>(Overload.class);
   private volatile boolean isClosing;
 
   /** By token, the response to the card's latest message, until that is answered. */
@@ -76,6 +78,9 @@ final class Deadlines implements AutoCloseable {
     Decider decider = instead.apply(authoriser);
     if (isClosing || !places.tryAcquire()) {
       decider.discard();
+      if (!isClosing) {
+        count(Overload.TOO_MANY_UNFINISHED);
+      }
       callback.accept(
           CardResponse.of(isClosing ? ResponseCode.LEDGER_UNAVAILABLE : ResponseCode.SYSTEM_ERROR));
       return;
@@ -89,7 +94,12 @@ final class Deadlines implements AutoCloseable {
     longestMs.accumulate(allowed.toMillis());
     Runnable cancelTimer =
         timers.after(
-            allowed, () -> answer.complete(CardResponse.of(ResponseCode.LEDGER_UNAVAILABLE)));
+            allowed,
+            () -> {
+              if (answer.complete(CardResponse.of(ResponseCode.LEDGER_UNAVAILABLE))) {
+                count(Overload.DEADLINE);
+              }
+            });
     answer.thenAccept(
         response -> {
           cancelTimer.run();
@@ -127,6 +137,17 @@ final class Deadlines implements AutoCloseable {
     return isAnswered && thrown.getCause() instanceof CancellationException
         ? ResponseCode.LEDGER_UNAVAILABLE
         : log.report(thrown);
+  }
+
+  private synchronized void count(Overload cause) {
+    overloads.merge(cause, 1L, Long::sum);
+  }
+
+  /** The totals since the last call. */
+  synchronized Map<Overload, Long> newOverloads() {
+    Map<Overload, Long> totals = new EnumMap<>(overloads);
+    overloads.clear();
+    return totals;
   }
 
   private int nextCopy() {

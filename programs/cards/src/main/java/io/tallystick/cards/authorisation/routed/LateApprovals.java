@@ -38,7 +38,7 @@ final class LateApprovals {
   private final Map<String, Lane> lanes = new HashMap<>();
 
   private static final class Lane {
-    /** The keys of the latest unanswered requests, oldest first. Any other costs a search. */
+    /** The keys of the latest forwarded requests, oldest first. Any other costs a search. */
     final Map<Trace, RouteKey> expected = new LinkedHashMap<>();
 
     final Set<Trace> queued = new LinkedHashSet<>();

@@ -255,11 +255,7 @@ final class RequestFlow {
   }
 
   private CompletableFuture<RequestState> turnAway() {
-    // By another writer, or a failure would block the key against a repeat at another acceptor.
-    return router
-        .newWriter()
-        .noteTurnedAway(request)
-        .thenCombine(steps.read(arrival.key()), (noted, own) -> own.isEmpty() ? DONE : READ);
+    return steps.turnAway(arrival).thenApply(own -> own.isEmpty() ? DONE : READ);
   }
 
   private CompletableFuture<RequestState> reserve() {
@@ -315,6 +311,7 @@ final class RequestFlow {
           ? decline(DONE, ResponseCode.LEDGER_UNAVAILABLE)
           : completedFuture(answered(Optional.empty()));
     }
+    router.lateApprovals().expect(trace(), found.key());
     return router
         .issuers()
         .ask(
@@ -325,9 +322,6 @@ final class RequestFlow {
 
   private RequestState answered(Optional<IssuerAnswer> answer) {
     RoutedRequest asked = recorded.request();
-    if (answer.isEmpty()) {
-      router.lateApprovals().expect(trace(), found.key());
-    }
     answer
         .flatMap(one -> one.failure(asked))
         .ifPresent(cause -> router.issuers().failed(found.issuer(), cause));
@@ -344,7 +338,6 @@ final class RequestFlow {
             (next, thrown) -> {
               boolean hasLost = next == RESPOND && !own.hasWon(found);
               if (own.mayHoldAtIssuer() && (thrown != null || hasLost)) {
-                router.lateApprovals().expect(trace(), found.key());
                 router.lateApprovals().add(trace());
               }
             });

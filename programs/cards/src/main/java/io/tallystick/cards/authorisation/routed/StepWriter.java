@@ -119,6 +119,14 @@ final class StepWriter {
         .thenAccept(isFirst -> {});
   }
 
+  /** Returns the log of its key, which another copy may have taken. */
+  CompletableFuture<RoutedAuthorisation> turnAway(Arrival arrival) {
+    // By another writer, or a failure would block the key against a repeat at another acceptor.
+    return new StepWriter(host, deliveries, searches, isLate)
+        .noteTurnedAway(arrival.request())
+        .thenCombine(read(arrival.key()), (noted, own) -> own);
+  }
+
   /** Times out the undecided request. */
   CompletableFuture<Boolean> timeOut(RoutedAuthorisation found) {
     return write(

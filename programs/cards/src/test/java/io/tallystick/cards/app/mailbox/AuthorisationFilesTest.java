@@ -83,6 +83,21 @@ class AuthorisationFilesTest {
   }
 
   @Test
+  void neitherARefusedIncrementNorAnEnquiryCountsAsASale() throws IOException {
+    steps.approve(1, 800);
+    steps.receive(2, MessageType.INCREMENT, "B", 70, "000000", "12");
+    steps.receive(3, MessageType.CHECK, "B", 0, "310000", "");
+    steps.add(3, new Change.Decided(0, Change.Outcome.APPROVED, "00", "C3", 0, 0));
+
+    assertThat(rows("B", close()))
+        .containsExactly(
+            "authorisation issuer EUR sale 1 1 800 800 #1 1 open 800 800 0 00",
+            "authorisation issuer EUR enquiry 1 1 0 0 #3 1 answered 0 0 0 00",
+            "total issuer EUR enquiry 1 1 0 0",
+            "total issuer EUR sale 1 1 800 800");
+  }
+
+  @Test
   void stepsThatAreFarApartGiveOneRow() throws IOException {
     IntStream.rangeClosed(1, 2_001).forEach(number -> steps.approve(number, 10));
     steps.add(1, new Change.Reversed(0, 0, "000002", Details.NONE));

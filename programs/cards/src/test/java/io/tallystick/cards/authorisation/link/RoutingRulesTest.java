@@ -285,7 +285,7 @@ class RoutingRulesTest {
       two searches run at a time, and one whose message has got 91 never begins
       stall-searches; r 0420 1 of=x; s 0420 1 of=x 2=4111110000000005; t 0420 1 of=x 2=4111110000000013
       searches 2; wait 5; r gets 91; s gets 91; t gets 91; approved a 1; u 0420 1 of=y; quiet
-      resume-searches; u gets 00; searches 3
+      resume-searches; u gets 00; searches 3; overloads {DEADLINE=3}; overloads {}
 
       a message that has got 91 reads no further, and is not recorded
       approved a 500; stall-reads; i 0100 1 id=a; r 0420 1 of=x; wait 6; i gets 91; r gets 91

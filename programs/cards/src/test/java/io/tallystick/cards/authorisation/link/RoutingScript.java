@@ -73,7 +73,7 @@ import java.util.stream.Stream;
  * deaf (a further link of B that never answers) | swallowed COUNT | stall-reads | resume-reads
  * block | unblock (the folder) | aside COUNT (of authorisations) | searches COUNT | lookups COUNT
  * forwarding MEMBERS | time-out SECONDS (restarts) | old-acceptor | old-server (0.7 writes a row)
- * stall-searches | resume-searches
+ * stall-searches | resume-searches | overloads {CAUSE=COUNT}
  * </pre>
  */
 final class RoutingScript implements AcceptorEvents {
@@ -143,6 +143,7 @@ final class RoutingScript implements AcceptorEvents {
     final Map<String, EmbeddedChannel> links = new TreeMap<>();
     final CardDirectory directory = CardDirectory.read(limited, clock, RoutingScript.this);
     final Routing routing;
+    final Deadlines deadlines;
     CompletableFuture<Void> stall = completedFuture(null);
     CompletableFuture<Void> reads = completedFuture(null);
     CompletableFuture<Void> scans = completedFuture(null);
@@ -166,7 +167,7 @@ final class RoutingScript implements AcceptorEvents {
                   "",
                   timeOut,
                   directory::isUpgraded));
-      Deadlines deadlines =
+      deadlines =
           new Deadlines(
               new Authoriser(this, directory, clock, events),
               this,
@@ -314,6 +315,7 @@ final class RoutingScript implements AcceptorEvents {
       case "ready" -> assertThat(node.routing.router().isFolderAvailable()).hasToString(subject);
       case "searches" -> assertThat(searches).hasToString(subject);
       case "lookups" -> assertThat(lookups).hasToString(subject);
+      case "overloads" -> assertThat(node.deadlines.newOverloads()).hasToString(subject);
       case "swallowed" -> assertThat(swallowed).hasToString(subject);
       case "failed" ->
           assertThat(node.routing.router().issuers().newFailures())

@@ -50,6 +50,16 @@ public final class RoutedSteps {
 
   /** It holds for a day, with a tolerance of 10 %. Authorisation 1 has the RRN {@code RRN1}. */
   public StepPlan receive(int number, MessageType type, String issuer, long amount) {
+    return receive(number, type, issuer, amount, "000000", "");
+  }
+
+  public StepPlan receive(
+      int number,
+      MessageType type,
+      String issuer,
+      long amount,
+      String processingCode,
+      String refusal) {
     RoutedMessage message =
         new RoutedMessage(
             new Id(1, number),
@@ -62,8 +72,8 @@ public final class RoutedSteps {
             "",
             new RoutedMessage.Origin("541333", "000001", "1221180000", "RRN" + number),
             new RoutedMessage.PointOfSale(
-                "000000", "", "", "5812", "051", "T-1", "M-1", "Cafe Central"));
-    return add(number, new Change.Received(message, "", 86_400, 100_000));
+                processingCode, "", "", "5812", "051", "T-1", "M-1", "Cafe Central"));
+    return add(number, new Change.Received(message, refusal, 86_400, 100_000));
   }
 
   /** Authorisation 1 gets the code {@code C1}. */

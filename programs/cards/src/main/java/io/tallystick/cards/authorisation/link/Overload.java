@@ -1,0 +1,18 @@
+package io.tallystick.cards.authorisation.link;
+
+/** Why an acceptor has answered a message without a decision. */
+public enum Overload {
+  DEADLINE(
+      "got 91 because they still waited for the ledger, an issuer or their card's previous message at the deadline"),
+  TOO_MANY_UNFINISHED("got 96 because " + Deadlines.UNFINISHED_MAX + " others were unfinished");
+
+  private final String text;
+
+  Overload(String text) {
+    this.text = text;
+  }
+
+  public String text() {
+    return text;
+  }
+}
