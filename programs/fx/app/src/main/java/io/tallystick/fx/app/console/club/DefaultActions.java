@@ -1,6 +1,5 @@
 package io.tallystick.fx.app.console.club;
 
-
 import static io.tallystick.fx.app.console.DeskActions.fx;
 
 import io.tallystick.fx.app.event.FxEvents;
