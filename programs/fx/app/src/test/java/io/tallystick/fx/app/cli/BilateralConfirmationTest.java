@@ -156,6 +156,10 @@ class BilateralConfirmationTest extends OwnDesk {
           affirm; 1 1250; 2 1250 cancel 1; affirm; 3 1250                   |
           1 1257; affirm; 2 1250 amend 1; 3 1250 cancel 1                   | change_requested
           1 1257; affirm; 2 1250 amend 1; 3 1260 amend 2                    | change_requested
+          1 1257; affirm; 2 1257 cancel 1                                   | change_requested
+          affirm; 1 1257 + 2 1257 cancel 1                                  | change_requested
+          affirm; 1 1257; 2 1258 amend 1 + 3 1258 cancel 2                  | change_requested
+          1 1257; affirm; 2 1257 cancel 1; affirm; 3 1250                   |
           1 1257; affirm; cancel C/1                                        |
           1 1257; affirm; cancel C/1; 2 1250 amend 1                        |
           1 1257; affirm; cancel C/1; 2 1257 cancel 1                       | change_requested
@@ -439,6 +443,19 @@ class BilateralConfirmationTest extends OwnDesk {
 
     assertThat(pay()).hasSize(isPaid ? 1 : 0);
     assertThat(tradeTasks()).isEqualTo(isPaid ? List.of() : List.of("change_requested A/T1"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"C, 2000, 0", "C, -2000, 1", "B, 2000, 1"})
+  void aCancelledConfirmationWithOtherAmountsHoldsTheAffirmedTrade(
+      String bank, long euros, int orders) throws IOException {
+    ours("C", "T1", 1000, ",");
+    theirs(bank, "T1", euros, ",");
+    approved("trade affirm A/T1");
+    theirs(bank, "T2", euros, "cancel,T1");
+    receive("C", "EUR", 1000, "");
+
+    assertThat(pay()).hasSize(orders);
   }
 
   @Test

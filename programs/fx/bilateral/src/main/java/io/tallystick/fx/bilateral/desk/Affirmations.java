@@ -34,6 +34,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -121,36 +122,39 @@ public final class Affirmations {
     }
     // The ledger books an affirmation when it is approved, without this desk.
     desk.history().catchUp();
-    messages.stream()
-        .filter(one -> !one.isNew() && !one.bank().equals(ownBank) && one.objection().isEmpty())
-        .forEach(this::redirectFromReissue);
-    return trades.apply(messages, moment, awaited()::concerns, this::restate);
-  }
-
-  /**
-   * A confirmation may be reissued while the affirmation waits for its approval. Until that
-   * approval, an amended one may still be a further trade.
-   */
-  private void redirectFromReissue(TradeMessage change) {
-    unmatchedEndedBy(change)
-        .ifPresent(
-            old ->
-                awaited()
-                    .sideReissuedBy(old)
-                    .filter(
-                        side -> change.action() == Action.CANCEL || !side.change().isRequested())
-                    .ifPresent(side -> trades.drop(old.id(), side.id())));
+    AwaitedConfirmations awaited = awaited();
+    Set<String> banks = awaited.counterparties();
+    return trades.apply(
+        messages,
+        moment,
+        one ->
+            awaited.concerns(one)
+                || (!one.isNew() && banks.contains(one.bank()) && one.objection().isEmpty()),
+        this::restate);
   }
 
   private TradeMessage restate(TradeMessage message) {
-    AwaitedConfirmations awaited = awaited();
-    if (message.action() == Action.AMEND) {
-      awaited
-          .sideOf(message.trade())
-          .ifPresent(
-              side -> unmatchedEndedBy(message).ifPresent(old -> trades.drop(old.id(), side)));
+    if (message.isNew()) {
+      return awaited().recognise(message);
     }
-    return awaited.recognise(message);
+    unmatchedEndedBy(message)
+        .ifPresent(
+            old -> sideChangedBy(message, old).ifPresent(side -> trades.drop(old.id(), side)));
+    return message;
+  }
+
+  /** The side that the change of an unmatched confirmation concerns. */
+  private Optional<TradeId> sideChangedBy(TradeMessage change, TradeView old) {
+    AwaitedConfirmations awaited = awaited();
+    if (change.action() == Action.CANCEL) {
+      return awaited.sideMeantBy(old);
+    }
+    // Until an affirmation is approved, an amended reissue may still be a further trade.
+    return awaited
+        .sideReissuedBy(old)
+        .filter(side -> !side.change().isRequested())
+        .map(TradeView::id)
+        .or(() -> awaited.sideOf(change.trade()).filter(side -> awaited.concerns(change)));
   }
 
   private Optional<TradeView> unmatchedEndedBy(TradeMessage message) {

@@ -3,7 +3,6 @@ package io.tallystick.fx.bilateral.desk;
 import io.tallystick.fx.bilateral.book.BilateralBook;
 import io.tallystick.fx.bilateral.book.Receipt;
 import io.tallystick.fx.bilateral.event.FixingName;
-import io.tallystick.fx.bilateral.rules.AwaitedConfirmations;
 import io.tallystick.fx.bilateral.rules.Draft;
 import io.tallystick.fx.bilateral.rules.FixingRules;
 import io.tallystick.fx.bilateral.rules.PaymentRules;
@@ -100,12 +99,7 @@ public final class BilateralDesk extends Desk {
     if (book().state(id).isEmpty()) {
       return trades().cancel(id);
     }
-    AwaitedConfirmations awaited = affirmations().awaited();
-    Optional<TradeId> affirmed =
-        awaited
-            .sideReissuedBy(book().get(id))
-            .map(TradeView::id)
-            .or(() -> awaited.sideDifferingFrom(id));
+    Optional<TradeId> affirmed = affirmations().awaited().sideMeantBy(book().get(id));
     if (affirmed.isPresent()) {
       return trades().drop(id, affirmed.get());
     }

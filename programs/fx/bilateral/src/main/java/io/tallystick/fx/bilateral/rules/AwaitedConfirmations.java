@@ -13,12 +13,14 @@ import io.tallystick.fx.trades.book.TradeReference;
 import io.tallystick.fx.trades.book.TradeState;
 import io.tallystick.fx.trades.book.TradeView;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -27,8 +29,8 @@ import java.util.stream.Stream;
  * counterparty never confirms two of ours. Pure.
  *
  * <p>A message with equal terms becomes a reference of the side. A differing confirmation waits
- * unmatched, and ends in favour of the side once it is corrected or dropped. Either way, later
- * messages that name it reach the side.
+ * unmatched, and ends in favour of the side once it is corrected, cancelled or dropped. Either way,
+ * later messages that name it reach the side.
  */
 public final class AwaitedConfirmations {
   private final TradeBook book;
@@ -239,8 +241,52 @@ public final class AwaitedConfirmations {
     return misses;
   }
 
-  /** The affirmed side from which an unmatched confirmation differs. */
-  public Optional<TradeId> sideDifferingFrom(TradeId confirmation) {
+  /**
+   * The side for which an unmatched confirmation probably stands. That side takes over its
+   * references when either bank ends it, so that the counterparty's cancellation holds the trade.
+   */
+  public Optional<TradeId> sideMeantBy(TradeView confirmation) {
+    if (confirmation.state() != TradeState.ALLEGED || confirmation.change().isPending()) {
+      return Optional.empty();
+    }
+    return sideReissuedBy(confirmation)
+        .map(TradeView::id)
+        .or(() -> sideDifferingFrom(confirmation.id()))
+        .or(() -> sideWithNearestAmount(confirmation.trade()));
+  }
+
+  /** The counterparties whose unmatched confirmations may stand for a side. */
+  public Set<String> counterparties() {
+    return Stream.concat(
+            ours().stream().map(Trade::counterparty),
+            book.amendments().requestsTo(ownBank).stream()
+                .map(request -> request.theirs().id().bank()))
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * A wrong amount at the right rate differs in two fields. Such a guess must not confirm a change
+   * of ours.
+   */
+  private Optional<TradeId> sideWithNearestAmount(Trade theirs) {
+    return ours().stream()
+        .filter(ours -> isEqualButForAmounts(ours, theirs))
+        .filter(ours -> !book.get(ours.id()).change().isRequested())
+        .min(
+            Comparator.comparingLong(ours -> Math.abs(ours.paidAmount() - theirs.receivedAmount())))
+        .flatMap(ours -> book.get(ours.id()).match());
+  }
+
+  private static boolean isEqualButForAmounts(Trade ours, Trade theirs) {
+    return ours.counterparty().equals(theirs.party())
+        && ours.paidCurrency().equals(theirs.receivedCurrency())
+        && ours.receivedCurrency().equals(theirs.paidCurrency())
+        && ours.terms().tradeDate().equals(theirs.terms().tradeDate())
+        && ours.terms().valueDate().equals(theirs.terms().valueDate())
+        && !ours.references().hasOtherUti(theirs.references());
+  }
+
+  private Optional<TradeId> sideDifferingFrom(TradeId confirmation) {
     return differing().stream()
         .filter(miss -> miss.theirs().equals(confirmation))
         .findFirst()
