@@ -8,6 +8,7 @@ import io.tallystick.nostro.payout.PayOutFolders;
 import io.tallystick.program.inbox.MemberFolders;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -288,6 +289,25 @@ class PaymentRunTest extends PayingDesk {
 
     assertThat(orders().stream().map(one -> one.state().text())).containsExactly(states.split(" "));
     assertThat(ok("bank item list")).doesNotContain("return of an order");
+  }
+
+  @Test
+  void twoPeopleMatchEqualDebitsWithEqualOrders() throws IOException {
+    grossTrades(2, DAY);
+    pay();
+    entry("USD", "D", 500, "AAAAFF0125CCCCFF//BK1");
+    entry("USD", "D", 500, "AAAAFF0125CCCCFF//BK2");
+    List<String> items = json("bank item list").findValuesAsText("entry");
+    assertThat(items).as(text).hasSize(2);
+
+    for (int i = 0; i < items.size(); i++) {
+      ledger.approve(
+          request(
+              "bank item match " + items.get(i) + ' ' + orders().get(i).order().sentReference()));
+    }
+
+    assertThat(orders()).map(one -> one.state().text()).containsExactly("executed", "executed");
+    assertThat(json("bank item list").findValuesAsText("entry")).isEmpty();
   }
 
   @Test
