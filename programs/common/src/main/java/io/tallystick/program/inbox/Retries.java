@@ -1,5 +1,6 @@
 package io.tallystick.program.inbox;
 
+import io.tallystick.program.calendar.Cooldown;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -18,7 +19,7 @@ public final class Retries<K> {
   private final InstantSource clock;
   private final Map<K, Failure> failures = new HashMap<>();
 
-  private record Failure(String reason, Instant next) {}
+  private record Failure(String reason, Instant time) {}
 
   public Retries(InstantSource clock) {
     this.clock = clock;
@@ -27,7 +28,7 @@ public final class Retries<K> {
   /** Whether the pause after a failure is over, or nothing failed. */
   public boolean isDue(K work) {
     Failure latest = failures.get(work);
-    return latest == null || !clock.instant().isBefore(latest.next);
+    return latest == null || Cooldown.isOver(latest.time, PAUSE, clock.instant());
   }
 
   /** Whether its last attempt failed. */
@@ -37,7 +38,7 @@ public final class Retries<K> {
 
   /** Begins a pause. Returns whether the reason is new and has to be reported. */
   public boolean failed(K work, String reason) {
-    Failure before = failures.put(work, new Failure(reason, clock.instant().plus(PAUSE)));
+    Failure before = failures.put(work, new Failure(reason, clock.instant()));
     return before == null || !before.reason.equals(reason);
   }
 

@@ -16,6 +16,7 @@ import io.tallystick.nostro.orderbook.OrderRequests;
 import io.tallystick.nostro.orderbook.OrderRequests.Unpaid;
 import io.tallystick.nostro.payout.PayOuts.Paid;
 import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.calendar.Cooldown;
 import io.tallystick.program.cli.Failures;
 import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.file.OrderNotWritten;
@@ -251,7 +252,7 @@ public final class PayOutRunner {
   private boolean isReady(PayOut payOut) {
     Instant last = requested.get(payOut);
     return retries.isDue(payOut)
-        && (last == null || !clock.instant().isBefore(last.plus(BETWEEN_REQUESTS)));
+        && (last == null || Cooldown.isOver(last, BETWEEN_REQUESTS, clock.instant()));
   }
 
   /** Ends a pay-out that is booked, or that the bank paid before a recovery. */

@@ -1,10 +1,10 @@
 package io.tallystick.queue.settle;
 
+import io.tallystick.program.calendar.Cooldown;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.queue.settle.payment.Entry;
 import io.tallystick.queue.settle.payment.RunFigures;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class QueueRounds {
   /** Balances after the latest run, by currency and bank. */
   private final Map<String, Map<String, Long>> balances = new HashMap<>();
 
-  private Instant next;
+  private final Cooldown afterRun;
 
   /**
    * When runs start.
@@ -41,7 +41,7 @@ public final class QueueRounds {
     this.runs = runs;
     this.clock = clock;
     this.when = when;
-    this.next = clock.instant();
+    this.afterRun = new Cooldown(when.every());
   }
 
   /**
@@ -50,11 +50,8 @@ public final class QueueRounds {
    * @param each receives the figures of each run
    */
   public void turn(Consumer<RunFigures> each) {
-    Instant now = clock.instant();
-    boolean all = !now.isBefore(next);
-    if (all) {
-      next = now.plus(when.every());
-    } else if (when.rise().isEmpty()) {
+    boolean all = afterRun.tryBegin(clock.instant());
+    if (!all && when.rise().isEmpty()) {
       return;
     }
     Book book = reads.book();

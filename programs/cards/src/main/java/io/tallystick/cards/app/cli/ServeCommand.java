@@ -25,6 +25,7 @@ import io.tallystick.nostro.cli.BankLog;
 import io.tallystick.nostro.desk.BankDesk;
 import io.tallystick.nostro.desk.OverdueAlarms;
 import io.tallystick.options.lease.LeasedProgram;
+import io.tallystick.program.calendar.Cooldown;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.ForeignView;
 import io.tallystick.program.cli.LedgerCommand;
@@ -91,7 +92,7 @@ final class ServeCommand extends LedgerCommand {
   private WindowReports reports;
 
   private Instant latestClose = Instant.EPOCH;
-  private Instant nextRound = Instant.EPOCH;
+  private final Cooldown afterRound = new Cooldown(BETWEEN_ROUNDS);
 
   @Override
   protected int run(Ledger connected) throws IOException, InterruptedException {
@@ -215,8 +216,7 @@ final class ServeCommand extends LedgerCommand {
       closes.run();
       Instant now = context.clock().instant();
       // Outside the attempts: a round that is not due would pass for a success after a failure.
-      if (!now.isBefore(nextRound)) {
-        nextRound = now.plus(BETWEEN_ROUNDS);
+      if (afterRound.tryBegin(now)) {
         rounds.run();
       }
     };
@@ -247,7 +247,7 @@ final class ServeCommand extends LedgerCommand {
 
   private void closed(int window, Instant now) {
     latestClose = now;
-    nextRound = now;
+    afterRound.end();
     log.log("window " + window + " closed", log.event("close").put("window", window));
   }
 

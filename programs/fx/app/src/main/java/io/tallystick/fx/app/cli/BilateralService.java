@@ -15,6 +15,7 @@ import io.tallystick.fx.bilateral.tasks.PayableWaits;
 import io.tallystick.fx.trades.error.DeskError;
 import io.tallystick.fx.trades.report.Amounts;
 import io.tallystick.nostro.order.PayOut;
+import io.tallystick.program.calendar.Cooldown;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.ServerLog;
 import java.nio.file.Path;

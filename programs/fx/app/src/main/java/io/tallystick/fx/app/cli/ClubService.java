@@ -5,6 +5,7 @@ import io.tallystick.fx.club.report.BankReports;
 import io.tallystick.fx.club.report.WaitingView;
 import io.tallystick.fx.club.scheduled.ScheduledDay;
 import io.tallystick.fx.trades.report.Amounts;
+import io.tallystick.program.calendar.Cooldown;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

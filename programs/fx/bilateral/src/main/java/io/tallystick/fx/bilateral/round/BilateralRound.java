@@ -6,6 +6,7 @@ import io.tallystick.fx.bilateral.messages.OutgoingMessages;
 import io.tallystick.fx.bilateral.pay.PayableOrders;
 import io.tallystick.fx.bilateral.pay.Payments;
 import io.tallystick.nostro.payout.PayOutLog;
+import io.tallystick.program.calendar.Cooldown;
 import io.tallystick.program.cli.Attempts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +23,7 @@ public final class BilateralRound {
   private final OutgoingMessages messages;
   private final Payments payments;
   private final Log log;
-  private Instant nextRetirement = Instant.MIN;
+  private final Cooldown afterRetirement = new Cooldown(BETWEEN_RETIREMENTS);
 
   /** Receives what a round has done. */
   public interface Log extends PayOutLog {
@@ -62,9 +63,9 @@ public final class BilateralRound {
   private void retire() {
     Instant now = desk.clock().instant();
     // The messages read the trades that they confirm.
-    if (!now.isBefore(nextRetirement)
+    if (afterRetirement.isOver(now)
         && desk.settlements().messages().of(desk.timetable().ownBank().member()).isEmpty()) {
-      nextRetirement = now.plus(BETWEEN_RETIREMENTS);
+      afterRetirement.begin(now);
       desk.retirement().run();
     }
   }

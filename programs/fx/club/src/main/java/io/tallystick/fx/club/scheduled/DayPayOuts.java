@@ -6,6 +6,7 @@ import io.tallystick.fx.club.event.day.Round;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.payout.PayOutRunner;
 import io.tallystick.nostro.payout.PayOutSchedule;
+import io.tallystick.program.calendar.Cooldown;
 import io.tallystick.program.forgotten.Due;
 import java.io.IOException;
 import java.time.Duration;
@@ -41,7 +42,7 @@ final class DayPayOuts implements PayOutSchedule {
   /** Whether the round has withheld anything. */
   private boolean owes;
 
-  private Instant nextFollowUp = Instant.MIN;
+  private final Cooldown afterFollowUp = new Cooldown(BETWEEN_FOLLOW_UPS);
 
   DayPayOuts(DayContext day, DayRecords records, PayOutRunner runner) {
     this.day = day;
@@ -87,10 +88,9 @@ final class DayPayOuts implements PayOutSchedule {
 
   /** Also takes over the follow-ups that another server has fixed. */
   private void followUp() {
-    if (!owes || day.clock().instant().isBefore(nextFollowUp)) {
+    if (!owes || !afterFollowUp.tryBegin(day.clock().instant())) {
       return;
     }
-    nextFollowUp = day.clock().instant().plus(BETWEEN_FOLLOW_UPS);
     // A date that no bank keeps open is about to close, and its second round pays the rest.
     if (isClosed
         || desk.defaults().shortfalls(round.valueDate()).stream().anyMatch(Shortfall::keepsOpen)) {

@@ -16,6 +16,7 @@ import io.tallystick.fx.trades.error.DeskError;
 import io.tallystick.fx.trades.load.DeskRules;
 import io.tallystick.fx.trades.report.Amounts;
 import io.tallystick.nostro.payout.PayOutRunner;
+import io.tallystick.program.calendar.Cooldown;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.Failures;
 import io.tallystick.program.error.ProgramError;
@@ -55,8 +56,8 @@ public final class ScheduledDay {
   private final Map<LocalDate, Boolean> scheduled = new HashMap<>();
   private final Set<LocalDate> reported = new HashSet<>();
   private final Map<LocalDate, Instant> noticed = new HashMap<>();
-  private final Map<LocalDate, Instant> nextCloses = new HashMap<>();
-  private Instant nextWatch = Instant.MIN;
+  private final Map<LocalDate, Cooldown> afterCloses = new HashMap<>();
+  private final Cooldown afterWatch = new Cooldown(PAUSE);
 
   /**
    * @param loadBankFiles loads the complete files of settlement banks, or fails
@@ -186,11 +187,7 @@ public final class ScheduledDay {
   }
 
   private boolean mayTryClose(LocalDate valueDate) {
-    if (now().isBefore(nextCloses.getOrDefault(valueDate, Instant.MIN))) {
-      return false;
-    }
-    nextCloses.put(valueDate, now().plus(PAUSE));
-    return true;
+    return afterCloses.computeIfAbsent(valueDate, any -> new Cooldown(PAUSE)).tryBegin(now());
   }
 
   private void closeNow(LocalDate valueDate) {
@@ -220,10 +217,9 @@ public final class ScheduledDay {
     boolean hasTimes =
         day.rules().tables().instalments().values().stream()
             .anyMatch(one -> !one.times().isEmpty());
-    if (now().isBefore(nextWatch)) {
+    if (!afterWatch.tryBegin(now())) {
       return;
     }
-    nextWatch = now().plus(PAUSE);
     desk.defaults().recordArrears();
     if (!hasTimes && day.rules().hours().isEmpty()) {
       return;

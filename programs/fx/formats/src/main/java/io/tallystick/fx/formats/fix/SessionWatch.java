@@ -1,6 +1,7 @@
 package io.tallystick.fx.formats.fix;
 
 import io.tallystick.fx.trades.error.TradeError;
+import io.tallystick.program.calendar.Cooldown;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -11,7 +12,7 @@ final class SessionWatch {
   private static final Duration REPEAT = Duration.ofMinutes(10);
 
   private Optional<Alarm> last = Optional.empty();
-  private Instant due = Instant.MAX;
+  private Cooldown silence = new Cooldown(PATIENCE);
 
   record Alarm(String code, String text) {}
 
@@ -36,12 +37,14 @@ final class SessionWatch {
     }
     if (!fault.equals(last)) {
       last = fault;
-      due = now.plus(PATIENCE);
+      silence = new Cooldown(PATIENCE);
+      silence.begin(now);
     }
-    if (now.isBefore(due)) {
+    if (!silence.isOver(now)) {
       return Optional.empty();
     }
-    due = now.plus(REPEAT);
+    silence = new Cooldown(REPEAT);
+    silence.begin(now);
     return fault;
   }
 }

@@ -5,10 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SessionWatchTest {
+  @Test
+  void aClockThatIsSetBackDelaysNoAlarm() {
+    SessionWatch watch = new SessionWatch();
+    assertThat(watch.check(true, 0, Instant.ofEpochSecond(14_400))).isEmpty();
+    assertThat(watch.check(true, 0, Instant.ofEpochSecond(60))).isPresent();
+    assertThat(watch.check(true, 0, Instant.ofEpochSecond(120))).isEmpty();
+  }
+
   /** Each word is a minute: up, down, or the sequence number for which the session waits. */
   @ParameterizedTest(name = "{0}")
   @CsvSource({

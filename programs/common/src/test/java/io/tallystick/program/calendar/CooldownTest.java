@@ -1,4 +1,4 @@
-package io.tallystick.fx.app.cli;
+package io.tallystick.program.calendar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,5 +16,9 @@ class CooldownTest {
     cooldown.begin(Instant.EPOCH);
 
     assertThat(cooldown.isOver(Instant.EPOCH.plusSeconds(seconds))).isEqualTo(isOver);
+    assertThat(cooldown.tryBegin(Instant.EPOCH.plusSeconds(seconds))).isEqualTo(isOver);
+    assertThat(cooldown.tryBegin(Instant.EPOCH.plusSeconds(seconds))).isFalse();
+    cooldown.end();
+    assertThat(cooldown.isOver(Instant.EPOCH.plusSeconds(seconds))).isTrue();
   }
 }
