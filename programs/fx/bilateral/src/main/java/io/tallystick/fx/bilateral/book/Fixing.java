@@ -33,6 +33,11 @@ public record Fixing(
     VOID
   }
 
+  public Fixing {
+    // A snapshot's digest must not depend on the order of a hash set.
+    marks = marks.isEmpty() ? Set.of() : EnumSet.copyOf(marks);
+  }
+
   static Fixing of(FixingEvent.Made terms, long atNs) {
     List<Leg> legs =
         terms.amounts().stream()
