@@ -2,12 +2,10 @@ package io.tallystick.rehearsal.bilateral;
 
 import io.tallystick.client.Balances;
 import io.tallystick.client.RowResult;
-import io.tallystick.fx.trades.ledger.Accounts;
 import io.tallystick.fx.trades.ledger.Code;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Restore;
 import io.tallystick.program.memory.InMemoryLedger;
@@ -35,7 +33,10 @@ enum Defect {
   WRITE_OFF_NEEDS_NO_APPROVER(
       Check.CASH_EQUALS_TRADES, 5, ledger -> approving(ledger, "written-off ")),
   RECOVERY_IS_OVERLOOKED(Check.PAID_ONCE, 15, Defect::withoutRecovery),
-  ORDER_REQUESTS_VANISH(Check.PAYABLES_ARE_ATTENDED, 1, Defect::withoutOrderRequests),
+  APPROVED_ORDERS_VANISH(
+      Check.PAYABLES_ARE_ATTENDED,
+      1,
+      ledger -> dropping(ledger, row -> row.code() == Codes.BANK_ORDER)),
   RELEASES_VANISH(
       Check.WINDS_UP,
       1,
@@ -98,23 +99,6 @@ enum Defect {
 
   private static Ledger writing(Ledger ledger, UnaryOperator<Posting> change) {
     return submitting(ledger, rows -> ledger.submit(rows.stream().map(change).toList()));
-  }
-
-  /** The rows of a payment run reach the ledger without their content. */
-  private static Ledger withoutOrderRequests(Ledger ledger) {
-    Predicate<Posting> lists = row -> row.note().startsWith("run-listed ");
-    UnaryOperator<Posting> blank =
-        row ->
-            lists.test(row) || row.code() == Codes.BANK_ORDER_REQUEST
-                ? Posting.of(row.id(), Code.BILATERAL, Accounts.none())
-                : row;
-    return submitting(
-        ledger,
-        rows ->
-            ledger.submit(
-                rows.stream().anyMatch(lists)
-                    ? Ops.chain(rows.stream().map(blank).toList())
-                    : rows));
   }
 
   private static Ledger withoutRecovery(Ledger ledger) {
