@@ -111,13 +111,21 @@ class ReleasedDataTest {
     List<JsonNode> usedCodes = before.stream().map(transfer -> transfer.required("code")).toList();
     assertThat(now).containsAll(before);
     for (JsonNode added : now.stream().filter(transfer -> !before.contains(transfer)).toList()) {
-      if (storesStatement(added)) {
+      if (storesStatement(added) || storesSettlementTerms(added)) {
         assertThat(added.required("amount").asText()).as("%s", added).isEqualTo("0");
       } else {
         assertThat(added.required("ledger").asText()).as("%s", added).isEqualTo("OPS");
         assertThat(usedCodes).as("%s", added).doesNotContain(added.required("code"));
       }
     }
+  }
+
+  /**
+   * Releases up to 0.7 did not store a confirmation's terms. The event shares its code with older
+   * ones.
+   */
+  private static boolean storesSettlementTerms(JsonNode transfer) {
+    return transfer.path("note").asText().startsWith("terms-stated ");
   }
 
   /** Releases up to 0.7 stored neither a statement's format nor its entries. */
