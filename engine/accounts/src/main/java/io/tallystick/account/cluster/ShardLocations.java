@@ -122,6 +122,13 @@ final class ShardLocations {
     }
   }
 
+  /** Forgets the unreachable nodes that are no longer members. */
+  void retainMembers(Set<Address> members, long nowNanos) {
+    if (unreachable.retainAll(members)) {
+      begin(nowNanos);
+    }
+  }
+
   /** A node left the cluster: its shards get a new location. */
   void removed(Address node, long nowNanos) {
     unreachable.remove(node);

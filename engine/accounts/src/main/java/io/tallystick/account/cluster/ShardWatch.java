@@ -17,6 +17,8 @@ import akka.remote.FailureDetectorRegistry;
 import io.tallystick.account.AccountCommand;
 import io.tallystick.cluster.lanes.Connectivity;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Keeps the {@link ShardLocations} of one entity type up to date, and ends the wait for replies
@@ -120,8 +122,10 @@ final class ShardWatch {
    */
   private void checkLinks(long nowNanos) {
     var state = cluster.state();
+    Set<Address> members = new HashSet<>();
     for (Member member : state.getMembers()) {
       Address node = member.address();
+      members.add(node);
       boolean missesHeartbeats =
           state.getUnreachable().contains(member) && !heartbeats.isAvailable(node);
       if (connectivity.reaches(node) && !missesHeartbeats) {
@@ -130,6 +134,8 @@ final class ShardWatch {
         replies.lost(node);
       }
     }
+    // The state can still list a member just after the event of its removal.
+    locations.retainMembers(members, nowNanos);
   }
 
   /** Queries all shards in advance, so that each is assigned to a node known here. */

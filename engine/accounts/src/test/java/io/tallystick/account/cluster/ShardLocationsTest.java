@@ -3,6 +3,7 @@ package io.tallystick.account.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.Address;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -143,5 +144,18 @@ class ShardLocationsTest {
         .containsExactly(0L, 20L, 40L);
     one.reachable(home, 59_000_000_000L);
     assertThat(one.ask(0, 59_000_000_000L)).isTrue();
+  }
+
+  @Test
+  void theShardsOfARemovedNodeAreQueriedOftenEvenIfItWasReportedUnreachableAfterwards() {
+    Address home = new Address("akka", "tallystick", "far", 1);
+    ShardLocations one = new ShardLocations(1, 0);
+    one.answered(new ShardReport(0, one.round(), home), 0);
+    one.removed(home, 0);
+    one.unreachable(home, 0);
+    one.retainMembers(Set.of(), 0);
+
+    assertThat(LongStream.range(0, 3).filter(second -> one.ask(0, second * 1_000_000_000)))
+        .hasSize(3);
   }
 }
