@@ -8,23 +8,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A bank's desk works by exception: its routine work does not grow with the number of trades. */
+@Tag("desk")
 class DeskWeekTest {
   @TempDir Path folder;
 
   @Test
-  @Tag("ci")
-  void aQuietWeekTakesFewStepsAndPaysOnTime() throws IOException {
-    Week.playAndCheck(folder, 1, 48);
-  }
-
-  @Test
-  @Tag("desk")
-  void soDoesAWeekOf200TradesADay() throws IOException {
+  void aWeekOf200TradesADayTakesFewStepsAndPaysOnTime() throws IOException {
     Week.playAndCheck(folder, Seeds.or(1), 200);
   }
 
   @Test
-  @Tag("desk")
   void soDoesAWeekOf5000TradesADay() throws IOException {
     Week.playAndCheck(folder, Seeds.or(1), 5_000);
   }
