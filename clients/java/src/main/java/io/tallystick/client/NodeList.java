@@ -3,6 +3,7 @@ package io.tallystick.client;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.error.ClientError;
+import io.tallystick.protocol.error.NotEntered;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -94,7 +95,7 @@ final class NodeList {
   }
 
   private static boolean isOutage(TallystickException failure) {
-    return ServerCodes.NOT_ENTERED.contains(failure.code())
+    return NotEntered.CODES.contains(failure.code())
         || (failure.getCause() instanceof Silence silence && silence.isOfNode());
   }
 

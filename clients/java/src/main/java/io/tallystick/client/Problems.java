@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.error.ClientError;
+import io.tallystick.protocol.error.NotEntered;
 import java.net.URI;
 import java.net.http.HttpHeaders;
 import java.util.regex.Pattern;
@@ -70,7 +71,7 @@ final class Problems {
   private static boolean isOfLedger(int status, String code, JsonNode problem) {
     return status >= CLIENT_ERROR
         && problem.path("status").isInt()
-        && (status != TOO_MANY || ServerCodes.NOT_ENTERED.contains(code));
+        && (status != TOO_MANY || NotEntered.CODES.contains(code));
   }
 
   /**
@@ -92,7 +93,7 @@ final class Problems {
   private static boolean leavesOpen(int status, String code) {
     return switch (status) {
       case REQUEST_TIMEOUT -> !ServerCodes.TIMED_OUT.contains(code);
-      case UNAVAILABLE -> !ServerCodes.NOT_ENTERED.contains(code);
+      case UNAVAILABLE -> !NotEntered.CODES.contains(code);
       default -> status >= SERVER_ERROR;
     };
   }

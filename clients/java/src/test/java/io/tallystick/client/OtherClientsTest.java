@@ -2,6 +2,7 @@ package io.tallystick.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.protocol.error.NotEntered;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,8 +17,7 @@ class OtherClientsTest {
   @ParameterizedTest
   @ValueSource(strings = {"../python/src/tallystick/_outcome.py", "../javascript/src/outcome.js"})
   void theSameCodesProveThatNothingEntered(String file) throws IOException {
-    assertThat(codes(file, "NOT_ENTERED"))
-        .containsExactlyInAnyOrderElementsOf(ServerCodes.NOT_ENTERED);
+    assertThat(codes(file, "NOT_ENTERED")).containsExactlyInAnyOrderElementsOf(NotEntered.CODES);
     assertThat(codes(file, "TIMED_OUT")).containsExactlyInAnyOrderElementsOf(ServerCodes.TIMED_OUT);
   }
 

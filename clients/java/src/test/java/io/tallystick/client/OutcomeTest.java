@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.tallystick.base.ScriptedServer;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.TransferResult;
+import io.tallystick.protocol.error.NotEntered;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,8 +95,7 @@ class OutcomeTest {
     List<String> outages =
         rows.subList(
             rows.indexOf("## Overload and outages"), rows.indexOf("## Other codes of a node"));
-    assertThat(codes(outages, "429|503"))
-        .containsExactlyInAnyOrderElementsOf(ServerCodes.NOT_ENTERED);
+    assertThat(codes(outages, "429|503")).containsExactlyInAnyOrderElementsOf(NotEntered.CODES);
     assertThat(codes(rows, "408")).containsExactlyInAnyOrderElementsOf(ServerCodes.TIMED_OUT);
     assertThat(codes(rows, "404")).containsAll(ServerCodes.ABSENT);
   }

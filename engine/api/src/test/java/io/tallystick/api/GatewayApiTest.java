@@ -287,6 +287,15 @@ class GatewayApiTest {
   }
 
   @Test
+  void aReplicaWithAWrongClockCostsTheCallerNothing() throws Exception {
+    String refusal = ScriptedServer.json(503, "{\"code\":\"clock_differs\"}");
+    try (ScriptedServer wrong = new ScriptedServer(refusal)) {
+      urls = List.of(wrong.url(), url(replica.port));
+      assertThat(post("/v1/transfers", transfer("c-1")).body()).contains("created");
+    }
+  }
+
+  @Test
   void withoutAReplicaThereIsNoAnswer() throws Exception {
     urls = List.of();
     HttpResponse<String> unknown = get("/v1/ledgers");

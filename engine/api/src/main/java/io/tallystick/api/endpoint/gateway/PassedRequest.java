@@ -9,6 +9,7 @@ import io.tallystick.api.format.Json;
 import io.tallystick.api.http.Response;
 import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
+import io.tallystick.protocol.error.NotEntered;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -16,7 +17,6 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -29,19 +29,6 @@ final class PassedRequest {
   private static final Logger LOG = LoggerFactory.getLogger(PassedRequest.class);
   private static final long RETRY_AFTER_MS = 1_000;
   private static final int UNAVAILABLE = 503;
-
-  /** Codes with which a node declares that it took nothing, while another node may serve. */
-  private static final Set<String> OUTAGES =
-      Set.of(
-          "starting",
-          "node_stopping",
-          "node_failed",
-          "no_leader",
-          "not_leader",
-          "ordering_not_ready",
-          "ordering_stopped",
-          "policy_unavailable",
-          "read_not_confirmed");
 
   interface Way {
     CompletionStage<Response> to(URI node, long leftMs);
@@ -128,7 +115,7 @@ final class PassedRequest {
     try {
       return response.status() == UNAVAILABLE
           && response.content() instanceof Response.Whole body
-          && OUTAGES.contains(Json.mapper().readTree(body.bytes()).path("code").asText());
+          && NotEntered.CODES.contains(Json.mapper().readTree(body.bytes()).path("code").asText());
     } catch (IOException notJson) {
       return false;
     }
