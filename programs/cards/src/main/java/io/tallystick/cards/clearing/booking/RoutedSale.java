@@ -59,7 +59,7 @@ record RoutedSale(
    * A refused step that a new read does not show has a burnt id, so no further step is possible.
    */
   boolean takesStep() {
-    return log.isReversible() && hasSameCurrency() && log.nextStep() > refusedStep;
+    return StepPlan.awaitsPresentment(log) && hasSameCurrency() && log.nextStep() > refusedStep;
   }
 
   private boolean hasSameCurrency() {

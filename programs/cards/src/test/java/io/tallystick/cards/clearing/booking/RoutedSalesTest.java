@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.cards.app.mailbox.Exchange;
+import io.tallystick.cards.authorisation.routed.log.OwedMessages;
 import io.tallystick.cards.authorisation.routed.log.RoutedSteps;
 import io.tallystick.cards.clearing.dispute.Disputes;
 import io.tallystick.cards.scheme.event.cardholder.MessageType;
@@ -67,6 +68,7 @@ class RoutedSalesTest {
       in parts: approve 1 800; A 100:id=1:more 200:code=1:more -> B:matched:1 B:matched:1; reserved 500; A 1:id=1 1:id=1 -> B:matched:1 B:unmatched:1; reserved 0
       a reservation is no approval: request 1 800; timeout 2 50; A 800:id=1 50:id=2 -> B:unmatched B:declined:2; reserved 800
       declined, by RRN: timeout 1 50; A 50:rrn=1 5:rrn=2 -> B:declined:1 B:unmatched; owes B 55
+      a declined sale's reversal is owed until its final presentment: decline 1 50; decline 2 50; A 50:id=1 20:id=2:more 5:id=1 -> B:declined:1 B:declined:2 B:declined:1; reserved 0; reverse 1 0; owed 0; reverse 2 0; owed 1
       a decline names no issuer: timeout 1 50; range C,,AT,yes; A 50:id=1:rrn=1 -> C:unmatched
       reversed: approve 1 800; reverse 1 0; A 800:id=1 -> B:unmatched:1
       a reversal overtakes the sale: approve 1 800; meanwhile reverse 1 300; A 800:id=1 -> B:over:1; reserved 0
@@ -155,6 +157,11 @@ class RoutedSalesTest {
     switch (words[0]) {
       case "approve" -> steps.approve(Integer.parseInt(words[1]), Integer.parseInt(words[2]));
       case "timeout" -> steps.timeOut(Integer.parseInt(words[1]), Integer.parseInt(words[2]));
+      case "decline" -> steps.decline(Integer.parseInt(words[1]), Integer.parseInt(words[2]));
+      case "owed" ->
+          assertThat(OwedMessages.of(ledger).catchUp().all())
+              .as(line)
+              .hasSize(Integer.parseInt(words[1]));
       case "request" ->
           steps.receive(
               Integer.parseInt(words[1]), MessageType.REQUEST, "B", Integer.parseInt(words[2]));

@@ -99,8 +99,14 @@ public final class StepPlan {
    * issuer, or its reversal is owed already.
    */
   public static boolean passesReversalOn(RoutedAuthorisation found, RoutedRequest request) {
-    return request.isApproved()
-        || (request.isDeclinedByIssuer() && (!request.isIncrement() || found.isReversible()));
+    return request.isApproved() || (request.isDeclinedByIssuer() && awaitsPresentment(found));
+  }
+
+  /** Whether a presentment takes a step. That of a declined sale stops its reversal too. */
+  public static boolean awaitsPresentment(RoutedAuthorisation found) {
+    return found.isReversible()
+        || (found.status() == RoutedAuthorisation.Status.DECLINED
+            && found.changes(Change.Presented.class).noneMatch(Change.Presented::isFinal));
   }
 
   private static String forwardedStan(RoutedRequest original) {

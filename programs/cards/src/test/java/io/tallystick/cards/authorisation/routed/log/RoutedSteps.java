@@ -82,6 +82,12 @@ public final class RoutedSteps {
     add(number, new Change.Decided(0, Change.Outcome.APPROVED, "00", "C" + number, amount, 0));
   }
 
+  /** The issuer itself answers 91. */
+  public void decline(int number, long amount) {
+    receive(number, MessageType.REQUEST, "B", amount);
+    add(number, Change.Decided.declined(0, "91"));
+  }
+
   public MessageOwed timeOut(int number, long amount) {
     receive(number, MessageType.REQUEST, "B", amount);
     return add(number, Change.Decided.failed(0, Change.Outcome.TIMED_OUT)).owed().orElseThrow();
