@@ -3,12 +3,7 @@ package io.tallystick.cards.authorisation.link;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelOutboundHandlerAdapter;
-import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.tallystick.cards.authorisation.AcceptorEvents;
 import io.tallystick.cards.authorisation.CardDirectory;
@@ -28,7 +23,6 @@ import io.tallystick.iso8583.Elements;
 import io.tallystick.iso8583.FrameDecoder;
 import io.tallystick.iso8583.Management;
 import io.tallystick.iso8583.MessageDraft;
-import io.tallystick.iso8583.ReceivedMessage;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
@@ -39,23 +33,18 @@ import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.protocol.Id;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Two acceptors on one thread. A and C acquire, and the ranges of B and C are routed. An issuer may
@@ -104,13 +93,9 @@ final class RoutingScript implements AcceptorEvents {
   private final InstantSource clock = () -> now;
   private final InMemoryCardNumbers numbers = new InMemoryCardNumbers(clock);
   private final List<Node> nodes = new ArrayList<>();
-  private final List<String> names = new ArrayList<>();
-  private final Map<String, String> networkIds = new HashMap<>();
-  private final List<ReceivedMessage> responses = new ArrayList<>();
-  private final List<ReceivedMessage> forwarded = new ArrayList<>();
+  private final ScriptedMembers members = new ScriptedMembers();
   private final List<String> alarms = new ArrayList<>();
   private Duration timeOut = Duration.ofSeconds(3);
-  private int expected;
   private int swallowed;
   private boolean isMounted = true;
   private CompletableFuture<Void> unblocked = completedFuture(null);
@@ -236,18 +221,6 @@ final class RoutingScript implements AcceptorEvents {
     }
   }
 
-  /** Copies frames as they are written, since the acceptor then erases those to issuers. */
-  private final class Wire extends ChannelOutboundHandlerAdapter {
-    @Override
-    public void write(ChannelHandlerContext context, Object frame, ChannelPromise promise) {
-      ReceivedMessage message =
-          new ReceivedMessage(
-              ByteBufUtil.getBytes(((ByteBuf) frame).skipBytes(MessageDraft.LENGTH_BYTES)));
-      (message.type() / 10 % 2 == 0 ? forwarded : responses).add(message);
-      promise.trySuccess();
-    }
-  }
-
   RoutingScript() {
     Clearer.load(ledger);
     Clearer.load(
@@ -267,7 +240,7 @@ final class RoutingScript implements AcceptorEvents {
 
   private Node start(int number, CardNumberStore folder) {
     Node node = new Node(number, folder);
-    node.links.values().forEach(link -> link.pipeline().addFirst(new Wire()));
+    node.links.values().forEach(link -> link.pipeline().addFirst(members.new Wire()));
     return node;
   }
 
@@ -286,8 +259,8 @@ final class RoutingScript implements AcceptorEvents {
     List<String> words = List.of(sides[0].split(" ", -1));
     String subject = words.get(Math.min(1, words.size() - 1));
     switch (words.get(0)) {
-      case "issuer" -> expectForwarded(words);
-      case "answer" -> answer(node, words);
+      case "issuer" -> members.expectForwarded(words);
+      case "answer" -> members.answer(words, node::write);
       case "approved" -> {
         step(node, subject + " 0100 " + String.join(" ", words.subList(2, words.size())));
         step(node, "issuer 0100 -> 00");
@@ -306,10 +279,7 @@ final class RoutingScript implements AcceptorEvents {
       case "numbers" -> assertThat(numbers.size()).hasToString(subject);
       case "alarm" -> assertThat(alarms.remove(0)).isEqualTo(subject);
       case "quiet" -> {
-        assertThat(
-                Stream.concat(responses.stream(), forwarded.stream().skip(expected))
-                    .map(ReceivedMessage::type))
-            .isEmpty();
+        members.expectNothing();
         assertThat(alarms).isEmpty();
       }
       case "ready" -> assertThat(node.routing.router().isFolderAvailable()).hasToString(subject);
@@ -327,7 +297,9 @@ final class RoutingScript implements AcceptorEvents {
     if (sides.length > 1) {
       step(
           node,
-          (words.get(0).equals("issuer") ? "answer " + expected : words.get(0) + " gets")
+          (words.get(0).equals("issuer")
+                  ? "answer " + members.lastForwarded()
+                  : words.get(0) + " gets")
               + ' '
               + sides[1]);
     }
@@ -370,9 +342,9 @@ final class RoutingScript implements AcceptorEvents {
           Clearer.load(ledger, Map.of(TableName.valueOf(subject), words.get(2).replace('/', '\n')));
       default -> {
         if (subject.equals("gets")) {
-          expectResponse(words);
+          members.expectResponse(words);
         } else {
-          send(node, words);
+          node.write("A", members.request(words));
         }
       }
     }
@@ -386,122 +358,6 @@ final class RoutingScript implements AcceptorEvents {
 
   private void runNodes() {
     nodes.stream().filter(node -> !node.isDead).forEach(Node::run);
-  }
-
-  private int stan(String name) {
-    if (!names.contains(name)) {
-      names.add(name);
-    }
-    return names.indexOf(name) + 1;
-  }
-
-  private static Map<String, String> options(List<String> words) {
-    Map<String, String> options = new LinkedHashMap<>();
-    words.stream()
-        .map(word -> word.split("=", -1))
-        .filter(pair -> pair.length == 2)
-        .forEach(pair -> options.put(pair[0], pair[1]));
-    return options;
-  }
-
-  private static void set(MessageDraft message, int element, String text) {
-    switch (element) {
-      case 4, 11 -> message.set(element, Long.parseLong(text));
-      case 95 -> message.set(element, "%012d%030d".formatted(Long.parseLong(text), 0));
-      default -> message.set(element, text);
-    }
-  }
-
-  private static void check(ReceivedMessage message, String element, String value) {
-    int number = Integer.parseInt(element);
-    String actual =
-        message.has(number) && (number == 4 || number == 95)
-            ? Long.toString(message.number(number, 0, 12))
-            : new String(message.bytes(number), StandardCharsets.ISO_8859_1).strip();
-    assertThat(actual).as("DE" + element).isEqualTo(value);
-  }
-
-  private void send(Node node, List<String> words) {
-    MessageDraft message = new MessageDraft(Integer.parseInt(words.get(1)));
-    Switch.purchase(stan(words.get(0)), Long.parseLong(words.get(2)))
-        .forEach(
-            (element, text) -> {
-              if (!words.contains("-" + element)) {
-                set(message, element, text);
-              }
-            });
-    if (words.get(1).startsWith("012")) {
-      message.set(38, "STANDI");
-    }
-    if (words.get(1).startsWith("04")) {
-      message.set(90, "0100" + "0".repeat(38));
-    }
-    options(words)
-        .forEach(
-            (option, value) -> {
-              switch (option) {
-                case "id" -> message.set(63, networkIds.getOrDefault(value, "999999999999999"));
-                case "of" ->
-                    message
-                        .set(37, "RRN" + stan(value))
-                        .set(90, "0100%06d1221180000%022d".formatted(stan(value), 0));
-                default -> set(message, Integer.parseInt(option), value);
-              }
-            });
-    node.write("A", message);
-  }
-
-  private void expectResponse(List<String> words) {
-    ReceivedMessage response =
-        responses.stream()
-            .filter(one -> one.number(11) == stan(words.get(0)))
-            .findFirst()
-            .orElseThrow();
-    responses.remove(response);
-    check(response, "39", words.get(2));
-    options(words).forEach((element, value) -> check(response, element, value));
-    if (response.has(63)) {
-      networkIds.put(words.get(0), response.text(63));
-    }
-  }
-
-  private ReceivedMessage forwarded(String number) {
-    return forwarded.get(Integer.parseInt(number) - 1);
-  }
-
-  private void expectForwarded(List<String> words) {
-    ReceivedMessage message = forwarded.get(expected++);
-    assertThat(message.type()).isEqualTo(Integer.parseInt(words.get(1)));
-    if (words.contains("newid")) {
-      assertThat(message.text(63)).isNotEqualTo(forwarded("1").text(63));
-    }
-    options(words)
-        .forEach(
-            (option, value) -> {
-              switch (option) {
-                case "id" -> check(message, "63", forwarded(value).text(63));
-                case "of" ->
-                    assertThat(message.text(63) + message.text(90).substring(4, 10))
-                        .isEqualTo(forwarded(value).text(63) + forwarded(value).text(11));
-                default -> check(message, option, value);
-              }
-            });
-  }
-
-  private void answer(Node node, List<String> words) {
-    ReceivedMessage request = forwarded(words.get(1));
-    MessageDraft answer =
-        new MessageDraft(request.type() / 10 * 10 + 10)
-            .set(38, "ISS" + words.get(1))
-            .set(39, words.get(2));
-    List.of(4, 11, 32, 37, 49, 63).forEach(element -> answer.set(element, request.text(element)));
-    if (request.has(119)) {
-      answer.set(119, request.text(119));
-    }
-    Map<String, String> options = options(words);
-    String issuer = Objects.requireNonNullElse(options.remove("by"), "B");
-    options.forEach((element, value) -> set(answer, Integer.parseInt(element), value));
-    node.write(issuer, answer);
   }
 
   @Override
