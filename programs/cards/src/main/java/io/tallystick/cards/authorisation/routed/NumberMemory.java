@@ -31,7 +31,7 @@ final class NumberMemory {
   private static final int WRITTEN_AT_ONCE = 10_000;
   private static final Duration ALARM_EVERY = Duration.ofMinutes(1);
 
-  /** A search in vain reads the whole folder. */
+  /** A search for a missing number reads the whole folder. */
   private static final Duration SEARCH_EVERY = Duration.ofSeconds(10);
 
   /** Until then another acceptor may have the number in its memory. */
@@ -50,7 +50,7 @@ final class NumberMemory {
   /** From a write that is overdue or has failed, to the next one that succeeds. */
   private volatile boolean isBlocked;
 
-  /** The first and the latest search in vain. */
+  /** The times of the first and the latest search that missed a number. */
   private record Missing(Instant first, Instant latest) {}
 
   NumberMemory(RouterHost host, RouterSettings settings) {
