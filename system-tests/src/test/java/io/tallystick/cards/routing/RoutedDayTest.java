@@ -75,6 +75,7 @@ final class RoutedDayTest {
         ledger = new RemoteLedger(client, Code::isOurs);
         authorise(group);
         assertThat(scheme.issuersThatGotSteps()).containsExactly(Bank.ISS2);
+        assertThat(scheme.routesOfSecurityCode()).containsExactly(Bank.ACQ2.bin + " to ISS2");
         clear();
         assertPositions();
         assertThat(holdsInFiles(Bank.ISS1)).isEmpty();
@@ -91,6 +92,7 @@ final class RoutedDayTest {
         .as("the search sees the digits that tokens show")
         .isNotEmpty();
     assertThat(FileSearch.containing(folder, CARD_PREFIXES)).isEmpty();
+    assertThat(FileSearch.containing(folder, List.of(Sale.SECURITY_CODE))).isEmpty();
   }
 
   private void authorise(TestCluster group) throws IOException {
@@ -120,13 +122,14 @@ final class RoutedDayTest {
     scheme.startAcceptor(KILLED, group.node(3).url());
     Bank.ISSUERS.forEach(issuer -> change(sell(issuer, KILLED, 7_900, "00"), KILLED));
     stall(Bank.ISS1);
+    survivor.kill();
+    // A new acceptor has no open file, so its first write has to open the folder, and blocks.
+    Running restarted = scheme.startAcceptor(SURVIVOR, group.node(2).url());
     try (Closeable blocked = scheme.blockFolder()) {
       Bank.ISSUERS.forEach(issuer -> change(sell(issuer, SURVIVOR, 9_100, "00"), SURVIVOR));
       awaitAgreement();
-      assertThat(survivor.out() + survivor.err()).contains("card_numbers_blocked");
+      assertThat(restarted.out() + restarted.err()).contains("card_numbers_blocked");
     }
-    survivor.kill();
-    scheme.startAcceptor(SURVIVOR, group.node(2).url());
     stall(Bank.ISS2);
     closeWindow();
   }

@@ -16,6 +16,12 @@ import java.util.Locale;
 
 /** A sale as its acquirer knows it, from the responses alone. Amounts are minor units. */
 final class Sale {
+  /** A private element. Every message has the security code in it. */
+  static final int SECURITY_ELEMENT = 126;
+
+  /** Long enough that no file contains it by chance. */
+  static final String SECURITY_CODE = "7391046283557190";
+
   private static final DateTimeFormatter LOCAL =
       DateTimeFormatter.ofPattern("MMddHHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -61,6 +67,7 @@ final class Sale {
         .set(Elements.MERCHANT, "M-1")
         .set(Elements.MERCHANT_NAME, "Corner shop")
         .set(Elements.PRIVATE_DATA, "PA")
+        .set(SECURITY_ELEMENT, SECURITY_CODE)
         .set(Elements.CURRENCY, 978)
         .set(Elements.CHIP_DATA, "5A08" + card().number());
   }

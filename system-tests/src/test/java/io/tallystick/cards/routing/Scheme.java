@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.config.tls.ClientTls;
 import io.tallystick.iso8583.Dialect;
+import io.tallystick.iso8583.Elements;
 import io.tallystick.iso8583.MessageDraft;
 import io.tallystick.iso8583.ReceivedMessage;
 import io.tallystick.system.FreePorts;
@@ -58,6 +59,7 @@ final class Scheme implements AutoCloseable {
   private final Map<Route, AcquirerLink> acquirerLinks = new HashMap<>();
   private final Map<Bank, HostQueue> queues = new EnumMap<>(Bank.class);
   private final Set<Bank> withSteps = ConcurrentHashMap.newKeySet();
+  private final Set<String> withSecurityCode = ConcurrentHashMap.newKeySet();
   private final Set<Bank> silent = ConcurrentHashMap.newKeySet();
 
   private record Route(Bank bank, int acceptor) {}
@@ -142,8 +144,14 @@ final class Scheme implements AutoCloseable {
     if (message.has(message.dialect().stepElement())) {
       withSteps.add(issuer);
     }
+    if (message.has(Sale.SECURITY_ELEMENT)) {
+      withSecurityCode.add(message.text(Elements.ACQUIRER) + " to " + issuer);
+    }
     if (!silent.contains(issuer)) {
-      return hosts.get(issuer).answer(message);
+      return hosts
+          .get(issuer)
+          .answer(message)
+          .map(response -> response.set(Sale.SECURITY_ELEMENT, Sale.SECURITY_CODE));
     }
     if (message.type() <= 101) {
       hosts.get(issuer).answer(message);
@@ -199,6 +207,11 @@ final class Scheme implements AutoCloseable {
 
   Set<Bank> issuersThatGotSteps() {
     return withSteps;
+  }
+
+  /** Each as {@code BIN to ISSUER}. */
+  Set<String> routesOfSecurityCode() {
+    return withSecurityCode;
   }
 
   Map<Long, Long> holds(Bank issuer) {
