@@ -29,7 +29,7 @@ import picocli.CommandLine.Command;
 /** {@code fixing run}. */
 @Command(
     description = {
-      "Do what is due at a bank's own desk, once: fix, apply receipts, write our MT300 and MT370 into messages/, and request or book orders.",
+      "Do what is due at a bank's own desk, once: book payables and receivables, apply receipts, write our MT300 and MT370 into messages/, and request or book orders.",
       "Then list the tasks that wait for a person. fx serve does the same continuously."
     },
     footer = {"", "Example:", "  ./${COMMAND-FULL-NAME}"})

@@ -42,7 +42,7 @@ class BilateralCutOffsTest extends OwnDesk {
     assertThat(netsAt("10:01")).containsExactly("1 EUR 600");
     assertThat(netsAt("11:01")).containsExactly("1 EUR 600", "2 USD -750");
     assertThat(messages("B"))
-        .containsSubsequence("NETT//N270113-1", "TRAD//002", "NETT//N270113-2", "TRAD//002");
+        .containsSubsequence("NETT//B-N270113-1", "TRAD//002", "NETT//B-N270113-2", "TRAD//002");
     BilateralBook book = desk().settlements();
     assertThat(book.of("B").theirNetting(book.get(FixingName.parse("B/N270113-2")), "USD"))
         .contains("ADV1");

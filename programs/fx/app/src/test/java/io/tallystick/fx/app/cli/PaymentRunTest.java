@@ -264,7 +264,7 @@ class PaymentRunTest extends PayingDesk {
   }
 
   @ParameterizedTest
-  @CsvSource({"true, ADV1", "false, N270113-1"})
+  @CsvSource({"true, ADV1", "false, B-N270113-1"})
   void aNetQuotesThePayeesReferenceOrElseOurs(boolean isAdvised, String quote) throws IOException {
     confirmed("B", "T1", 1000);
     at(DAY, "11:01");
@@ -311,26 +311,6 @@ class PaymentRunTest extends PayingDesk {
   }
 
   @Test
-  void afterARecoveryADebitWithTheCommonReferenceHoldsEveryPayableThatItFits() throws IOException {
-    grossTrades(1, DAY);
-    pay();
-    confirmed("C", "T1", 400);
-    confirmed("C", "T2", 400);
-    ledger.recover(ledger.newestNs(), 0);
-    ledger.confirmRestore();
-    round();
-    ok("bank order release --all");
-    ledger.approveAll();
-    entry("USD", "D", 500, "AAAAFF0125CCCCFF//BK1");
-
-    assertThat(pay()).hasSize(1);
-    assertThat(legs())
-        .filteredOn(leg -> leg.matches("C/T.-1 USD.* (pay_out_undecided|debit_unapplied)"))
-        .hasSize(2);
-    assertThat(orders().get(0).progress().awaitsDebit()).isTrue();
-  }
-
-  @Test
   void theApproverSeesThatACancellationWasOverridden() throws IOException {
     confirmed("C", "T1", 1000);
     theirs("C", "T2", 1000, "cancel,T1");
@@ -338,26 +318,5 @@ class PaymentRunTest extends PayingDesk {
     round();
 
     assertThat(requests()).contains("With an overridden change, USD 1,250.00: C/T1-1");
-  }
-
-  @Test
-  void onASharedNostroALostOrdersDebitIsNotTakenForOurOwnMoney() throws IOException {
-    table(
-        "nostros",
-        "nostro,currency,use,bic,account,own_bic,zone,from,credit_line,shared",
-        "EUR-1,EUR,fx,NOSTDEFF,111111,AAAADEFF,UTC,2027-01-04,,\nUSD-1,USD,fx,NOSTDEFF,222222,AAAADEFF,UTC,2027-01-04,9000,yes");
-    importTables();
-    ledger.recover(ledger.newestNs(), 0);
-    entry("USD", "D", 500, "AAAAFF0125CCCCFF//BK1");
-    grossTrades(2, DAY);
-    ledger.confirmRestore();
-    round();
-    run("bank order release --all");
-    ledger.approveAll();
-
-    assertThat(pay()).isEmpty();
-    assertThat(legs())
-        .filteredOn(leg -> leg.matches(".* (pay_out_undecided|debit_unapplied)"))
-        .hasSize(2);
   }
 }

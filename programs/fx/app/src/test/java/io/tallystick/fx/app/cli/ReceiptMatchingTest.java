@@ -128,6 +128,16 @@ class ReceiptMatchingTest extends OwnDesk {
   }
 
   @Test
+  void aCreditThatNamesATradeInTheOtherDirectionIsOnlyProposed() throws IOException {
+    confirmed("C", "T2", -1000);
+    open("no");
+    entry("EUR", "C", 1000, "XT2//BK1\n:86:/ORDP/CCCCDEFF");
+
+    assertThat(pay()).doesNotContain(ORDER);
+    assertThat(ok("receipt list")).contains("names something else");
+  }
+
+  @Test
   void aReferenceOfTwoCounterpartiesNeedsThePayer() throws IOException {
     open("no");
     ours("B", "T2", 1000, ",");
@@ -275,8 +285,14 @@ class ReceiptMatchingTest extends OwnDesk {
   }
 
   @ParameterizedTest
-  @CsvSource({"400, C/N270113-1 EUR 400 received", "1000, ''"})
-  void onlyTheAmountTellsEquallyNamedNetsApart(long eurosOfC, String received) throws IOException {
+  @CsvSource({
+    "C-N270113-1, 400, C/N270113-1 EUR 400 received",
+    "C-N270113-1, 1000, C/N270113-1 EUR 1000 received",
+    "N270113-1, 400, ''",
+    "N270113-1, 1000, ''"
+  })
+  void ourNettingReferenceNamesOneCounterparty(String reference, long eurosOfC, String received)
+      throws IOException {
     table(
         "netting",
         "member,currency,cut_off,zone",
@@ -284,7 +300,7 @@ class ReceiptMatchingTest extends OwnDesk {
     importTables();
     confirmed("C", "T2", eurosOfC);
     agreedNet();
-    entry("EUR", "C", eurosOfC, "N270113-1//BK1");
+    entry("EUR", "C", eurosOfC, reference + "//BK1");
 
     assertThat(String.join(", ", legs().stream().filter(one -> one.endsWith("received")).toList()))
         .isEqualTo(received);

@@ -1,6 +1,7 @@
 package io.tallystick.fx.bilateral.desk;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.client.RowResult;
 import io.tallystick.fx.bilateral.event.Amount;
 import io.tallystick.fx.bilateral.event.TermsEvent;
 import io.tallystick.fx.bilateral.event.TradeAffirmed;
@@ -26,12 +27,14 @@ import io.tallystick.fx.trades.event.trade.TradeMatched;
 import io.tallystick.fx.trades.event.trade.TradeRows;
 import io.tallystick.fx.trades.ledger.Code;
 import io.tallystick.fx.trades.ledger.Ids;
+import io.tallystick.fx.trades.ledger.Refusals;
 import io.tallystick.program.event.Evidence;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -120,10 +123,14 @@ public final class Affirmations {
     if (messages.stream().allMatch(message -> message.bank().equals(ownBank))) {
       return trades.apply(messages, moment);
     }
+    Set<String> banks = new HashSet<>();
+    if (messages.stream().anyMatch(message -> message.action() == Action.CANCEL)) {
+      requested().forEach(match -> banks.add(match.trade().bank()));
+    }
     // The ledger books an affirmation when it is approved, without this desk.
     desk.history().catchUp();
     AwaitedConfirmations awaited = awaited();
-    Set<String> banks = awaited.counterparties();
+    banks.addAll(awaited.counterparties());
     return trades.apply(
         messages,
         moment,
@@ -137,10 +144,29 @@ public final class Affirmations {
     if (message.isNew()) {
       return awaited().recognise(message);
     }
-    unmatchedEndedBy(message)
-        .ifPresent(
-            old -> sideChangedBy(message, old).ifPresent(side -> trades.drop(old.id(), side)));
+    Optional<TradeView> ended = unmatchedEndedBy(message);
+    if (ended.isPresent() && message.action() == Action.CANCEL) {
+      defeatRequests(ended.get().trade());
+    }
+    ended.ifPresent(
+        old -> sideChangedBy(message, old).ifPresent(side -> trades.drop(old.id(), side)));
     return message;
+  }
+
+  /** Lets each waiting affirmation fail whose trade a cancelled confirmation may mean. */
+  private void defeatRequests(Trade cancelled) {
+    for (TradeMatched match : requested()) {
+      Optional<Trade> ours = match.match().flatMap(desk.book()::find);
+      if (ours.filter(one -> AwaitedConfirmations.mayMean(cancelled, one)).isPresent()) {
+        RowResult result =
+            desk.history().submit(List.of(BilateralRows.claim(match.trade()))).get(0);
+        if (!result.isSettled() && !result.isTakenOtherwise()) {
+          throw Refusals.error("end of a waiting affirmation", result);
+        }
+      }
+    }
+    // If the approval was first, the cancellation holds the affirmed trade.
+    desk.history().catchUp();
   }
 
   /** The side that the change of an unmatched confirmation concerns. */
@@ -182,19 +208,18 @@ public final class Affirmations {
   }
 
   private List<Posting> confirmation(Trade ours) {
-    Ids ids = new Ids();
     int number = 1;
-    while (desk.ledger().find(ids.trade(AffirmedSides.side(ours, number).id())).isPresent()
-        || isRequestedForAnother(ours, number)) {
+    while (isTaken(AffirmedSides.side(ours, number).id(), ours)) {
       number++;
     }
     Trade theirs = AffirmedSides.side(ours, number);
     List<Posting> chain = new ArrayList<>(rows.captured(theirs, 0, List.of()));
     chain.addAll(rows.matched(ours.id(), theirs.id()));
+    chain.add(BilateralRows.claim(theirs.id()));
     return chain;
   }
 
-  /** Warns the approver of the counterparty's confirmations that differ from our trade. */
+  /** Warns the approver of the counterparty's confirmations that differ or are cancelled. */
   private Evidence contradictions(Trade ours) {
     TradeDifferences differences = new TradeDifferences(desk);
     Evidence evidence = Evidence.NONE;
@@ -203,17 +228,41 @@ public final class Affirmations {
         evidence = evidence.and("Warning: " + differences.describe(ours, miss) + '.');
       }
     }
+    List<Trade> cancelled =
+        desk.book()
+            .trades(TradeState.CANCELLED)
+            .filter(one -> AwaitedConfirmations.mayMean(one, ours))
+            .map(one -> desk.trade(one.id()))
+            .filter(one -> one.match().isEmpty() && one.change().successor().isEmpty())
+            .map(TradeView::trade)
+            .limit(NearMiss.OF_ONE_TRADE_MAX)
+            .toList();
+    for (Trade theirs : cancelled) {
+      evidence =
+          evidence.and(
+              "Warning: the confirmation %s is cancelled, and may have meant this trade."
+                  .formatted(theirs.label()));
+    }
     return evidence;
   }
 
-  /** Equal trades may be affirmed at the same time. */
-  private boolean isRequestedForAnother(Trade ours, int number) {
-    TradeId side = AffirmedSides.side(ours, number).id();
+  /** Equal trades may be affirmed at the same time, so a request for another one takes a side. */
+  private boolean isTaken(TradeId side, Trade ours) {
+    return desk.ledger().find(new Ids().trade(side)).isPresent()
+        || desk.ledger().find(BilateralRows.claim(side).id()).isPresent()
+        || requested().stream()
+            .anyMatch(
+                match ->
+                    match.trade().equals(side) && !match.match().equals(Optional.of(ours.id())));
+  }
+
+  /** The matches of affirmed sides that wait for approval. */
+  private List<TradeMatched> requested() {
     return desk.ledger().awaitingApproval().stream()
         .filter(row -> row.code() == Code.MATCH)
         .map(TradeMatched::of)
-        .anyMatch(
-            match -> match.trade().equals(side) && !match.match().equals(Optional.of(ours.id())));
+        .filter(match -> AffirmedSides.isAffirmed(match.trade()))
+        .toList();
   }
 
   private PaymentOutcome request(

@@ -11,6 +11,7 @@ import io.tallystick.fx.bilateral.rules.SettlementRisk;
 import io.tallystick.fx.bilateral.rules.TermsRules;
 import io.tallystick.fx.bilateral.rules.Timetable;
 import io.tallystick.fx.bilateral.rules.UnappliedEntry;
+import io.tallystick.fx.formats.swift.Mt300Writer;
 import io.tallystick.fx.trades.book.ChangeState;
 import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.book.TradeId;
@@ -25,6 +26,7 @@ import io.tallystick.fx.trades.event.Turn;
 import io.tallystick.fx.trades.history.HistorySource;
 import io.tallystick.fx.trades.history.Steps;
 import io.tallystick.fx.trades.load.DeskRules;
+import io.tallystick.fx.trades.load.Member;
 import io.tallystick.fx.trades.tables.TablePolicy;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
@@ -154,6 +156,13 @@ public final class BilateralDesk extends Desk {
     return settlements.trades().of(fixing).stream()
         .map(line -> new Draft.Line(trade(line.trade()).trade(), line.sign(), line.currency()))
         .toList();
+  }
+
+  /** Field 22C of our trade's confirmations. */
+  Optional<String> commonReference(Trade ours) {
+    Map<String, Member> members = timetable.tables().members();
+    return Mt300Writer.commonReference(
+        ours, scales(), members.get(ours.party()).bic(), members.get(ours.counterparty()).bic());
   }
 
   /** How many trades a fixing lists in a currency. */

@@ -8,6 +8,7 @@ import io.tallystick.fx.bilateral.event.FixingEvent;
 import io.tallystick.fx.bilateral.event.FixingName;
 import io.tallystick.fx.bilateral.rules.Draft;
 import io.tallystick.fx.trades.book.Trade;
+import io.tallystick.fx.trades.book.TradeId;
 import io.tallystick.fx.trades.ledger.Accounts;
 import io.tallystick.fx.trades.ledger.Code;
 import io.tallystick.fx.trades.ledger.Ids;
@@ -141,6 +142,11 @@ final class BilateralRows {
   /** For the next change of a receipt. */
   static Posting claim(Receipt receipt) {
     return claim("receipt/" + receipt.name() + '/' + receipt.changedNs());
+  }
+
+  /** For the affirmation of a side, and for a cancellation that comes before its approval. */
+  static Posting claim(TradeId affirmed) {
+    return claim("affirmation/" + affirmed);
   }
 
   private static Posting claim(String key) {

@@ -9,9 +9,8 @@ import io.tallystick.fx.bilateral.event.FixingEvent;
 import io.tallystick.fx.bilateral.event.FixingName;
 import io.tallystick.fx.bilateral.rules.Draft;
 import io.tallystick.fx.bilateral.rules.Expected;
+import io.tallystick.fx.bilateral.rules.SwiftReferences;
 import io.tallystick.fx.bilateral.rules.Timetable;
-import io.tallystick.fx.formats.swift.Mt300Writer;
-import io.tallystick.fx.trades.load.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +60,7 @@ final class Expectations {
   private Stream<String> references(Fixing fixing) {
     FixingName name = fixing.name();
     return fixing.isNet()
-        ? Stream.of(name.reference())
+        ? Stream.of(name.reference(), SwiftReferences.of(name))
         : Stream.concat(
             Stream.of(name.reference(), name.series(), fixing.terms().theirReference()),
             ofTrades(desk.lines(name)));
@@ -103,7 +102,7 @@ final class Expectations {
         stated(
             Stream.of(name.reference(), name.series()),
             draft.basis() == FixingEvent.Basis.NET
-                ? Stream.empty()
+                ? Stream.of(SwiftReferences.of(name))
                 : Stream.concat(
                     ofTrades(draft.lines()), Stream.of(desk.fixings().theirReference(draft))));
     return draft.amounts(desk.scales()).stream()
@@ -115,19 +114,12 @@ final class Expectations {
   }
 
   private Stream<String> ofTrades(List<Draft.Line> lines) {
-    Map<String, Member> members = timetable.tables().members();
     return lines.stream()
         .map(Draft.Line::trade)
         .flatMap(
             trade ->
                 Stream.concat(
-                    Stream.of(trade.statedReference()),
-                    Mt300Writer.commonReference(
-                        trade,
-                        desk.scales(),
-                        members.get(trade.party()).bic(),
-                        members.get(trade.counterparty()).bic())
-                        .stream()));
+                    Stream.of(trade.statedReference()), desk.commonReference(trade).stream()));
   }
 
   private static Set<String> stated(Stream<String> some, Stream<String> more) {

@@ -1,18 +1,19 @@
 package io.tallystick.fx.bilateral.desk;
 
+import io.tallystick.fx.bilateral.book.Advice;
+import io.tallystick.fx.bilateral.book.CounterpartyBook;
 import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.book.Leg;
 import io.tallystick.fx.bilateral.event.FixingName;
 import io.tallystick.fx.bilateral.event.OrderReference;
 import io.tallystick.fx.bilateral.event.PaymentEvent;
-import io.tallystick.fx.bilateral.rules.Draft;
+import io.tallystick.fx.bilateral.rules.SwiftReferences;
+import io.tallystick.fx.bilateral.rules.TermsRules;
 import io.tallystick.fx.bilateral.rules.Wait;
-import io.tallystick.fx.formats.swift.Mt300Writer;
 import io.tallystick.fx.trades.error.DeskError;
 import io.tallystick.fx.trades.ledger.Accounts;
 import io.tallystick.fx.trades.ledger.Code;
 import io.tallystick.fx.trades.ledger.Ids;
-import io.tallystick.fx.trades.load.Member;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.program.event.PayOutBooked;
 import io.tallystick.program.ledger.Movement;
@@ -22,8 +23,8 @@ import io.tallystick.protocol.Id;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Books the orders of payables, and numbers their attempts. */
@@ -92,30 +93,38 @@ public final class OrderSteps {
     return payable;
   }
 
-  /** The references by which the counterparty knows a payable, best first. */
+  /**
+   * The references by which the counterparty knows a payable, best first. They include those of
+   * what it replaces, which an order may have quoted before a recovery.
+   */
   public List<String> quotes(Payable payable) {
+    Stream<String> all = payable.fixing.isNet() ? nettings(payable) : commonReferences(payable);
+    return all.distinct().toList();
+  }
+
+  private Stream<String> nettings(Payable payable) {
     FixingName name = payable.fixing.name();
-    if (payable.fixing.isNet()) {
-      Optional<String> theirs =
-          desk.settlements()
-              .of(name.counterparty())
-              .theirNetting(payable.fixing, payable.leg.currency());
-      return Stream.concat(theirs.stream(), Stream.of(name.reference())).toList();
-    }
-    Map<String, Member> members = desk.timetable().tables().members();
-    return desk.lines(name).stream()
+    String currency = payable.leg.currency();
+    CounterpartyBook book = desk.settlements().of(name.counterparty());
+    Stream<String> ours =
+        IntStream.iterate(name.number(), number -> number > 0, number -> number - 1)
+            .mapToObj(number -> new FixingName(name.counterparty(), name.series(), number))
+            .map(SwiftReferences::of);
+    Stream<String> advised =
+        book.advices().stream()
+            .filter(one -> one.valueDate().equals(payable.fixing.valueDate()))
+            .filter(one -> one.amount().currency().equals(currency) && !one.netting().isEmpty())
+            .map(Advice::netting);
+    return Stream.of(book.theirNetting(payable.fixing, currency).stream(), ours, advised)
+        .flatMap(some -> some);
+  }
+
+  private Stream<String> commonReferences(Payable payable) {
+    TermsRules terms = desk.termsRules();
+    return desk.lines(payable.fixing.name()).stream()
         .sorted(Comparator.comparingInt(line -> -line.sign()))
-        .map(Draft.Line::trade)
-        .flatMap(
-            trade ->
-                Mt300Writer.commonReference(
-                    trade,
-                    desk.scales(),
-                    members.get(trade.party()).bic(),
-                    members.get(trade.counterparty()).bic())
-                    .stream())
-        .distinct()
-        .toList();
+        .flatMap(line -> terms.lineage(line.trade().id()))
+        .flatMap(version -> desk.commonReference(version.trade()).stream());
   }
 
   private static void refuse(Optional<Wait> wait) {

@@ -1,6 +1,7 @@
 package io.tallystick.fx.bilateral.event;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
 
 /** The settlement of a fixing's payables and receivables, apart from receipts. */
 public sealed interface PaymentEvent extends BilateralEvent {
@@ -77,13 +78,7 @@ public sealed interface PaymentEvent extends BilateralEvent {
       implements PaymentEvent {
     @Override
     public String text() {
-      return "Lets us pay %s before %s has paid us. It then owes us %s, against a limit of %s.%s"
-          .formatted(
-              fixing,
-              fixing.counterparty(),
-              exposure.text(),
-              limit.text(),
-              overdue.minor() == 0 ? "" : " Warning: it is overdue with " + overdue.text() + '.');
+      return new CounterpartyEvent.Released(List.of(fixing), exposure, overdue, limit).text();
     }
   }
 

@@ -132,7 +132,8 @@ final class MessageTexts {
                         amount.currency(),
                         amount.units(),
                         desk.tradeCount(terms.fixing(), amount.currency()),
-                        payee(amount.minor() < 0 ? counterparty : ownBank, amount.currency())))
+                        payee(amount.minor() < 0 ? counterparty : ownBank, amount.currency()),
+                        SwiftReferences.of(terms.fixing())))
             .toList();
     NetAdvice advice =
         new NetAdvice(

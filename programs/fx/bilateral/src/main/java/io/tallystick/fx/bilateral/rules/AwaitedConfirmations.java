@@ -277,6 +277,13 @@ public final class AwaitedConfirmations {
         .flatMap(ours -> book.get(ours.id()).match());
   }
 
+  /** Whether an unmatched confirmation is so like our trade that it may mean it. */
+  public static boolean mayMean(Trade theirs, Trade ours) {
+    return isEqualButForAmounts(ours, theirs)
+        || (ours.counterparty().equals(theirs.party())
+            && !NearMiss.between(List.of(ours), List.of(theirs)).isEmpty());
+  }
+
   private static boolean isEqualButForAmounts(Trade ours, Trade theirs) {
     return ours.counterparty().equals(theirs.party())
         && ours.paidCurrency().equals(theirs.receivedCurrency())

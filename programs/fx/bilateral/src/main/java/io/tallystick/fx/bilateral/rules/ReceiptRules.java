@@ -135,6 +135,11 @@ public final class ReceiptRules {
     return true;
   }
 
+  /** In any currency and direction: a credit may return a payment of ours. */
+  private boolean namesAnything(UnappliedEntry entry) {
+    return !named.get(entry.name()).isEmpty();
+  }
+
   /** Why the references of an entry that names something are not enough. */
   private Optional<Reason> objection(UnappliedEntry entry) {
     List<String> counterparties =
@@ -176,14 +181,7 @@ public final class ReceiptRules {
                     .thenComparing(one -> one.name().toString()))
             .toList();
     List<Expected> own = best.stream().filter(one -> entry.isFrom(one.counterparty())).toList();
-    return own.isEmpty() ? narrowedByAmount(entry, best) : own;
-  }
-
-  /** Each counterparty has a net named like N260107-1, so only the amount tells those apart. */
-  private static List<Expected> narrowedByAmount(UnappliedEntry entry, List<Expected> all) {
-    long names = all.stream().map(one -> one.name().reference()).distinct().count();
-    List<Expected> exact = all.stream().filter(one -> one.amount().equals(entry.rest())).toList();
-    return names == 1 && exact.size() == 1 ? exact : all;
+    return own.isEmpty() ? best : own;
   }
 
   /**
@@ -220,7 +218,7 @@ public final class ReceiptRules {
                     one.receipt().isPresent()
                         && !one.is(Trait.SHARED)
                         && carriedTo(one).isEmpty()
-                        && bestNamed(one).isEmpty())
+                        && !namesAnything(one))
             .collect(
                 Collectors.groupingBy(
                     one -> Map.entry(one.details().payer(), one.rest()),
@@ -259,7 +257,7 @@ public final class ReceiptRules {
     List<Expected> equal = withAmountOf(entry);
     List<Expected> fitting = equal.isEmpty() ? sums.partsOf(entry) : equal;
     UnaryOperator<List<Expected>> exact = some -> paidBy(entry, some, 0);
-    if (!best.isEmpty()) {
+    if (namesAnything(entry)) {
       propose(entry, Reason.OTHER_REFERENCE, equal, exact);
       if (entry.receipt().isEmpty() && !proposals.containsKey(entry.name())) {
         propose(entry, Reason.OTHER_AMOUNT, best, some -> some);
@@ -307,9 +305,7 @@ public final class ReceiptRules {
   }
 
   private void leave(UnappliedEntry entry) {
-    if (entry.is(Trait.SHARED)
-        && !proposals.containsKey(entry.name())
-        && named.get(entry.name()).isEmpty()) {
+    if (entry.is(Trait.SHARED) && !proposals.containsKey(entry.name()) && !namesAnything(entry)) {
       otherBusiness.add(entry);
     } else {
       entry.receipt().ifPresent(receipt -> doubts.put(receipt, doubt(entry, receipt)));

@@ -38,7 +38,7 @@ public final class TermsRules {
   }
 
   /** A side and the versions that it has replaced, latest first. */
-  Stream<TradeView> lineage(TradeId side) {
+  public Stream<TradeView> lineage(TradeId side) {
     return Stream.iterate(
             Optional.of(versions.apply(side)),
             Optional::isPresent,

@@ -38,6 +38,7 @@ public final class Mt370Writer {
 
   private static FinText message(NetAdvice advice, Position position, Instant preparedAt) {
     boolean isNew = advice.function() == NetAdvice.Function.NEW;
+    String first = isNew ? advice.reference() : advice.relatedReference();
     FinText text =
         new FinText("370", advice.senderBic(), advice.receiverBic())
             .field("16R", "GENL")
@@ -53,7 +54,7 @@ public final class Mt370Writer {
         .field("95P", ":PTYB//" + advice.receiverBic())
         .field("16S", "GENL")
         .field("16R", "NETPOS")
-        .field("20C", ":NETT//" + (isNew ? advice.reference() : advice.relatedReference()));
+        .field("20C", ":NETT//" + (position.netting().isEmpty() ? first : position.netting()));
 
     int sign = position.amount().signum();
     String amount = FinText.amount("19A", position.currency(), position.amount().abs());

@@ -45,7 +45,7 @@ public record NetAdvice(
    * @param trades how many trades were netted; 0 if the message does not say
    * @param payee where the receiving bank is paid. The reader leaves it empty, because a
    *     counterparty's message never decides where the desk pays
-   * @param netting field 20C::NETT as it was read; empty if there is no valid one
+   * @param netting field 20C::NETT; empty if a message has no valid one
    */
   public record Position(
       String currency, BigDecimal amount, int trades, Party payee, String netting) {

@@ -177,6 +177,12 @@ final class RemedyActions {
                       .formatted(words.get(4), bank)
                   + " This is final.",
               words);
+      default -> ofReceipt(words, cause);
+    };
+  }
+
+  private static Action ofReceipt(List<String> words, String cause) {
+    return switch (words.get(1) + ' ' + words.get(2)) {
       case "receipt apply" ->
           new Action(
               "Apply to " + words.get(4),
