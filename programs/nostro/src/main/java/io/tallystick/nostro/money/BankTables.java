@@ -9,6 +9,7 @@ import io.tallystick.program.calendar.Calendars;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalDate;
+import java.time.ZonedDateTime;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -92,5 +93,11 @@ public record BankTables(
    */
   public boolean isBusinessDay(Nostro nostro, LocalDate day) {
     return calendars.businessDayFrom(nostro.currency(), day).equals(day);
+  }
+
+  /** By when a business day's statement arrives; empty if the account declares no schedule. */
+  public Optional<ZonedDateTime> statementDue(Nostro nostro, LocalDate day) {
+    LocalDate next = calendars.businessDayFrom(nostro.currency(), day.plusDays(1));
+    return nostro.habits().due().map(time -> next.atTime(time).atZone(nostro.zone()));
   }
 }

@@ -7,7 +7,7 @@ import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.table.Nostro;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.LocalTime;
+import java.time.ZonedDateTime;
 import java.util.Optional;
 
 /**
@@ -26,24 +26,20 @@ public final class OverdueStatement {
       Nostro nostro,
       Optional<LocalDate> latestClosed,
       Instant now) {
-    Optional<LocalTime> due = nostro.habits().due();
-    if (due.isEmpty()) {
-      return Optional.empty();
-    }
     LocalDate next =
         latestClosed
             .map(closed -> closed.plusDays(1))
             .filter(nostro.from()::isBefore)
             .orElse(nostro.from());
     LocalDate day = tables.calendars().businessDayFrom(nostro.currency(), next);
-    LocalDate dueOn = tables.calendars().businessDayFrom(nostro.currency(), day.plusDays(1));
-    if (!now.isAfter(dueOn.atTime(due.get()).atZone(nostro.zone()).toInstant())) {
+    Optional<ZonedDateTime> due = tables.statementDue(nostro, day);
+    if (due.isEmpty() || !now.isAfter(due.get().toInstant())) {
       return Optional.empty();
     }
     String key = nostro.name() + "/overdue/" + day;
     String what =
         "the statement of %s was due on %s at %s %s: import it or a later one, or add the day to holidays.csv if the bank was closed"
-            .formatted(day, dueOn, due.get(), nostro.zone());
+            .formatted(day, due.get().toLocalDate(), due.get().toLocalTime(), nostro.zone());
     return Optional.of(Finding.fault(ids.itemName(key), key, ItemKind.OVERDUE, day, 0, what));
   }
 }

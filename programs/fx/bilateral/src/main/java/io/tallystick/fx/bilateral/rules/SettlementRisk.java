@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  *
  * @param exposure what it still owes on the gross trades, and on all nets of the value dates, for
  *     which we have ordered any payment
- * @param overdue what it owes on any fixing after the cut-off
+ * @param overdue what it owes on any fixing after the receipt's deadline
  * @param missingRates the currencies that these amounts leave out
  */
 public record SettlementRisk(
@@ -50,7 +50,7 @@ public record SettlementRisk(
     return !receivable.isPayable()
         && receivable.isOpen()
         && !receivable.isClaim()
-        && now.isAfter(timetable.deadline(fixing, receivable.currency()));
+        && now.isAfter(timetable.receiptDeadline(fixing, receivable.currency()));
   }
 
   private static Amount dollars(List<Amount> amounts, Rates rates, Instant now) {

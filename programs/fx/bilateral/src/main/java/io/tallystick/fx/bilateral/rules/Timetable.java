@@ -10,6 +10,7 @@ import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.calendar.Calendars;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZonedDateTime;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -115,9 +116,22 @@ public record Timetable(DeskTables tables, BankTables banks, Calendars calendars
 
   /** The cut-off by which an amount has to be paid. A late fixing gets the next possible one. */
   public Instant deadline(Fixing fixing, String currency) {
-    LocalDate day =
-        paymentDate(currency, fixing.valueDate(), Instant.ofEpochSecond(0, fixing.madeNs()));
-    return tables.cutOffs().get(currency).on(day);
+    return tables.cutOffs().get(currency).on(dueDate(fixing, currency));
+  }
+
+  /**
+   * When a receipt counts as missing: at its cut-off, or once that day's statement is due. A bank
+   * that sends no notices reports a punctual payment no earlier.
+   */
+  Instant receiptDeadline(Fixing fixing, String currency) {
+    return nostro(currency)
+        .flatMap(account -> banks.statementDue(account, dueDate(fixing, currency)))
+        .map(ZonedDateTime::toInstant)
+        .orElseGet(() -> deadline(fixing, currency));
+  }
+
+  private LocalDate dueDate(Fixing fixing, String currency) {
+    return paymentDate(currency, fixing.valueDate(), Instant.ofEpochSecond(0, fixing.madeNs()));
   }
 
   /** When a day begins in the time zone of a currency's cut-off. */
