@@ -180,7 +180,13 @@ final class Market {
    * Tokyo closes before the office opens, so nobody can release yen to a bank that fell overdue in
    * the night.
    */
-  boolean isHeldByTheirDelay(Payment ours) {
+  LocalDate lastDayToPay(Payment ours) {
+    return isHeldByTheirDelay(ours)
+        ? lastDayToPay(ours.on(ours.currency().dayAfter(ours.date())))
+        : ours.date();
+  }
+
+  private boolean isHeldByTheirDelay(Payment ours) {
     return ours.currency() == Currency.JPY
         && delayed.stream()
             .anyMatch(

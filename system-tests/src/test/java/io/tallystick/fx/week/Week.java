@@ -166,11 +166,10 @@ final class Week {
     }
     missed.removeIf(
         one ->
-            market.isHeldByTheirDelay(one)
-                && one.date()
-                    .datesUntil(one.date().plusWeeks(2))
-                    .map(one::on)
-                    .anyMatch(unowed::remove));
+            one.date()
+                .datesUntil(market.lastDayToPay(one).plusDays(1))
+                .map(one::on)
+                .anyMatch(unowed::remove));
     SoftAssertions all = new SoftAssertions();
     all.assertThat(Collections.max(staff.routineSteps.values()))
         .as("routine steps %s", staff.routineSteps)
