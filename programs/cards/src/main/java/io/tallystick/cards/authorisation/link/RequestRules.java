@@ -145,6 +145,7 @@ final class RequestRules {
           !message.expiry().isEmpty()
               || (way == Way.FORWARDED
                   && (message.length(Elements.TRACK_1) > 0 || type(message) == ADVICE));
+      case Elements.AMOUNT -> way == Way.FORWARDED && isEnquiry(message);
       case Elements.AUTHORISATION_CODE -> isDeclineAdvice(message);
       default -> false;
     };

@@ -50,6 +50,9 @@ class ForwardingRulesTest {
       d 0100 33 3=310000; issuer 0100 4=33 -> 00 54=0002978C000000004200; d gets 00 54=0002978C000000004200
       e 0120 0 3=310000 of=a -> 30 44=003; reserved 570
 
+      only an enquiry may lack an amount
+      a 0100 0 3=310000 -4; issuer 0100 -> 00; a gets 00; b 0100 500 -4 -> 30 44=004; reserved 0
+
       an issuer may approve a purchase without its cashback
       a 0100 500 3=090000; issuer 0100 -> 87 4=300; a gets 87 4=300; a 0101 500 3=090000 -> 87 4=300; reserved 300
 
