@@ -98,7 +98,8 @@ final class BankModelTest {
           666_000_076,
           720_001_615,
           721_000_598,
-          731_002_755
+          731_002_755,
+          303_788_850
         },
         ModelRun::new);
     runSeeds(

@@ -126,6 +126,16 @@ final class BookingDaysTest {
   }
 
   @Test
+  void unnumberedPagesThatShareAReferenceAsk() throws IOException {
+    TestBank bank = new TestBank(folder);
+    bank.load(swept("0/1+ 0 50a"));
+    bank.load(swept("0/2 0 50a"));
+
+    assertThat(bank.has("NORTH")).isEqualTo(50_00);
+    assertThat(questions(bank)).isEqualTo("CONFLICT 0");
+  }
+
+  @Test
   void aSecondFormatNamesThePayer() throws IOException {
     TestBank bank = new TestBank(folder);
     bank.load("950\n" + statement("0", 100, 200, "0 C50 - x", "0 C50 - y"));

@@ -96,7 +96,7 @@ public final class DayPart {
             .allMatch(line -> references.add(Hashes.of(line.bankReference(), line.amount())));
   }
 
-  private boolean isContinuedBy(DayPart page) {
+  boolean isContinuedBy(DayPart page) {
     return !endsDay
         && !page.beginsDay
         && closing() == page.opening()

@@ -331,6 +331,10 @@ final class FitRule {
     if (known.opening() == newer.opening() && restatesCredit()) {
       return List.of();
     }
+    if (known.isContinuedBy(newer) || newer.isContinuedBy(known)) {
+      // If they are pages of one statement, a reference that they share is reused.
+      return fits;
+    }
     boolean areStable =
         identified.size() > 0
             ? identified.sharesReference()
