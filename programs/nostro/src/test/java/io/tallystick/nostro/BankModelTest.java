@@ -99,7 +99,8 @@ final class BankModelTest {
           720_001_615,
           721_000_598,
           731_002_755,
-          303_788_850
+          303_788_850,
+          455_369_765
         },
         ModelRun::new);
     runSeeds(

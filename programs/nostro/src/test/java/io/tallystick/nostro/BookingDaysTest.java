@@ -136,6 +136,16 @@ final class BookingDaysTest {
   }
 
   @Test
+  void soDoesAnUnnumberedStatementThatMovesTheBalanceWithAKnownReference() throws IOException {
+    TestBank bank = new TestBank(folder);
+    bank.load(swept("0 0 50a"));
+    bank.load(statement("0", 100, 150, "0 C50 NORTH a"));
+
+    assertThat(bank.has("NORTH")).isEqualTo(50_00);
+    assertThat(questions(bank)).isEqualTo("CONFLICT 0");
+  }
+
+  @Test
   void aSecondFormatNamesThePayer() throws IOException {
     TestBank bank = new TestBank(folder);
     bank.load("950\n" + statement("0", 100, 200, "0 C50 - x", "0 C50 - y"));

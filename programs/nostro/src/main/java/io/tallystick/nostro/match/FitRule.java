@@ -331,8 +331,7 @@ final class FitRule {
     if (known.opening() == newer.opening() && restatesCredit()) {
       return List.of();
     }
-    if (known.isContinuedBy(newer) || newer.isContinuedBy(known)) {
-      // If they are pages of one statement, a reference that they share is reused.
+    if (suggestsReusedReference()) {
       return fits;
     }
     boolean areStable =
@@ -343,6 +342,17 @@ final class FitRule {
         .filter(fit -> fit.pairs().keySet().containsAll(identified.pairs().keySet()))
         .filter(fit -> !areStable || !fit.differsInReference())
         .toList();
+  }
+
+  /**
+   * A bank's reuse of references may first show between these two: one is the other's next page, or
+   * the newer one has no number of its own and moves the balance on with lines that seem repeated.
+   */
+  private boolean suggestsReusedReference() {
+    boolean movesOn = known.closing() == newer.opening() && known.closing() != newer.closing();
+    return known.isContinuedBy(newer)
+        || newer.isContinuedBy(known)
+        || (haveOneNumber() && movesOn && common.size() == newer.size());
   }
 
   /** Whether a credit's reference recurs with another amount or payer. */
