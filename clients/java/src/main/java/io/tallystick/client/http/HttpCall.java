@@ -8,6 +8,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.ClosedByInterruptException;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import org.apache.hc.client5.http.HttpRoute;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.core5.http.ClassicHttpResponse;
@@ -36,9 +38,9 @@ public final class HttpCall extends BlockInput {
 
   private final ConnectionPool pool;
   private final URI server;
-  private final HandshakeGate gate;
   private final long createdMs;
   private final CallContext context = new CallContext(this);
+  private final CompletableFuture<Void> turn = new CompletableFuture<>();
 
   // Only the caller's thread uses these.
   private Optional<HttpProxy> proxy = Optional.empty();
@@ -59,7 +61,6 @@ public final class HttpCall extends BlockInput {
   HttpCall(ConnectionPool pool, URI server, boolean mayReuse) {
     this.pool = pool;
     this.server = server;
-    this.gate = pool.gate(server);
     this.createdMs = pool.nowMs();
     // The library leases only a connection that was released with an equal token.
     context.setUserToken(mayReuse ? server : new Object());
@@ -85,17 +86,18 @@ public final class HttpCall extends BlockInput {
       body = entity == null ? InputStream.nullInputStream() : entity.getContent();
       phase = Phase.BODY;
       return ResponseHead.of(response);
-    } catch (IOException | RuntimeException failure) {
+    } catch (IOException | ExecutionException | RuntimeException failure) {
       throw reason(failure);
     } finally {
       leaveGate();
     }
   }
 
-  private void enterGate() throws ClosedByInterruptException {
+  private void enterGate() throws ClosedByInterruptException, ExecutionException {
+    pool.gate(server).enter(turn);
+    isInGate = true;
     try {
-      gate.enter(this::hasEnded);
-      isInGate = true;
+      turn.get();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new ClosedByInterruptException();
@@ -105,7 +107,7 @@ public final class HttpCall extends BlockInput {
   private void leaveGate() {
     if (isInGate) {
       isInGate = false;
-      gate.leave();
+      pool.gate(server).leave(turn);
     }
   }
 
@@ -202,7 +204,9 @@ public final class HttpCall extends BlockInput {
       int bytes = length == 0 ? 0 : body.read(target, offset, length);
       if (bytes < 0) {
         end();
-        gate.responded(socket.isOpen());
+        if (route.isSecure()) {
+          pool.gate(server).responded(socket.isOpen());
+        }
       }
       return bytes;
     } catch (IOException | RuntimeException failure) {
@@ -265,8 +269,8 @@ public final class HttpCall extends BlockInput {
     if (sent != null) {
       sent.cancel();
     }
+    turn.cancel(false);
     end();
-    gate.aborted();
   }
 
   /** Closes the connection unless it has returned to the pool. Any thread may call it. */

@@ -3,7 +3,7 @@ package io.tallystick.client.http;
 import java.util.Locale;
 import java.util.Set;
 
-/** What a request's field may consist of (RFC 9110, 5.1 and 5.5). */
+/** Checks the names and values of a request's header fields (RFC 9110, 5.1 and 5.5). */
 public final class HttpFields {
   private static final String NAME_SYMBOLS = "!#$%&'*+-.^_`|~";
   private static final char DELETE = 0x7f;

@@ -31,6 +31,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ConnectionPoolTest {
   private static final String OK = ScriptedServer.empty("200 OK");
 
+  /** The first byte of a ClientHello. */
+  private static final int TLS_HANDSHAKE = 22;
+
   private final AtomicLong nowMs = new AtomicLong();
   private final ConnectionPool pool = new ConnectionPool(Optional.empty(), nowMs::get);
 
@@ -101,6 +104,40 @@ class ConnectionPoolTest {
           assertThatThrownBy(waiting.head::get).cause().isSameAs(reason);
         }
         assertThat(waiting.call.phase()).isEqualTo(phase);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aThirdHandshakeWaitsAndAnAbortOrInterruptLeavesItsTurnToTheNext(boolean interrupts)
+      throws IOException {
+    try (ServerSocket silent = listener()) {
+      URI url = URI.create("https://127.0.0.1:" + silent.getLocalPort());
+      List<Waiting> handshakes = List.of(start(url), start(url));
+      try (Socket first = silent.accept();
+          Socket second = silent.accept()) {
+        assertThat(List.of(first.getInputStream().read(), second.getInputStream().read()))
+            .containsOnly(TLS_HANDSHAKE);
+        Waiting third = start(url);
+        await().until(() -> third.thread.getState() == Thread.State.WAITING);
+        Waiting fourth = start(url);
+        await().until(() -> fourth.thread.getState() == Thread.State.WAITING);
+        nowMs.set(1_000);
+        assertThat(third.call.quietMs()).isEqualTo(1_000);
+
+        if (interrupts) {
+          third.thread.interrupt();
+        } else {
+          third.call.close();
+        }
+        assertThatThrownBy(third.head::get).hasCauseInstanceOf(IOException.class);
+        assertThat(third.call.phase()).isEqualTo(Phase.CONNECTING);
+
+        handshakes.get(0).call.close();
+        try (Socket next = silent.accept()) {
+          assertThat(next.getInputStream().read()).isEqualTo(TLS_HANDSHAKE);
+        }
       }
     }
   }

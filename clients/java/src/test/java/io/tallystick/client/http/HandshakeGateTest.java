@@ -2,61 +2,65 @@ package io.tallystick.client.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
-@Timeout(60)
+/** Each test begins with two calls in their handshakes, and three that wait. */
 class HandshakeGateTest {
   private final AtomicInteger idle = new AtomicInteger();
-  private final AtomicBoolean hasEnded = new AtomicBoolean();
+  private final HandshakeGate gate = new HandshakeGate(idle::get);
+  private final List<CompletableFuture<Void>> turns =
+      Stream.generate(CompletableFuture<Void>::new).limit(5).toList();
 
-  private HandshakeGate withTwoHandshakes() throws InterruptedException {
-    HandshakeGate gate = new HandshakeGate(idle::get);
-    gate.enter(hasEnded::get);
-    gate.enter(hasEnded::get);
-    return gate;
+  @BeforeEach
+  void enter() {
+    turns.forEach(gate::enter);
+    assertThat(admitted()).containsExactly(0, 1);
   }
 
-  private Thread waitingCall(HandshakeGate gate) {
-    Thread call =
-        new Thread(
-            () -> {
-              try {
-                gate.enter(hasEnded::get);
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              }
-            });
-    call.start();
-    while (call.isAlive() && call.getState() != Thread.State.WAITING) {
-      Thread.yield();
-    }
-    assertThat(call.isAlive()).as("the third call waits").isTrue();
-    return call;
+  private List<Integer> admitted() {
+    return turns.stream()
+        .filter(turn -> turn.isDone() && !turn.isCancelled())
+        .map(turns::indexOf)
+        .toList();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"handshake ends", "connection is free", "no keep-alive", "abort"})
-  void aThirdCallWaitsUntil(String event) throws InterruptedException {
-    HandshakeGate gate = withTwoHandshakes();
-    Thread third = waitingCall(gate);
+  @Test
+  void theOldestCallConnectsOnceAHandshakeHasEnded() {
+    gate.leave(turns.get(1));
+    assertThat(admitted()).containsExactly(0, 1, 2);
+  }
 
-    switch (event) {
-      case "handshake ends" -> gate.leave();
-      case "connection is free" -> {
-        idle.set(1);
-        gate.responded(true);
-      }
-      case "no keep-alive" -> gate.responded(false);
-      default -> {
-        hasEnded.set(true);
-        gate.aborted();
-      }
-    }
+  @Test
+  void aFreeConnectionGoesToTheOldestCallAndNotToANewOne() {
+    idle.set(1);
+    CompletableFuture<Void> newcomer = new CompletableFuture<>();
+    gate.enter(newcomer);
+    gate.responded(true);
+    assertThat(admitted()).containsExactly(0, 1, 2);
+    assertThat(newcomer).isNotDone();
 
-    third.join();
+    idle.set(0);
+    gate.leave(turns.get(2));
+    assertThat(admitted()).containsExactly(0, 1, 2);
+  }
+
+  @Test
+  void allCallsConnectToAServerWithoutKeepAlive() {
+    gate.responded(false);
+    assertThat(admitted()).containsExactly(0, 1, 2, 3, 4);
+  }
+
+  @Test
+  void aCallThatStopsWaitingNeitherTakesNorFreesATurn() {
+    gate.leave(turns.get(2));
+    assertThat(admitted()).containsExactly(0, 1);
+
+    gate.leave(turns.get(0));
+    assertThat(admitted()).containsExactly(0, 1, 3);
   }
 }

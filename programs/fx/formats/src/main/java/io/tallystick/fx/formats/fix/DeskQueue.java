@@ -108,7 +108,7 @@ final class DeskQueue implements AutoCloseable {
     return query.trades.join();
   }
 
-  /** What was open on the sessions at the last turn, by label; empty before the first turn. */
+  /** Each session's status at the last turn, by label; empty before the first turn. */
   Optional<Map<String, SessionStatus>> sessions() {
     return sessions;
   }
