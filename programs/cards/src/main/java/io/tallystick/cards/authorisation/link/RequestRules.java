@@ -146,7 +146,7 @@ final class RequestRules {
               || (way == Way.FORWARDED
                   && (message.length(Elements.TRACK_1) > 0 || type(message) == ADVICE));
       case Elements.AMOUNT -> way == Way.FORWARDED && isEnquiry(message);
-      case Elements.AUTHORISATION_CODE -> isDeclineAdvice(message);
+      case Elements.AUTHORISATION_CODE -> way == Way.FORWARDED || isDeclineAdvice(message);
       default -> false;
     };
   }

@@ -94,6 +94,10 @@ class ForwardingRulesTest {
       a 0100 0; issuer 0100 -> 85 -38; a gets 85 -38; a 0101 0 @2 -> 85 -38
       forwarding B; b 0100 5; issuer 0100 -> 00 -38; b gets 00 38=
 
+      an approval without an authorisation code is completed without one, except by old members
+      a 0100 500; issuer 0100 -> 00 -38; a gets 00 -38; b 0120 200 of=a -38 -> 00; issuer 0120 of=1 -38 -> 00; reserved 200
+      forwarding B; c 0120 9 -38 -> 30 44=038
+
       an old member's reversal of a request that got 30 gets 30 too
       forwarding B; a 0100 500 3=090000 -> 30 44=003; r 0420 500 of=a 3=090000 -> 30 44=003; reserved 0; owed 0
 

@@ -81,7 +81,7 @@ final class ScriptedMembers {
                 set(message, element, text);
               }
             });
-    if (words.get(1).startsWith("012")) {
+    if (words.get(1).startsWith("012") && !words.contains("-38")) {
       message.set(38, "STANDI");
     }
     if (words.get(1).startsWith("04")) {
