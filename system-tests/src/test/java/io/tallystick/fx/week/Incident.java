@@ -14,7 +14,9 @@ enum Incident {
   /** It pays the day's euros in one sum, without a reference. */
   LUMP_SUM("I", "receipt apply"),
   /** One payment comes a day late. */
-  LATE_PAYMENT("J", "fixing release");
+  LATE_PAYMENT("J", "fixing release"),
+  /** Its MT370 has a wrong amount. It agrees ours by telephone. */
+  WRONG_ADVICE("C", "fixing agree");
 
   final String bank;
   final String command;

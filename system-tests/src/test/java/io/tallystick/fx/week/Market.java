@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 /** Our dealers and the counterparties. A counterparty knows only its deals and our messages. */
 final class Market {
   private static final long CHARGE_CENTS = 1_500;
+  private static final long MISCOUNT_CENTS = 100_000;
   private static final String CANCELLING_BANK = "K";
 
   /** One element for each occurrence. */
@@ -119,8 +120,10 @@ final class Market {
   void advise(Currency currency, LocalDate valueDate) throws IOException {
     for (Payment net : due(currency, valueDate)) {
       if (Tables.NETTING.contains(net.bank())) {
+        boolean isWrong = currency == Currency.USD && strikes(Incident.WRONG_ADVICE, net.bank());
+        long advised = net.amount() + (isWrong ? MISCOUNT_CENTS : 0);
         office.deliver(
-            "in/" + net.bank(), "fin", Swift.advice(net.bank(), currency, valueDate, net.amount()));
+            "in/" + net.bank(), "fin", Swift.advice(net.bank(), currency, valueDate, advised));
       }
     }
   }

@@ -12,16 +12,32 @@ import java.util.List;
 final class NostroAccount {
   private final Currency currency;
   private final List<Payment> unreported = new ArrayList<>();
-  private long balance = Tables.OPENING_BALANCE;
+  private long balance;
   private int statements;
   private int entries;
 
   NostroAccount(Currency currency) {
     this.currency = currency;
+    balance = Tables.openingBalance(currency);
   }
 
   void book(Payment payment) {
     unreported.add(payment);
+  }
+
+  /** Our treasury's transfer, which the bank reports at once in an MT910. */
+  void fund(LocalDate day, BackOffice office) throws IOException {
+    book(new Payment("A", currency, day, Tables.AMPLE_CASH, "FUNDING"));
+    String fields =
+        ":20:BK%d\n:21:FUNDING\n:25:%s\n:32A:%s%s%s\n:52A:%s\n"
+            .formatted(
+                ++entries,
+                currency.account("A"),
+                Swift.date(day).substring(2),
+                currency,
+                currency.swift(Tables.AMPLE_CASH),
+                Swift.bic("A"));
+    office.deliver("bank/in", "fin", Swift.message(910, currency.nostroBic, day, fields));
   }
 
   void report(LocalDate day, BackOffice office) throws IOException {
@@ -90,20 +106,20 @@ final class NostroAccount {
                   Swift.bic(one.bank())));
     }
     return """
-        <Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.08"><BkToCstmrStmt>
-        <GrpHdr><MsgId>EUR%d</MsgId><CreDtTm>%sT22:00:00Z</CreDtTm></GrpHdr>
-        <Stmt><Id>EUR%1$d</Id><ElctrncSeqNb>%1$d</ElctrncSeqNb>
-        <Acct><Id><Othr><Id>%s</Id></Othr></Id><Ccy>EUR</Ccy></Acct>
-        %s</Stmt></BkToCstmrStmt></Document>
-        """
+    <Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.08"><BkToCstmrStmt>
+    <GrpHdr><MsgId>EUR%d</MsgId><CreDtTm>%sT22:00:00Z</CreDtTm></GrpHdr>
+    <Stmt><Id>EUR%1$d</Id><ElctrncSeqNb>%1$d</ElctrncSeqNb>
+    <Acct><Id><Othr><Id>%s</Id></Othr></Id><Ccy>EUR</Ccy></Acct>
+    %s</Stmt></BkToCstmrStmt></Document>
+    """
         .formatted(statements, day, currency.account("A"), body);
   }
 
   private String camtBalance(String type, long amount, LocalDate day) {
     return """
-        <Bal><Tp><CdOrPrtry><Cd>%s</Cd></CdOrPrtry></Tp><Amt Ccy="EUR">%s</Amt>
-        <CdtDbtInd>CRDT</CdtDbtInd><Dt><Dt>%s</Dt></Dt></Bal>
-        """
+    <Bal><Tp><CdOrPrtry><Cd>%s</Cd></CdOrPrtry></Tp><Amt Ccy="EUR">%s</Amt>
+    <CdtDbtInd>CRDT</CdtDbtInd><Dt><Dt>%s</Dt></Dt></Bal>
+    """
         .formatted(type, currency.decimal(amount), day);
   }
 }

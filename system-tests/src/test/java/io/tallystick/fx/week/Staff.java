@@ -8,6 +8,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,9 @@ final class Staff {
 
   final List<String> diary = new ArrayList<>();
 
+  /** The currencies that have lacked cash for a payment of that day. */
+  final Set<Currency> shortOfCash = EnumSet.noneOf(Currency.class);
+
   private final BackOffice office;
   private final Market market;
   private final List<Incident> handled = new ArrayList<>();
@@ -45,7 +49,14 @@ final class Staff {
 
   void work(LocalDate day) throws IOException {
     approve(day);
-    for (Step step : steps(office.list("fixing run", "/tasks"))) {
+    List<JsonNode> tasks = office.list("fixing run", "/tasks");
+    for (JsonNode task : tasks) {
+      if (task.path("code").asText().equals("nostro_short")
+          && task.path("deadline").asText().startsWith(day.toString())) {
+        shortOfCash.add(Currency.valueOf(task.path("subject").asText().split(" ", 2)[1]));
+      }
+    }
+    for (Step step : steps(tasks)) {
       perform(step, day);
     }
     office.serve();

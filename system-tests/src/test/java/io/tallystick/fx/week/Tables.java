@@ -4,17 +4,22 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 
-/** Bank A's reference data. Its limits and cash suffice for every payment. */
+/** Bank A's reference data. Its limits suffice for every payment. */
 final class Tables {
   static final LocalDate START = LocalDate.of(2027, 2, 18);
   static final List<String> BANKS =
       List.of("B", "C", "D", "E", "F", "G", "H", "I", "J", "K", "L", "M");
   static final List<String> NETTING = BANKS.subList(0, 4);
 
-  /** Minor units, in each currency. */
-  static final long OPENING_BALANCE = 5_000_000_000_000L;
+  /** Minor units that cover the week in any currency. */
+  static final long AMPLE_CASH = 5_000_000_000_000L;
 
   private Tables() {}
+
+  /** Treasury funds the euro account only once the desk reports that it is short. */
+  static long openingBalance(Currency currency) {
+    return currency == Currency.EUR ? 0 : AMPLE_CASH;
+  }
 
   static Map<String, String> all() {
     StringBuilder members =
@@ -34,7 +39,7 @@ final class Tables {
                   one.nostroBic,
                   one.account("A"),
                   START,
-                  one.decimal(OPENING_BALANCE),
+                  one.decimal(openingBalance(one)),
                   one == Currency.USD ? "yes,25.00" : "no,"));
       for (String bank : BANKS) {
         instructions.append(

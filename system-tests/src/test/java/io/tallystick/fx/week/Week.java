@@ -20,9 +20,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 
@@ -36,6 +38,7 @@ final class Week {
   private final Staff staff;
   private final Random random;
   private final Map<Currency, NostroAccount> accounts = new EnumMap<>(Currency.class);
+  private final Set<Currency> funded = EnumSet.noneOf(Currency.class);
 
   /** Our orders, with the dates on which the nostro banks have paid them. */
   private final List<Payment> paid = new ArrayList<>();
@@ -117,6 +120,12 @@ final class Week {
     }
     serveAt(day, time);
     staff.work(day);
+    for (Currency currency : staff.shortOfCash) {
+      if (funded.add(currency)) {
+        accounts.get(currency).fund(day, office);
+        office.serve();
+      }
+    }
     executeOrders(day);
   }
 
@@ -175,6 +184,8 @@ final class Week {
         .as("routine steps %s", staff.routineSteps)
         .isLessThanOrEqualTo(ROUTINE_STEPS_MAX);
     all.assertThat(staff.excess).as("further steps for one exception").isEmpty();
+    all.assertThat(funded).as("short of cash").containsExactly(Currency.EUR);
+    all.assertThat(staff.diary).as("a net differs").anyMatch(one -> one.contains("net_differs"));
     all.assertThat(missed).as("not paid on the value date, with the payee's reference").isEmpty();
     all.assertThat(unowed).as("paid, but not owed").isEmpty();
     all.assertThat(office.list("fixing run", "/tasks")).as("tasks at the end").isEmpty();

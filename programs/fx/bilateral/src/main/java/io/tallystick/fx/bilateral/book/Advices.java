@@ -9,6 +9,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -128,6 +129,17 @@ final class Advices {
 
   Optional<Advice> agreeing(Fixing net, Leg leg) {
     return Optional.ofNullable(advices.get(new Key(leg.advice(), net.valueDate(), leg.currency())));
+  }
+
+  /** The latest unused advice for the leg's value date and currency. */
+  Optional<Advice> differing(Fixing net, Leg leg) {
+    return advices.values().stream()
+        .filter(
+            one ->
+                one.state() == Advice.State.OPEN
+                    && one.valueDate().equals(net.valueDate())
+                    && one.amount().currency().equals(leg.currency()))
+        .max(Comparator.comparingLong(Advice::receivedNs));
   }
 
   /** Frees the advices of some currencies for the successor of a void net. */

@@ -73,16 +73,23 @@ public final class CounterpartyBook {
     return advices.all();
   }
 
-  /** The counterparty's reference of a net: field 20C::NETT of the advice that agrees it. */
+  /**
+   * The counterparty's reference of a net: field 20C::NETT of the advice that agrees it, or else of
+   * one that differs. A bank keeps its reference when it corrects the amount by telephone.
+   */
   public Optional<String> theirNetting(Fixing net, String currency) {
     return net.leg(currency)
-        .flatMap(leg -> advices.agreeing(net, leg))
+        .flatMap(leg -> advices.agreeing(net, leg).or(() -> advices.differing(net, leg)))
         .map(Advice::netting)
         .filter(reference -> !reference.isEmpty());
   }
 
   public Collection<Receipt> receipts() {
     return receipts.all();
+  }
+
+  public Stream<Receipt> openReceipts() {
+    return receipts.open();
   }
 
   /**

@@ -10,7 +10,10 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** One counterparty's receipts, and their effect on its fixings. */
 final class Receipts {
@@ -21,6 +24,9 @@ final class Receipts {
   private final Map<FixingName, Fixing> fixings;
   private final Map<String, Receipt> receipts = new LinkedHashMap<>();
 
+  /** The names of the open ones, which every order checks. */
+  private final Set<String> open = new TreeSet<>();
+
   Receipts(String counterparty, Map<FixingName, Fixing> fixings) {
     this.counterparty = counterparty;
     this.fixings = fixings;
@@ -30,6 +36,11 @@ final class Receipts {
     return Collections.unmodifiableCollection(receipts.values());
   }
 
+  /** By name. */
+  Stream<Receipt> open() {
+    return open.stream().map(receipts::get);
+  }
+
   Optional<Receipt> find(String name) {
     return Optional.ofNullable(receipts.get(name));
   }
@@ -37,6 +48,11 @@ final class Receipts {
   void put(Receipt receipt) {
     if (receipt.amount().minor() != 0) {
       receipts.put(receipt.name(), receipt);
+      if (receipt.isOpen()) {
+        open.add(receipt.name());
+      } else {
+        open.remove(receipt.name());
+      }
     }
   }
 
@@ -107,6 +123,7 @@ final class Receipts {
     if (receipt == null) {
       return 0;
     }
+    open.remove(name);
     for (Receipt.Part part : receipt.applied()) {
       Fixing fixing = fixings.get(part.fixing());
       Leg leg = fixing.leg(receipt.amount().currency()).orElseThrow();
@@ -124,13 +141,13 @@ final class Receipts {
     Optional<Leg> leg =
         Optional.ofNullable(fixings.get(event.fixing()))
             .flatMap(fixing -> fixing.leg(event.amount().currency()));
-    long open = leg.map(one -> one.open().size()).orElse(0L);
+    long unsettled = leg.map(one -> one.open().size()).orElse(0L);
     long rest =
         receipt
             .filter(one -> leg.filter(one::fits).isPresent())
             .map(one -> one.rest().size())
             .orElse(0L);
-    long size = Math.min(event.amount().size(), Math.min(open, rest));
+    long size = Math.min(event.amount().size(), Math.min(unsettled, rest));
     leg.ifPresent(
         one ->
             fixings.put(
