@@ -254,9 +254,10 @@ public final class OrderBook {
 
   /** The orders from an account that were not over before a time, oldest first. */
   public Stream<Placed> activeSince(Nostro nostro, long timestampNs) {
-    return catchUp()
-        .query(index -> index.select(one -> !one.isOverBefore(timestampNs) && one.uses(nostro)))
-        .stream()
+    return catchUp().query(index -> index.activeSince(timestampNs)).stream()
+        .filter(
+            records ->
+                records.placed.isPresent() || (records.mayBeFormer() && records.uses(nostro)))
         .flatMap(records -> find(records).stream())
         .filter(one -> one.isFrom(nostro))
         .sorted(Comparator.comparingLong(Placed::orderedNs));

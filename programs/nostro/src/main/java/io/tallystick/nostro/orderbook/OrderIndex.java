@@ -1,5 +1,6 @@
 package io.tallystick.nostro.orderbook;
 
+import io.tallystick.base.Checks;
 import io.tallystick.nostro.event.order.OrderApproved;
 import io.tallystick.nostro.event.order.OrderChanged;
 import io.tallystick.nostro.event.order.OrderRequested;
@@ -25,6 +26,8 @@ import io.tallystick.program.projection.Projection;
 import io.tallystick.program.projection.Projection.Definition;
 import io.tallystick.program.projection.SnapshotFormat;
 import io.tallystick.protocol.Id;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -32,6 +35,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -59,6 +63,11 @@ final class OrderIndex implements Projection.State {
 
   private final boolean isWhole;
   private final Map<String, PayOutRecords> payOuts = new LinkedHashMap<>();
+  private final Map<String, PayOutRecords> unfinished = new LinkedHashMap<>();
+
+  /** By the time of their last record. */
+  private final NavigableMap<Long, PayOutRecords> finished = new TreeMap<>();
+
   private final Map<Long, String> byNumber = new HashMap<>();
   private final Map<String, Set<String>> byReference = new HashMap<>();
   private final Map<String, Integer> turns = new TreeMap<>();
@@ -137,11 +146,19 @@ final class OrderIndex implements Projection.State {
   private void change(String payOut, Settled row, Consumer<PayOutRecords> change) {
     needsReplay |= !payOuts.containsKey(payOut) && dropped.mayHave(Hashes.of(payOut));
     if (!needsReplay) {
+      find(payOut).ifPresent(before -> finished.remove(before.changedNs()));
       PayOutRecords records =
           find(payOut).map(PayOutRecords::copy).orElseGet(() -> new PayOutRecords(payOut));
       records.rows.add(row);
       change.accept(records);
       payOuts.put(payOut, records);
+      if (records.isFinished()) {
+        unfinished.remove(payOut);
+        PayOutRecords other = finished.put(records.changedNs(), records);
+        Checks.that(other == null, "no two transfers have the same timestamp");
+      } else {
+        unfinished.put(payOut, records);
+      }
     }
   }
 
@@ -162,7 +179,7 @@ final class OrderIndex implements Projection.State {
         row.code() == Codes.BANK_ORDER ? OptionalLong.of(row.timestampNs()) : earlierNs;
     long run = row.code() == Codes.BANK_ORDER ? OrderRequested.NO_RUN : row.data().data64();
     records.wasInRun |= run != OrderRequested.NO_RUN;
-    requests.put(digest, new Request(order, row.timestampNs(), approvedNs, run));
+    requests.put(digest, new Request(order, digest, row.timestampNs(), approvedNs, run));
     byNumber.put(OrderName.of(digest).number(), order.payOut());
     // A quote recurs, so it leaves no trace that would recall old orders.
     Stream.concat(keys(order), Stream.of(key(order.endToEndId())))
@@ -191,10 +208,10 @@ final class OrderIndex implements Projection.State {
       return;
     }
     long beforeNs = cursorNs - BankBooks.KEPT.toNanos();
-    List<PayOutRecords> old =
-        payOuts.values().stream().filter(one -> one.isOverBefore(beforeNs)).toList();
+    Collection<PayOutRecords> old = finished.headMap(beforeNs).values();
     dropped = dropped.with(old.stream().flatMapToLong(OrderIndex::traces));
     old.forEach(records -> payOuts.remove(records.payOut));
+    old.clear();
     byNumber.values().retainAll(payOuts.keySet());
     byReference.values().forEach(some -> some.retainAll(payOuts.keySet()));
     byReference.values().removeIf(Set::isEmpty);
@@ -211,6 +228,13 @@ final class OrderIndex implements Projection.State {
   /** Among the pay-outs in memory, which include all that are not finished. */
   List<PayOutRecords> select(Predicate<PayOutRecords> test) {
     return payOuts.values().stream().filter(test).toList();
+  }
+
+  /** Those that are not finished, or have changed since a time. */
+  List<PayOutRecords> activeSince(long timestampNs) {
+    List<PayOutRecords> active = new ArrayList<>(unfinished.values());
+    active.addAll(finished.tailMap(timestampNs).values());
+    return active;
   }
 
   Optional<PayOutRecords> find(String payOut) {

@@ -295,7 +295,7 @@ public final class OrderRequests {
   private Unpaid unpaid(PayOutRecords records, List<Request> requests, long validFromNs) {
     Request last =
         requests.stream().max(Comparator.comparingLong(Request::requestedNs)).orElseThrow();
-    OrderName name = OrderName.of(rows.digest(last.order()));
+    OrderName name = OrderName.of(last.digest());
     if (records.isWithdrawn) {
       return new Unpaid(
           last.order(), name, Stage.WITHDRAWN, last.requestedNs(), /* isDue= */ false, last.run());

@@ -68,10 +68,7 @@ final class OrderSearch {
     if (!named.isEmpty()) {
       return new Found(named, true);
     }
-    List<Placed> fitting =
-        withReference(references).stream()
-            .filter(one -> one.isFrom(nostro) && fits(one, entry))
-            .toList();
+    List<Placed> fitting = withReference(references, one -> one.isFrom(nostro) && fits(one, entry));
     List<Placed> own =
         fitting.stream().filter(one -> hasOwnReference(one.order(), references)).toList();
     return new Found(
@@ -225,12 +222,33 @@ final class OrderSearch {
   }
 
   private List<Placed> withReference(List<String> references) {
-    return references.stream()
-        .filter(reference -> !reference.isEmpty())
-        .map(text -> book.query(index -> index.mayLack(text), index -> index.withReference(text)))
-        .flatMap(List::stream)
-        .distinct()
+    return withReference(references, any -> true);
+  }
+
+  /** Hundreds of orders may have one quote, so only those that the index admits are looked up. */
+  private List<Placed> withReference(List<String> references, Predicate<Placed> isWanted) {
+    List<String> payOuts =
+        references.stream()
+            .filter(reference -> !reference.isEmpty())
+            .map(
+                text ->
+                    book.query(index -> index.mayLack(text), index -> index.withReference(text)))
+            .flatMap(List::stream)
+            .distinct()
+            .toList();
+    if (!payOuts.isEmpty()) {
+      book.catchUp();
+    }
+    return payOuts.stream()
+        .filter(payOut -> isAdmitted(payOut, isWanted))
         .flatMap(payOut -> book.find(payOut).stream())
+        .filter(isWanted)
         .toList();
+  }
+
+  private boolean isAdmitted(String payOut, Predicate<Placed> isWanted) {
+    return book.query(index -> index.find(payOut))
+        .map(records -> book.find(records).filter(isWanted).isPresent())
+        .orElse(true);
   }
 }

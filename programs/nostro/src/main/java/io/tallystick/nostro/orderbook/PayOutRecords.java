@@ -40,7 +40,8 @@ public final class PayOutRecords {
    * @param approvedNs empty until it is approved
    * @param run the tag of the payment run whose approval it awaits; 0 for none
    */
-  record Request(PaymentOrder order, long requestedNs, OptionalLong approvedNs, long run) {}
+  record Request(
+      PaymentOrder order, Id digest, long requestedNs, OptionalLong approvedNs, long run) {}
 
   PayOutRecords(String payOut) {
     this.payOut = payOut;
@@ -69,13 +70,13 @@ public final class PayOutRecords {
         .anyMatch(request -> request.order().nostro().name().equals(nostro.name()));
   }
 
-  /**
-   * Whether nothing has happened to it since a time, and it is withdrawn or the bank has nothing
-   * left to book or answer.
-   */
-  boolean isOverBefore(long timestampNs) {
-    return rows.get(rows.size() - 1).timestampNs() < timestampNs
-        && (isWithdrawn || placed.filter(order -> order.progress().isOver()).isPresent());
+  long changedNs() {
+    return rows.get(rows.size() - 1).timestampNs();
+  }
+
+  /** Whether it is withdrawn, or the bank has nothing left to book or answer. */
+  boolean isFinished() {
+    return isWithdrawn || placed.filter(order -> order.progress().isOver()).isPresent();
   }
 
   boolean isWithdrawnAfter(long timestampNs) {

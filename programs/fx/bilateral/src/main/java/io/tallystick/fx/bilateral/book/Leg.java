@@ -49,7 +49,11 @@ public record Leg(
     }
 
     public long total() {
-      return standing.values().stream().mapToLong(Long::longValue).sum();
+      long total = 0;
+      for (long paid : standing.values()) {
+        total += paid;
+      }
+      return total;
     }
   }
 

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * Keeps back the cash that earlier value dates need. It counts on no expected receipt, and is valid
- * until the book changes.
+ * until the book changes. An order does not change what is kept back from its own value date.
  */
 public final class DatedCash {
   private final BilateralDesk desk;

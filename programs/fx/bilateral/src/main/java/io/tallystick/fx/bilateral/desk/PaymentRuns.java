@@ -15,6 +15,7 @@ import io.tallystick.fx.trades.load.PaymentTimes;
 import io.tallystick.nostro.event.order.OrderNote;
 import io.tallystick.nostro.event.order.OrderRequested;
 import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.KeyedIds;
@@ -71,11 +72,14 @@ public final class PaymentRuns {
   /**
    * Requests the runs whose time has come. While {@code control} is full, they stay listed, and a
    * later call requests them.
+   *
+   * @param unheld only selects the currencies and dates, so it may be outdated
    */
-  public void requestDue() {
+  public void requestDue(List<PayOut> unheld) {
     OrderApprovals before = new OrderApprovals(desk, money);
     List<Group> groups =
-        unheld().stream()
+        unheld.stream()
+            .flatMap(one -> desk.orders().find(one).stream())
             .filter(one -> Set.of(Stage.UNREQUESTED, Stage.WAITING).contains(before.of(one)))
             .map(Group::of)
             .distinct()
@@ -153,7 +157,8 @@ public final class PaymentRuns {
     if (ready(group, approvals, Set.of(Stage.DECLINED)).stream()
         .anyMatch(one -> !without.contains(one.fixing().name()))) {
       throw ProgramError.REQUEST_DECLINED.error(
-          "the remaining payables were declined, have expired, or were left out. To request them again, add --again");
+          "the remaining payables were declined, have expired, or were left out. To request them"
+              + " again, add --again");
     }
     if (latest(group).filter(run -> approvals.state(run) == RunRequest.State.APPROVED).isEmpty()) {
       throw DeskError.NOTHING_OPEN.error(

@@ -106,14 +106,15 @@ public final class ReceiptDecisions {
     List<ReceiptEvent.Applied> parts = new ArrayList<>();
     long rest = entry.rest().size();
     for (FixingName name : new LinkedHashSet<>(names)) {
-      Leg leg = Decisions.leg(desk.decisions().live(name), entry.rest().currency());
+      Fixing fixing = desk.decisions().live(name);
+      Leg leg = Decisions.leg(fixing, entry.rest().currency());
       if (!name.counterparty().equals(owner) || leg.isPayable() != isDebit) {
         throw DeskError.RECEIPT_DOES_NOT_FIT.error(
             "the entry %s settles only %s of %s"
                 .formatted(item, isDebit ? "payables" : "receivables", owner));
       }
       if (isDebit) {
-        desk.decisions().requireRouted(desk.decisions().live(name));
+        desk.decisions().requireRouted(fixing);
       }
       long size = Math.min(rest, leg.open().size());
       if (size > 0) {

@@ -17,11 +17,13 @@ import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.event.Evidence;
 import io.tallystick.program.file.Pacs009;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
+import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +35,9 @@ public final class BilateralBank extends FxBank {
   private final Supplier<BilateralDesk> desk;
   private final BankBooks books;
 
+  /** Present while a server books its approved orders. */
+  private Optional<DatedCash> ofRound = Optional.empty();
+
   /**
    * @param desk opens the desk, which many steps do not need
    * @param books the process's one set
@@ -41,6 +46,19 @@ public final class BilateralBank extends FxBank {
     super(rules);
     this.desk = desk;
     this.books = books;
+  }
+
+  /**
+   * Books orders that come earliest value date first. Finding the cash that earlier dates need
+   * reads the whole book, so it is done at the first order of each currency and date.
+   */
+  void bookInOrderOfDates(Attempts.Work bookings) throws IOException {
+    ofRound = Optional.of(new DatedCash(desk.get(), money(desk.get().ledger())));
+    try {
+      bookings.run();
+    } finally {
+      ofRound = Optional.empty();
+    }
   }
 
   @Override
@@ -90,7 +108,9 @@ public final class BilateralBank extends FxBank {
       public long freeCash(long cash) {
         return cash
             - own.entries().disputedCash(payOut.currency())
-            - new DatedCash(own, money(ledger)).reservedBefore(own.orders().require(payOut));
+            - ofRound
+                .orElseGet(() -> new DatedCash(own, money(ledger)))
+                .reservedBefore(own.orders().require(payOut));
       }
 
       @Override

@@ -66,10 +66,10 @@ public final class Payments {
     logged.keySet().retainAll(Set.copyOf(due));
     runner.screen(due, payables);
     try {
-      payables.runs().requestDue();
+      payables.runs().requestDue(due);
     } finally {
       // A request that fails must not delay the orders that are approved.
-      runner.order(bookable(), payables);
+      payables.bank().bookInOrderOfDates(() -> runner.order(bookable(), payables));
     }
   }
 

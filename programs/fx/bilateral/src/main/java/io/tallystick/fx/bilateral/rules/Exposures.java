@@ -1,10 +1,12 @@
 package io.tallystick.fx.bilateral.rules;
 
+import io.tallystick.base.Lazy;
 import io.tallystick.fx.bilateral.book.CounterpartyBook;
 import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.book.Leg;
 import io.tallystick.fx.bilateral.book.Receipt;
 import io.tallystick.fx.bilateral.event.Amount;
+import io.tallystick.fx.bilateral.event.FixingName;
 import io.tallystick.fx.trades.currency.Scales;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -13,6 +15,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,18 +32,20 @@ final class Exposures {
   private final Map<Deal, List<Amount>> writtenOff = new HashMap<>();
   private final List<Amount> overdue;
   private final Paid paid;
-  private final Paid paidWithoutRelease;
+  private final Lazy<Paid> paidWithoutRelease;
 
   /**
    * Amounts that are exchanged for each other: those of a gross trade, or all nets of a value date.
    */
-  private record Deal(String name) {
+  private record Deal(LocalDate valueDate, Optional<FixingName> gross) {
     static Deal of(Fixing fixing) {
-      return fixing.isNet() ? ofNets(fixing.valueDate()) : new Deal(fixing.name().toString());
+      return fixing.isNet()
+          ? ofNets(fixing.valueDate())
+          : new Deal(fixing.valueDate(), Optional.of(fixing.name()));
     }
 
     static Deal ofNets(LocalDate valueDate) {
-      return new Deal(valueDate.toString());
+      return new Deal(valueDate, Optional.empty());
     }
   }
 
@@ -62,11 +67,17 @@ final class Exposures {
     this.timetable = timetable;
     this.now = now;
     List<Amount> late = new ArrayList<>();
+    // A gross trade whose receivables have arrived is no exposure, whatever we have paid.
+    List<Fixing> counted = new ArrayList<>();
     for (Fixing fixing : book.fixings()) {
+      if (fixing.isNet()) {
+        counted.add(fixing);
+      }
       for (Leg leg : fixing.legs()) {
-        if (leg.isClaim()) {
+        if (leg.unreceived().minor() == 0 || leg.isClaim()) {
           continue;
         }
+        counted.add(fixing);
         addReceivable(owed, Deal.of(fixing), leg.open());
         addReceivable(writtenOff, Deal.of(fixing), leg.amount().sized(leg.writtenOff()));
         if (SettlementRisk.isOverdue(fixing, leg, timetable, now)) {
@@ -77,6 +88,7 @@ final class Exposures {
     for (Receipt credit : disputed) {
       for (Receipt.Part part : credit.applied()) {
         Fixing fixing = book.fixing(part.fixing()).orElseThrow();
+        counted.add(fixing);
         Amount amount = credit.amount().sized(part.size());
         addReceivable(owed, Deal.of(fixing), amount);
         if (now.isAfter(timetable.deadline(fixing, amount.currency()))) {
@@ -88,8 +100,9 @@ final class Exposures {
       net.amounts(scales).forEach(one -> addReceivable(owed, Deal.ofNets(net.valueDate()), one));
     }
     this.overdue = totals(late.stream());
-    this.paid = paid(book.fixings().stream());
-    this.paidWithoutRelease = paid(book.fixings().stream().filter(one -> one.releases().isEmpty()));
+    this.paid = paid(counted.stream());
+    this.paidWithoutRelease =
+        new Lazy<>(() -> paid(counted.stream().filter(one -> one.releases().isEmpty())));
   }
 
   private static void addReceivable(Map<Deal, List<Amount>> byDeal, Deal deal, Amount amount) {
@@ -111,7 +124,7 @@ final class Exposures {
   /** Other released payables do not count, since two people have accepted their exposure too. */
   boolean isReleased(Fixing fixing) {
     return !fixing.releases().isEmpty()
-        && risk(paidWithoutRelease, List.of(fixing)).isReleasedFor(fixing);
+        && risk(paidWithoutRelease.get(), List.of(fixing)).isReleasedFor(fixing);
   }
 
   private SettlementRisk risk(Paid before, Collection<Fixing> ordering) {

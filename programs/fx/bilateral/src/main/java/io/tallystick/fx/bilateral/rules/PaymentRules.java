@@ -95,9 +95,7 @@ public final class PaymentRules {
 
   private Optional<Wait> debitFor(Fixing fixing, Leg payable) {
     Optional<Receipt> debit =
-        book(fixing).receipts().stream()
-            .filter(one -> one.isOpen() && one.fits(payable))
-            .findFirst();
+        book(fixing).openReceipts().filter(one -> one.fits(payable)).findFirst();
     if (debit.isPresent()) {
       return waits(
           Wait.Reason.DEBIT_UNAPPLIED,
@@ -112,7 +110,8 @@ public final class PaymentRules {
             entry ->
                 waits(
                     Wait.Reason.DEBIT_UNAPPLIED,
-                    "the debit %s has the same amount, so treasury may have paid it: run fx receipt apply or fx receipt dismiss",
+                    "the debit %s has the same amount, so treasury may have paid it: run fx receipt"
+                        + " apply or fx receipt dismiss",
                     entry));
   }
 
@@ -120,7 +119,8 @@ public final class PaymentRules {
     return payable.orders().isSpent()
         ? waits(
             Wait.Reason.ORDER_ENDED,
-            "the order %s has come back or was withdrawn: check the settlement instructions, and order it again",
+            "the order %s has come back or was withdrawn: check the settlement instructions, and"
+                + " order it again",
             new OrderReference(fixing.name(), payable.orders().attempt()))
         : Optional.empty();
   }
@@ -186,7 +186,8 @@ public final class PaymentRules {
       return waits(
           Wait.Reason.COUNTERPARTY_OVERDUE,
           fixing.legs().stream().anyMatch(leg -> !leg.isPayable() && leg.writtenOff() > 0)
-              ? "%s has failed to pay %s, including what is written off for this deal: the order waits for two people"
+              ? "%s has failed to pay %s, including what is written off for this deal: the order"
+                    + " waits for two people"
               : "%s is overdue with %s: the order waits for that receipt, or for two people",
           risk.counterparty(),
           risk.overdue().text());
@@ -194,7 +195,8 @@ public final class PaymentRules {
     return risk.isAboveLimit()
         ? waits(
             Wait.Reason.EXPOSURE_LIMIT,
-            "%s would owe us %s, and its limit is %s: the order waits for the receipt, or for two people",
+            "%s would owe us %s, and its limit is %s: the order waits for the receipt, or for two"
+                + " people",
             risk.counterparty(),
             risk.exposure().text(),
             risk.limit().text())
