@@ -164,7 +164,7 @@ final class Creditors {
   private static boolean explains(List<String> tasks, String member) {
     Pattern reason =
         Pattern.compile(
-            "(pay-out|paid out|order|withheld).*\\b%1$s\\b|^%1$s is short|^The bank lacks|drawn collateral"
+            "(pay-out|paid out|order|withheld).*\\b%1$s\\b|^%1$s is short|^The bank lacks|^Open items hold|drawn collateral"
                 .formatted(member));
     return tasks.stream().anyMatch(reason.asPredicate());
   }
