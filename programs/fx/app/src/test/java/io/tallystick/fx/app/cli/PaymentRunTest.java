@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -223,6 +224,21 @@ class PaymentRunTest extends PayingDesk {
     assertThat(refused("fixing pay C/T1-1 USD")).contains("order_scheduled");
     at(DAY, "14:00");
     assertThat(round()).containsExactly(FIRST);
+  }
+
+  /** An order from before that day would be in no opening balance, and never reconcile. */
+  @Test
+  void noOrderLeavesBeforeTheNostroAccountsFirstDay() throws IOException {
+    Path nostros = folder.resolve("tables/nostros.csv");
+    Files.writeString(
+        nostros, Files.readString(nostros).replace("2027-01-04", DAY.plusDays(1).toString()));
+    importTables();
+    grossTrades(1, DAY.plusDays(1));
+
+    assertThat(pay()).isEmpty();
+    assertThat(tasks()).isEmpty();
+    at(DAY.plusDays(1), "00:00");
+    assertThat(round()).containsExactly("C/USD/G1-1-C 500");
   }
 
   @ParameterizedTest

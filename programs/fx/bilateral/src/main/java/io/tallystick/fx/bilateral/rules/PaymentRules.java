@@ -10,10 +10,12 @@ import io.tallystick.fx.bilateral.event.OrderReference;
 import io.tallystick.fx.trades.currency.Scales;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Decides whether an open payable may be ordered. It is valid until the book changes. */
 public final class PaymentRules {
@@ -53,15 +55,23 @@ public final class PaymentRules {
                     stop.who()));
   }
 
-  /** Present until the time at which the currency's orders leave. */
+  /**
+   * Present until the time at which the currency's orders leave. None leaves before the nostro
+   * account's first day, since the reconciliation begins with that day's opening balance.
+   */
   public Optional<Wait> untilLeaving(Fixing fixing, String currency) {
     Timetable timetable = fixings.timetable();
-    return timetable
-        .ownBank()
-        .paymentTimes()
-        .get(currency)
-        .leaving()
-        .map(time -> time.on(timetable.paymentDate(currency, fixing.valueDate(), now)))
+    Optional<Instant> ofCurrency =
+        timetable
+            .ownBank()
+            .paymentTimes()
+            .get(currency)
+            .leaving()
+            .map(time -> time.on(timetable.paymentDate(currency, fixing.valueDate(), now)));
+    Optional<Instant> firstDay =
+        timetable.nostro(currency).map(one -> Instant.ofEpochSecond(0, one.startNs(one.from())));
+    return Stream.concat(ofCurrency.stream(), firstDay.stream())
+        .max(Comparator.naturalOrder())
         .filter(now::isBefore)
         .flatMap(time -> waits(Wait.Reason.ORDER_SCHEDULED, "the order leaves at %s", time));
   }
@@ -187,7 +197,7 @@ public final class PaymentRules {
           Wait.Reason.COUNTERPARTY_OVERDUE,
           fixing.legs().stream().anyMatch(leg -> !leg.isPayable() && leg.writtenOff() > 0)
               ? "%s has failed to pay %s, including what is written off for this deal: the order"
-                    + " waits for two people"
+                  + " waits for two people"
               : "%s is overdue with %s: the order waits for that receipt, or for two people",
           risk.counterparty(),
           risk.overdue().text());
