@@ -160,6 +160,18 @@ class BilateralConfirmationTest extends OwnDesk {
   }
 
   @Test
+  void theirCancellationOffersToCancelOurSideToo() throws IOException {
+    confirmed("C", "T1", 1000);
+    theirs("C", "T2", 1000, "cancel,T1");
+    assertThat(ok("fixing run")).contains("fx trade cancel A/T1");
+
+    ok("trade cancel A/T1");
+
+    assertThat(pay()).isEmpty();
+    assertThat(tasks()).isEmpty();
+  }
+
+  @Test
   void oneOperatorCannotEndAConfirmedTrade() throws IOException {
     confirmed("C", "T1", 1000);
     assertThat(refused("trade cancel C/XT1")).contains("trade_not_ours");
@@ -203,7 +215,8 @@ class BilateralConfirmationTest extends OwnDesk {
     table(
         "nostros",
         "nostro,currency,use,bic,account,own_bic,from",
-        "EUR-1,EUR,fx,NOSTDEFF,111111,AAAADEFF,2027-01-14\nUSD-1,USD,fx,NOSTDEFF,222222,AAAADEFF,2027-01-14");
+        "EUR-1,EUR,fx,NOSTDEFF,111111,AAAADEFF,2027-01-14\n"
+            + "USD-1,USD,fx,NOSTDEFF,222222,AAAADEFF,2027-01-14");
     importTables();
     confirmed("C", "T1", 1000);
     assertThat(tasks()).isEmpty();

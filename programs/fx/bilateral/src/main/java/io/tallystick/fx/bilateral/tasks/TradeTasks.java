@@ -162,28 +162,7 @@ final class TradeTasks {
               .formatted(ours.counterparty(), kind(view), describe(ours)),
           affirm(ours, "it has confirmed the change by telephone"));
     } else if (theirs.change().isRequested()) {
-      String terms =
-          theirs
-              .change()
-              .replacement()
-              .flatMap(book::find)
-              .map(one -> new Draft.Line(one, -1).amounts(desk.scales()))
-              .map(
-                  amounts ->
-                      ", so that we %s and %s"
-                          .formatted(amounts.get(1).directed(), amounts.get(0).directed()))
-              .orElse("");
-      add(
-          DeskError.CHANGE_REQUESTED,
-          ours,
-          "%s has sent its %s of %s%s. Its unbooked orders are held until we send the same, or affirm our version"
-              .formatted(ours.counterparty(), kind(theirs), describe(ours), terms),
-          affirm(
-              ours,
-              awaited
-                  .reissueOf(theirs, ours)
-                  .map(one -> one.label() + " confirms the same trade again")
-                  .orElse("it has withdrawn the change by telephone")));
+      changedByThem(ours, theirs);
     }
     if (!timetable.settles(ours)
         && !timetable.isSettledElsewhere(ours)
@@ -193,6 +172,40 @@ final class TradeTasks {
           ours,
           "%s is not settled, because the table nostros lacks one of its currencies"
               .formatted(describe(ours)));
+    }
+  }
+
+  private void changedByThem(Trade ours, TradeView theirs) {
+    String terms =
+        theirs
+            .change()
+            .replacement()
+            .flatMap(book::find)
+            .map(one -> new Draft.Line(one, -1).amounts(desk.scales()))
+            .map(
+                amounts ->
+                    ", so that we %s and %s"
+                        .formatted(amounts.get(1).directed(), amounts.get(0).directed()))
+            .orElse("");
+    String text =
+        "%s has sent its %s of %s%s. Its unbooked orders are held until we send the same, or affirm our version"
+            .formatted(ours.counterparty(), kind(theirs), describe(ours), terms);
+    Optional<Trade> reissue = awaited.reissueOf(theirs, ours);
+    BilateralTask.Remedy keep =
+        affirm(
+            ours,
+            reissue
+                .map(one -> one.label() + " confirms the same trade again")
+                .orElse("it has withdrawn the change by telephone"));
+    if (theirs.change().kind() == ChangeState.Kind.CANCEL_REQUESTED && reissue.isEmpty()) {
+      add(
+          DeskError.CHANGE_REQUESTED,
+          ours,
+          text,
+          keep,
+          cancel(ours, "our dealer agrees to cancel it"));
+    } else {
+      add(DeskError.CHANGE_REQUESTED, ours, text, keep);
     }
   }
 
