@@ -106,20 +106,20 @@ final class NostroAccount {
                   Swift.bic(one.bank())));
     }
     return """
-    <Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.08"><BkToCstmrStmt>
-    <GrpHdr><MsgId>EUR%d</MsgId><CreDtTm>%sT22:00:00Z</CreDtTm></GrpHdr>
-    <Stmt><Id>EUR%1$d</Id><ElctrncSeqNb>%1$d</ElctrncSeqNb>
-    <Acct><Id><Othr><Id>%s</Id></Othr></Id><Ccy>EUR</Ccy></Acct>
-    %s</Stmt></BkToCstmrStmt></Document>
-    """
+        <Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.08"><BkToCstmrStmt>
+        <GrpHdr><MsgId>EUR%d</MsgId><CreDtTm>%sT22:00:00Z</CreDtTm></GrpHdr>
+        <Stmt><Id>EUR%1$d</Id><ElctrncSeqNb>%1$d</ElctrncSeqNb>
+        <Acct><Id><Othr><Id>%s</Id></Othr></Id><Ccy>EUR</Ccy></Acct>
+        %s</Stmt></BkToCstmrStmt></Document>
+        """
         .formatted(statements, day, currency.account("A"), body);
   }
 
   private String camtBalance(String type, long amount, LocalDate day) {
     return """
-    <Bal><Tp><CdOrPrtry><Cd>%s</Cd></CdOrPrtry></Tp><Amt Ccy="EUR">%s</Amt>
-    <CdtDbtInd>CRDT</CdtDbtInd><Dt><Dt>%s</Dt></Dt></Bal>
-    """
+        <Bal><Tp><CdOrPrtry><Cd>%s</Cd></CdOrPrtry></Tp><Amt Ccy="EUR">%s</Amt>
+        <CdtDbtInd>CRDT</CdtDbtInd><Dt><Dt>%s</Dt></Dt></Bal>
+        """
         .formatted(type, currency.decimal(amount), day);
   }
 }

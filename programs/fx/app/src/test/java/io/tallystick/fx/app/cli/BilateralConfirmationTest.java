@@ -215,8 +215,7 @@ class BilateralConfirmationTest extends OwnDesk {
     table(
         "nostros",
         "nostro,currency,use,bic,account,own_bic,from",
-        "EUR-1,EUR,fx,NOSTDEFF,111111,AAAADEFF,2027-01-14\n"
-            + "USD-1,USD,fx,NOSTDEFF,222222,AAAADEFF,2027-01-14");
+        "EUR-1,EUR,fx,NOSTDEFF,111111,AAAADEFF,2027-01-14\nUSD-1,USD,fx,NOSTDEFF,222222,AAAADEFF,2027-01-14");
     importTables();
     confirmed("C", "T1", 1000);
     assertThat(tasks()).isEmpty();

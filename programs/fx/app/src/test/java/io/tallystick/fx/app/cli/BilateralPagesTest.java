@@ -233,6 +233,25 @@ class BilateralPagesTest extends OwnDesk {
   }
 
   @Test
+  void aStopIsOneException() throws IOException {
+    confirmed("C", "T1", 1000);
+    confirmed("C", "T2", 400);
+    ok("fixing run");
+    ok("payment stop C");
+    assertThat(tasks()).hasSize(2);
+
+    assertThat(page("now")).contains("Exceptions: 1", "all payments to C are stopped");
+  }
+
+  @Test
+  void aButtonAgreesToTheirCancellation() throws IOException {
+    confirmed("C", "T1", 1000);
+    theirs("C", "T2", 1000, "cancel,T1");
+    press("Cancel A/T1");
+    assertThat(tasks()).isEmpty();
+  }
+
+  @Test
   void aSweepIsAssignedToOurOwnBank() throws IOException {
     entry("EUR", "D", 900, "NONREF//BK1");
     assertThat(page("now"))

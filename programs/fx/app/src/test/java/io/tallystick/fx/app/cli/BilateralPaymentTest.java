@@ -130,6 +130,28 @@ class BilateralPaymentTest extends OwnDesk {
     assertThat(pay()).containsExactly(ORDER);
   }
 
+  /** The second MT910 may be the first one again, so only people can let it release an order. */
+  @Test
+  void anOrderThatWaitsNamesAHeldNoticeOfItsReceipt() throws IOException {
+    confirmed("C", "T1", 400);
+    confirmed("C", "T2", 400);
+    ok("fixing run");
+    for (String message : List.of("N1", "N2")) {
+      String notice =
+          "{1:F01AAAADEFFAXXX0000000000}{2:O9100900270113NOSTDEFFAXXX00000000002701130900N}{4:\n"
+              + ":20:%s\n:21:AAAAFF0125CCCCFF\n:25:111111\n:32A:270113EUR400,\n:52A:CCCCDEFF\n-}";
+      run("bank import " + file(notice.formatted(message)));
+    }
+    assertThat(pay()).containsExactly("C/USD/T1-1-C 500");
+
+    String accept = "bank item accept " + item();
+    assertThat(ok("fixing run")).contains("held as a possible duplicate", accept);
+    request(accept);
+    ledger.approveAll();
+
+    assertThat(pay()).contains("C/USD/T2-1-C 500");
+  }
+
   @Test
   void aDeclinedOrderWaitsForAnOperator() throws IOException {
     agreedNet();

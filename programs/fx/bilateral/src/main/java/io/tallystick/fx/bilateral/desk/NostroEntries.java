@@ -10,6 +10,8 @@ import io.tallystick.nostro.event.entry.EntryNote;
 import io.tallystick.nostro.event.entry.EntryNote.Wording;
 import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.DisputedCredits;
+import io.tallystick.nostro.match.Finding;
+import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.Place;
 import io.tallystick.nostro.match.Placement;
 import io.tallystick.nostro.match.Report;
@@ -63,6 +65,7 @@ public final class NostroEntries implements BankDoubts {
   private final Map<String, Located> byName = new LinkedHashMap<>();
   private final Map<String, Located> disputed = new HashMap<>();
   private final Map<Amount, List<Located>> unexplainedDebits = new HashMap<>();
+  private final Map<Amount, String> heldNotices = new HashMap<>();
 
   /** By the payment's key, since each name costs a digest. */
   private Map<String, String> names = Map.of();
@@ -97,6 +100,7 @@ public final class NostroEntries implements BankDoubts {
     byName.clear();
     disputed.clear();
     unexplainedDebits.clear();
+    heldNotices.clear();
     long atNs = desk.ledger().newestNs();
     desk.timetable().banks().nostros().forEach(nostro -> read(registers.catchUp(nostro, atNs)));
     names =
@@ -106,6 +110,13 @@ public final class NostroEntries implements BankDoubts {
 
   private void read(Register register) {
     Set<BankPayment> inDoubt = Set.copyOf(DisputedCredits.of(register.books()));
+    for (Finding finding : register.findings()) {
+      if (finding.item().kind() == ItemKind.HELD_NOTICE) {
+        Located notice =
+            new Located(finding.item().name(), register, finding.payment().orElseThrow());
+        heldNotices.putIfAbsent(amount(notice), notice.name);
+      }
+    }
     for (BankPayment payment : register.books().payments()) {
       if (payment.amount() == 0
           || !(payment.place().isOfMember() || payment.place() == Place.SUSPENSE)) {
@@ -150,6 +161,12 @@ public final class NostroEntries implements BankDoubts {
         .filter(one -> !one.day().plusDays(UnappliedEntry.EARLY_DAYS_MAX).isBefore(valueDate))
         .map(Located::name)
         .findFirst();
+  }
+
+  @Override
+  public Optional<String> heldNotice(Amount receivable) {
+    read();
+    return Optional.ofNullable(heldNotices.get(receivable));
   }
 
   /** The counterparties' open receipts, and the entries that have no owner yet. */

@@ -157,8 +157,7 @@ public final class PaymentRuns {
     if (ready(group, approvals, Set.of(Stage.DECLINED)).stream()
         .anyMatch(one -> !without.contains(one.fixing().name()))) {
       throw ProgramError.REQUEST_DECLINED.error(
-          "the remaining payables were declined, have expired, or were left out. To request them"
-              + " again, add --again");
+          "the remaining payables were declined, have expired, or were left out. To request them again, add --again");
     }
     if (latest(group).filter(run -> approvals.state(run) == RunRequest.State.APPROVED).isEmpty()) {
       throw DeskError.NOTHING_OPEN.error(

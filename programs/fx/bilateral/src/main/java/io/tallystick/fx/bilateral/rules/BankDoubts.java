@@ -12,4 +12,7 @@ public interface BankDoubts {
 
   /** The name of an unexplained debit by which treasury may have paid an amount. */
   Optional<String> equalDebit(Amount payable, LocalDate valueDate);
+
+  /** The name of a notice of this amount that is held, because it may repeat another. */
+  Optional<String> heldNotice(Amount receivable);
 }

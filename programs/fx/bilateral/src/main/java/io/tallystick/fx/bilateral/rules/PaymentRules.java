@@ -120,8 +120,7 @@ public final class PaymentRules {
             entry ->
                 waits(
                     Wait.Reason.DEBIT_UNAPPLIED,
-                    "the debit %s has the same amount, so treasury may have paid it: run fx receipt"
-                        + " apply or fx receipt dismiss",
+                    "the debit %s has the same amount, so treasury may have paid it: run fx receipt apply or fx receipt dismiss",
                     entry));
   }
 
@@ -129,8 +128,7 @@ public final class PaymentRules {
     return payable.orders().isSpent()
         ? waits(
             Wait.Reason.ORDER_ENDED,
-            "the order %s has come back or was withdrawn: check the settlement instructions, and"
-                + " order it again",
+            "the order %s has come back or was withdrawn: check the settlement instructions, and order it again",
             new OrderReference(fixing.name(), payable.orders().attempt()))
         : Optional.empty();
   }
@@ -160,15 +158,26 @@ public final class PaymentRules {
     return ofRisk(fixing)
         .map(
             wait ->
-                disputed(fixing.name().counterparty()).stream()
-                    .findFirst()
-                    .map(
-                        credit ->
-                            new Wait(
-                                wait.reason(),
-                                "%s. The credit %s does not count while a held statement disputes it"
-                                    .formatted(wait.text(), credit.name())))
+                uncountedCredit(fixing)
+                    .map(remark -> new Wait(wait.reason(), wait.text() + ". " + remark))
                     .orElse(wait));
+  }
+
+  /** Names money that the bank has reported, and that may be what an order waits for. */
+  private Optional<String> uncountedCredit(Fixing fixing) {
+    Stream<String> held =
+        fixing.legs().stream()
+            .filter(leg -> !leg.isPayable())
+            .flatMap(leg -> doubts.heldNotice(leg.open()).stream())
+            .map(
+                item ->
+                    "A notice of that receipt's amount is held as a possible duplicate: if the bank confirms a further payment, run fx bank item accept "
+                        + item);
+    Stream<String> inDispute =
+        disputed(fixing.name().counterparty()).stream()
+            .map(Receipt::name)
+            .map("The credit %s does not count while a held statement disputes it"::formatted);
+    return Stream.concat(inDispute, held).findFirst();
   }
 
   private List<Receipt> disputed(String counterparty) {
@@ -196,8 +205,7 @@ public final class PaymentRules {
       return waits(
           Wait.Reason.COUNTERPARTY_OVERDUE,
           fixing.legs().stream().anyMatch(leg -> !leg.isPayable() && leg.writtenOff() > 0)
-              ? "%s has failed to pay %s, including what is written off for this deal: the order"
-                  + " waits for two people"
+              ? "%s has failed to pay %s, including what is written off for this deal: the order waits for two people"
               : "%s is overdue with %s: the order waits for that receipt, or for two people",
           risk.counterparty(),
           risk.overdue().text());
@@ -205,8 +213,7 @@ public final class PaymentRules {
     return risk.isAboveLimit()
         ? waits(
             Wait.Reason.EXPOSURE_LIMIT,
-            "%s would owe us %s, and its limit is %s: the order waits for the receipt, or for two"
-                + " people",
+            "%s would owe us %s, and its limit is %s: the order waits for the receipt, or for two people",
             risk.counterparty(),
             risk.exposure().text(),
             risk.limit().text())

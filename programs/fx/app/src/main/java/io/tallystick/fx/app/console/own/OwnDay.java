@@ -10,6 +10,7 @@ import io.tallystick.fx.bilateral.tasks.BilateralTasks;
 import io.tallystick.fx.bilateral.tasks.PayableWaits;
 import io.tallystick.fx.trades.load.Member;
 import io.tallystick.program.console.Cell;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -48,12 +49,17 @@ public final class OwnDay extends DeskDay {
 
   /**
    * The tasks apart from the routine approval of payment runs. A debit's own task stands for the
-   * payables that it holds.
+   * payables that it holds, and a stop's first payable for all that it stops.
    */
   List<BilateralTask> exceptions() {
     Set<String> subjects = tasks().stream().map(BilateralTask::subject).collect(Collectors.toSet());
+    Set<String> stopped = new HashSet<>();
     return tasks().stream()
         .filter(one -> !awaitsApproval(one))
+        .filter(
+            one ->
+                !one.code().equals(Wait.Reason.PAYMENTS_STOPPED.code())
+                    || stopped.add(one.counterparty()))
         .filter(
             one ->
                 !one.code().equals(Wait.Reason.DEBIT_UNAPPLIED.code())

@@ -116,7 +116,7 @@ final class RemedyActions {
                   words)
               : new Action(
                   "Cancel " + trade,
-                  "Cancels our unconfirmed trade %s. %s gets our cancellation."
+                  "Cancels our side of the trade %s. %s gets our cancellation."
                       .formatted(trade, bank),
                   words);
       default -> throw new IllegalArgumentException("no button for " + words);
