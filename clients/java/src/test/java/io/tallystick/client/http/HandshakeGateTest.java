@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,9 +24,9 @@ class HandshakeGateTest {
   }
 
   private List<Integer> admitted() {
-    return turns.stream()
-        .filter(turn -> turn.isDone() && !turn.isCancelled())
-        .map(turns::indexOf)
+    return IntStream.range(0, turns.size())
+        .filter(at -> turns.get(at).isDone() && !turns.get(at).isCancelled())
+        .boxed()
         .toList();
   }
 
