@@ -36,12 +36,13 @@ final class SignedDesk implements AutoCloseable {
   final SigningKey anna = SigningKey.generate();
   final SigningKey ben = SigningKey.generate();
   final SigningKey operator = SigningKey.generate();
-  final Clock clock = TestClock.start();
+  final Clock clock;
   private final Path folder;
   private final TestNode node;
 
-  private SignedDesk(Path folder) {
+  private SignedDesk(Path folder, Clock clock) {
     this.folder = folder;
+    this.clock = clock;
     Map<String, String> settings =
         Map.of(
             "security.mode",
@@ -53,7 +54,11 @@ final class SignedDesk implements AutoCloseable {
 
   /** Starts the node and creates the desk's participant and ledgers. */
   static SignedDesk start(Path folder) throws IOException {
-    SignedDesk desk = new SignedDesk(folder);
+    return start(folder, TestClock.start());
+  }
+
+  static SignedDesk start(Path folder, Clock clock) throws IOException {
+    SignedDesk desk = new SignedDesk(folder, clock);
     KeyFile.write(folder.resolve("anna.pem"), desk.anna);
     desk.createParticipant("fx", desk.anna, desk.ben);
     try (LedgerClient client = desk.client(desk.operator)) {

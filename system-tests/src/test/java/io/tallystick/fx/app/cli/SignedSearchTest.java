@@ -21,9 +21,11 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.time.temporal.TemporalAdjusters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +41,11 @@ import org.junit.jupiter.api.io.TempDir;
 class SignedSearchTest {
   private static final Path PICTURES = Path.of("target", "console");
 
-  private final Instant now = TestClock.START;
-  private final LocalDate today = LocalDate.ofInstant(now, ZoneOffset.UTC);
+  /** A recent weekday, since the page compares a dispute's deadline with the browser's clock. */
+  private final LocalDate today =
+      LocalDate.now(ZoneOffset.UTC).with(TemporalAdjusters.previous(DayOfWeek.WEDNESDAY));
+
+  private final Instant now = today.atTime(9, 0).toInstant(ZoneOffset.UTC);
   private final String arn = Arn.of("541333", today, 1);
 
   @TempDir Path folder;
@@ -50,7 +55,7 @@ class SignedSearchTest {
     assumeTrue(
         Browser.isInstalled(),
         "no chromium and chromedriver on the PATH: the console is not tested in a browser");
-    try (SignedDesk node = SignedDesk.start(folder);
+    try (SignedDesk node = SignedDesk.start(folder, TestClock.from(now));
         Browser browser = Browser.start(folder.resolve("profile"))) {
       try (LedgerClient operator = node.client(node.operator)) {
         operator.createLedger("EUR");
