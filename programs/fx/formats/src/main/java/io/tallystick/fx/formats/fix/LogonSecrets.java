@@ -46,7 +46,7 @@ final class LogonSecrets {
   private final Path folder;
   private final String label;
   private volatile Map<Integer, String> values = Map.of();
-  private volatile Instant savedAt = Instant.EPOCH;
+  private volatile Map<Integer, Instant> savedAt = Map.of();
 
   /** The new password with which a logon has succeeded; empty if none has. */
   private volatile String changedTo = "";
@@ -63,7 +63,7 @@ final class LogonSecrets {
   /** Reads the files that exist. A failure never quotes their content. */
   void read() throws IOException {
     Map<Integer, String> found = new HashMap<>();
-    Instant newest = Instant.EPOCH;
+    Map<Integer, Instant> times = new HashMap<>();
     for (int tag : ENDINGS.keySet()) {
       try (InputStream in = Files.newInputStream(file(tag))) {
         byte[] bytes = in.readNBytes(BYTES_MAX + 1);
@@ -76,18 +76,17 @@ final class LogonSecrets {
                   + " printable ASCII characters");
         }
         found.put(tag, value);
-        Instant saved = Files.getLastModifiedTime(file(tag)).toInstant();
-        newest = saved.isAfter(newest) ? saved : newest;
+        times.put(tag, Files.getLastModifiedTime(file(tag)).toInstant());
       } catch (NoSuchFileException unused) {
         // The venue does not require this tag.
       }
     }
     values = found;
-    savedAt = newest;
+    savedAt = times;
   }
 
-  /** When the newest of the files was saved, as of the last {@link #read}. */
-  Instant savedAt() {
+  /** When each tag's file was saved, as of the last {@link #read}. */
+  Map<Integer, Instant> savedAt() {
     return savedAt;
   }
 

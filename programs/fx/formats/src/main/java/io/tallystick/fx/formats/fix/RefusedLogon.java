@@ -3,6 +3,7 @@ package io.tallystick.fx.formats.fix;
 import io.tallystick.program.calendar.Cooldown;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -14,7 +15,7 @@ import java.util.regex.Pattern;
  * @param reason the venue's text, without secrets
  * @param secretsSavedAt {@link LogonSecrets#savedAt} of that logon
  */
-record RefusedLogon(String reason, Instant at, Instant secretsSavedAt) {
+record RefusedLogon(String reason, Instant at, Map<Integer, Instant> secretsSavedAt) {
   /** The venue may have erred, so the same secrets get a further try. */
   static final Duration PAUSE = Duration.ofMinutes(30);
 
@@ -22,17 +23,18 @@ record RefusedLogon(String reason, Instant at, Instant secretsSavedAt) {
   private static final Set<String> STATUSES = Set.of("5", "6", "8");
 
   private static final Pattern TEXT =
-      Pattern.compile("(?i)password|credential|authenticat|user ?name|\\blocked");
+      Pattern.compile("(?i)password|credential|authenticat|authori[sz]|user ?name|\\blocked");
 
   /** Empty if the Logout has another reason, such as maintenance, which a retry cannot worsen. */
-  static Optional<RefusedLogon> of(String status, String text, Instant at, Instant secretsSavedAt) {
+  static Optional<RefusedLogon> of(
+      String status, String text, Instant at, Map<Integer, Instant> secretsSavedAt) {
     return STATUSES.contains(status) || TEXT.matcher(text).find()
         ? Optional.of(
             new RefusedLogon(text.isEmpty() ? "1409=" + status : text, at, secretsSavedAt))
         : Optional.empty();
   }
 
-  boolean allowsLogon(Instant now, Instant nowSavedAt) {
+  boolean allowsLogon(Instant now, Map<Integer, Instant> nowSavedAt) {
     return !nowSavedAt.equals(secretsSavedAt) || Cooldown.isOver(at, PAUSE, now);
   }
 }

@@ -4,8 +4,8 @@ import io.tallystick.fx.trades.event.SessionEvent.Stopped.Cause;
 import io.tallystick.fx.trades.load.FixSession;
 import io.tallystick.program.cli.Failures;
 import java.io.IOException;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.nio.file.Path;
+import java.util.Optional;
 import quickfix.ApplicationExtended;
 import quickfix.FieldMap;
 import quickfix.FieldNotFound;
@@ -30,15 +30,8 @@ import quickfix.field.Username;
  * {@link VenueLink} what happens to the sequence numbers.
  */
 final class VenueApplication implements ApplicationExtended {
-  /** FIX suggests this text for the Logout, and QuickFIX/J sends it. Other engines vary it. */
-  private static final Pattern TOO_LOW =
-      Pattern.compile("(?i)seq.{0,40}(too low|too small|(lower|less) than expected)");
-
-  private static final Pattern TOO_HIGH =
-      Pattern.compile("(?i)seq.{0,40}(too high|too large|(higher|greater) than expected)");
-
-  private static final Pattern EXPECTED =
-      Pattern.compile("(?i)expect(?:ing|ed)(?: was| is)?[ :=\\[(]*([0-9]{1,9})\\b");
+  /** SessionStatus (1409) of a Logon that accepts the old password, but not the new one. */
+  private static final String NEW_PASSWORD_REFUSED = "3";
 
   private final FixSession config;
   private final BankApplication reports;
@@ -47,6 +40,7 @@ final class VenueApplication implements ApplicationExtended {
   private final FixEvents events;
 
   private volatile boolean hasSentReset;
+  private volatile int logonNumber;
 
   /** From the venue's Logon until its next new message in sequence. */
   private volatile boolean isLoggingOn;
@@ -92,8 +86,9 @@ final class VenueApplication implements ApplicationExtended {
       if (hasSentReset) {
         message.setBoolean(ResetSeqNumFlag.FIELD, true);
       }
-    } else if (type.equals(MsgType.LOGOUT) && TOO_LOW.matcher(value(message, Text.FIELD)).find()) {
-      link.stopFor(Cause.THEIRS_TOO_LOW, expected(value(message, Text.FIELD)));
+      logonNumber = hasSentReset ? 1 : Session.lookupSession(id).getExpectedSenderNum();
+    } else if (type.equals(MsgType.LOGOUT)) {
+      SequenceFault.ofOwnLogout(value(message, Text.FIELD)).ifPresent(link::stopFor);
     }
   }
 
@@ -104,26 +99,48 @@ final class VenueApplication implements ApplicationExtended {
       case MsgType.LOGON -> {
         isLoggingOn = true;
         link.loggedOn(hasSentReset || value(message, ResetSeqNumFlag.FIELD).equals("Y"));
+        if (secrets.has(NewPassword.FIELD)) {
+          newPasswordAnswered(value(message, SessionStatus.FIELD));
+        }
       }
       case MsgType.RESEND_REQUEST -> {
         // The only sign of a reset after which the venue has sent more than in all of last week.
         if (isLoggingOn && message.getInt(BeginSeqNo.FIELD) == 1) {
-          link.stopFor(Cause.RESTARTED, 0);
+          link.stopFor(new SequenceFault(Cause.RESTARTED, 0));
         }
       }
-      case MsgType.LOGOUT -> {
-        String text = secrets.hide(value(message, Text.FIELD));
-        if (TOO_LOW.matcher(value(message, Text.FIELD)).find()) {
-          link.stopFor(Cause.OURS_TOO_LOW, expected(text));
-        } else if (TOO_HIGH.matcher(value(message, Text.FIELD)).find()) {
-          link.stopFor(Cause.OURS_TOO_HIGH, expected(text));
-        } else if (!Session.lookupSession(id).receivedLogon()) {
-          link.logonRefused(value(message, SessionStatus.FIELD), text, secrets.savedAt());
-        } else {
-          noteArrival(message, id);
-        }
-      }
+      case MsgType.LOGOUT -> loggedOut(message, id);
       default -> noteArrival(message, id);
+    }
+  }
+
+  private void newPasswordAnswered(String status) {
+    Path file = secrets.file(NewPassword.FIELD);
+    if (status.equals(NEW_PASSWORD_REFUSED)) {
+      events.problem(config, "the venue refuses the new password: change or delete " + file);
+      return;
+    }
+    secrets.newPasswordAccepted();
+    events.problem(
+        config,
+        "logged on with a new password: on every server, rename %s to %s"
+            .formatted(file, secrets.file(Password.FIELD).getFileName()));
+  }
+
+  private void loggedOut(Message logout, SessionID id) throws FieldNotFound {
+    Session session = Session.lookupSession(id);
+    String text = secrets.hide(value(logout, Text.FIELD));
+    int number = logout.getHeader().getInt(MsgSeqNum.FIELD);
+    Optional<SequenceFault> fault =
+        session.receivedLogon()
+            ? SequenceFault.ofLogout(text)
+            : SequenceFault.ofRefusal(text, logonNumber, number, session.getExpectedTargetNum());
+    if (fault.isPresent()) {
+      link.stopFor(fault.get());
+    } else if (session.receivedLogon()) {
+      noteArrival(logout, id);
+    } else {
+      link.logonRefused(value(logout, SessionStatus.FIELD), text, secrets.savedAt());
     }
   }
 
@@ -143,12 +160,6 @@ final class VenueApplication implements ApplicationExtended {
     }
   }
 
-  /** 0 if the text of a Logout states no number. */
-  private static int expected(String text) {
-    Matcher stated = EXPECTED.matcher(text);
-    return stated.find() ? Integer.parseInt(stated.group(1)) : 0;
-  }
-
   private static String value(FieldMap fields, int tag) {
     return fields.getOptionalString(tag).orElse("");
   }
@@ -156,14 +167,6 @@ final class VenueApplication implements ApplicationExtended {
   @Override
   public void onLogon(SessionID id) {
     reports.onLogon(id);
-    if (secrets.has(NewPassword.FIELD)) {
-      secrets.newPasswordAccepted();
-      events.problem(
-          config,
-          "logged on with a new password: on every server, rename %s to %s"
-              .formatted(
-                  secrets.file(NewPassword.FIELD), secrets.file(Password.FIELD).getFileName()));
-    }
   }
 
   @Override

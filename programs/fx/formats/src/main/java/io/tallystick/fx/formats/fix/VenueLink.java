@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import quickfix.MessageStore;
@@ -68,13 +69,13 @@ final class VenueLink {
     return refused.isPresent();
   }
 
-  synchronized boolean mayLogOn(Instant secretsSavedAt) {
+  synchronized boolean mayLogOn(Map<Integer, Instant> secretsSavedAt) {
     return !state.isStopped
         && refused.map(last -> last.allowsLogon(clock.instant(), secretsSavedAt)).orElse(true);
   }
 
   /** The venue has answered a logon with a Logout. */
-  synchronized void logonRefused(String status, String text, Instant secretsSavedAt) {
+  synchronized void logonRefused(String status, String text, Map<Integer, Instant> secretsSavedAt) {
     refused = RefusedLogon.of(status, text, clock.instant(), secretsSavedAt);
   }
 
@@ -134,11 +135,11 @@ final class VenueLink {
   }
 
   /** Stops the session, unless the fault ends by itself. */
-  synchronized void stopFor(Stopped.Cause cause, int expected) {
+  synchronized void stopFor(SequenceFault fault) {
     Instant now = clock.instant();
     // Around a scheduled reset, the end whose clock is ahead has already restarted its numbers.
     boolean isHarmless =
-        switch (cause) {
+        switch (fault.cause()) {
           case THEIRS_TOO_LOW, OURS_TOO_HIGH ->
               !hours.isSamePeriod(now, now.plus(SessionHours.SLACK));
           case OURS_TOO_LOW -> !hours.isSamePeriod(now.minus(SessionHours.SLACK), now);
@@ -148,7 +149,9 @@ final class VenueLink {
       return;
     }
     state.isStopped = true;
-    Stopped stop = new Stopped(config.label(), now.truncatedTo(ChronoUnit.MILLIS), cause, expected);
+    Stopped stop =
+        new Stopped(
+            config.label(), now.truncatedTo(ChronoUnit.MILLIS), fault.cause(), fault.expected());
     state.unrecorded.add(stop);
     save();
     events.problem(config, stop.reason());

@@ -26,6 +26,7 @@ import quickfix.Session;
 import quickfix.SessionID;
 import quickfix.SessionSettings;
 import quickfix.SocketAcceptor;
+import quickfix.field.SessionStatus;
 
 /** A QuickFIX/J acceptor with its default checks, to which the desk connects. */
 final class StockVenue extends ApplicationAdapter implements Log, AutoCloseable {
@@ -36,6 +37,9 @@ final class StockVenue extends ApplicationAdapter implements Log, AutoCloseable 
 
   /** Why it refuses logons; empty if it accepts them. */
   volatile String refusal = "";
+
+  /** SessionStatus (1409) of its Logon; empty for none. */
+  volatile String logonStatus = "";
 
   private final SocketAcceptor acceptor;
 
@@ -101,6 +105,13 @@ final class StockVenue extends ApplicationAdapter implements Log, AutoCloseable 
         .map(connection -> (ExtendedSSLSession) connection.getAttribute(SslFilter.SSL_SESSION))
         .flatMap(tls -> tls.getRequestedServerNames().stream())
         .toList();
+  }
+
+  @Override
+  public void toAdmin(Message message, SessionID id) {
+    if (!logonStatus.isEmpty() && MessageUtils.isLogon(message.toString())) {
+      message.setString(SessionStatus.FIELD, logonStatus);
+    }
   }
 
   @Override

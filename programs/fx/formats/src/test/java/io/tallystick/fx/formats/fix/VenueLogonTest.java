@@ -91,6 +91,58 @@ class VenueLogonTest extends DeskAtVenue {
   }
 
   @Test
+  void aRefusedNewPasswordLeavesTheOldOneInUse() throws Exception {
+    prepare("NonStopSession=Y AllowUnknownMsgFields=Y", "user=bank-a");
+    Files.writeString(folder.resolve("EBS.password"), "first");
+    Files.writeString(folder.resolve("EBS.new-password"), "weak");
+    venue.logonStatus = "3";
+    startServer();
+    until(() -> log.toString().contains("the venue refuses the new password"));
+
+    venue.session().disconnect("maintenance", /* logError= */ false);
+
+    until(() -> venue.logons().size() == 2);
+    assertThat(venue.logons().get(1)).contains("|554=first|");
+  }
+
+  @Test
+  void renamingTheNewPasswordEndsTheWaitAfterARefusal() throws Exception {
+    prepare("NonStopSession=Y AllowUnknownMsgFields=Y", "user=bank-a");
+    Path password = Files.writeString(folder.resolve("EBS.password"), "first");
+    Path next = Files.writeString(folder.resolve("EBS.new-password"), "second");
+    venue.refusal = "Logon failed: not authorized";
+    startServer();
+    until(
+        () -> {
+          jumpTo(now().plusSeconds(2));
+          return !alarms.isEmpty();
+        });
+    assertThat(venue.logons()).hasSize(1);
+
+    venue.refusal = "";
+    Files.move(next, password, ATOMIC_MOVE);
+
+    until(venue.session()::isLoggedOn);
+  }
+
+  @Test
+  void aRefusalWithALowNumberStopsTheSessionWhateverItsText() throws Exception {
+    prepare("NonStopSession=Y", "");
+    startServer();
+    until(venue.session()::isLoggedOn);
+    venue.send(FixBank.report("r1", 1, 20, "B"));
+    venue.send(FixBank.report("r2", 1, 30, "B"));
+    untilCaptured(2);
+
+    venue.refusal = "Logon rejected";
+    venue.session().disconnect("maintenance", /* logError= */ false);
+    venue.session().setNextSenderMsgSeqNum(2);
+
+    until(() -> status().stop().isPresent());
+    assertThat(status().stop().orElseThrow().cause()).isEqualTo(Stopped.Cause.THEIRS_TOO_LOW);
+  }
+
+  @Test
   void aRefusedPasswordIsNotSentAgainForHalfAnHour() throws Exception {
     prepare("NonStopSession=Y", "user=bank-a");
     Files.writeString(folder.resolve("EBS.password"), "mistyped");
@@ -114,8 +166,10 @@ class VenueLogonTest extends DeskAtVenue {
   @Test
   void aVenueThatRefusesANumberAsTooHighStopsTheSessionAndALowerOneOpensATask() throws Exception {
     prepare("NonStopSession=Y", "");
-    venue.refusal = "MsgSeqNum too high, expecting 1 but received 4";
     startServer();
+    until(venue.session()::isLoggedOn);
+    venue.refusal = "Invalid MsgSeqNum: expected 1, received 2";
+    venue.session().disconnect("maintenance", /* logError= */ false);
     until(() -> status().stop().isPresent());
     assertThat(status().stop().orElseThrow().cause()).isEqualTo(Stopped.Cause.OURS_TOO_HIGH);
     assertThat(status().gap()).isEmpty();
