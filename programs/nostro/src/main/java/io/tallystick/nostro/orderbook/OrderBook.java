@@ -4,6 +4,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.event.order.OrderApproved;
 import io.tallystick.nostro.event.order.OrderChanged;
+import io.tallystick.nostro.event.order.OrderStateEntered;
 import io.tallystick.nostro.message.BankEntry;
 import io.tallystick.nostro.message.Side;
 import io.tallystick.nostro.money.MemberMoney;
@@ -23,14 +24,17 @@ import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.projection.Projection;
 import io.tallystick.protocol.Id;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -222,6 +226,17 @@ public final class OrderBook {
     steps.addAll(later);
     return Optional.of(
         new Placed(order, OrderName.of(digest), states.size() + later.size(), steps));
+  }
+
+  /** Those of some orders that state a settlement date after a day. */
+  public Set<OrderName> datedAfter(LocalDate day, List<Placed> placed) {
+    List<Id> ids = placed.stream().map(one -> money.ids().state(one.payOut(), 1)).toList();
+    return money.ledger().findAll(ids).stream()
+        .flatMap(first -> first.transfer().stream())
+        .map(OrderStateEntered::of)
+        .filter(first -> first.settlementDate().filter(day::isBefore).isPresent())
+        .map(first -> OrderName.of(first.digest()))
+        .collect(Collectors.toSet());
   }
 
   /** Makes no request, unless the order is approved and was not found placed before. */

@@ -11,6 +11,7 @@ import io.tallystick.nostro.match.Statement;
 import io.tallystick.nostro.money.MemberMoney.Typed;
 import io.tallystick.nostro.order.OrderName;
 import io.tallystick.nostro.orderbook.OrderBook.InFlight;
+import io.tallystick.nostro.orderbook.OrderBook.Placed;
 import io.tallystick.nostro.reconcile.Reconciliation.Line;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -149,15 +150,13 @@ public final class Reconciler {
             .mapToLong(Statement::recordedNs)
             .max()
             .orElseThrow();
-    List<InFlight> before = standing.orders().isEmpty() ? List.of() : bank.inFlight(atNs);
-    Set<OrderName> earlier =
-        before.stream().map(one -> one.order().name()).collect(Collectors.toSet());
+    Set<OrderName> due = standing.orders().isEmpty() ? Set.of() : dueBy(day, atNs);
     List<Line> lines = new ArrayList<>();
     for (InFlight order : standing.orders()) {
       OrderName name = order.order().name();
       Line line =
           new Line(order.isOpenItem() ? name.instruction() : "", order.what(), order.amount());
-      addIf(order.isOpenItem() || earlier.contains(name), lines, line);
+      addIf(order.isOpenItem() || due.contains(name), lines, line);
     }
     for (Typed typed : standing.typed()) {
       String what =
@@ -169,6 +168,16 @@ public final class Reconciler {
       addIf(standing.answersForAll() && typed.timestampNs() <= atNs, lines, line);
     }
     return lines;
+  }
+
+  /** The orders that were in flight at a time, without those that state a later day. */
+  private Set<OrderName> dueBy(LocalDate day, long atNs) {
+    List<Placed> inFlight = bank.inFlight(atNs).stream().map(InFlight::order).toList();
+    Set<OrderName> later = bank.orders().datedAfter(day, inFlight);
+    return inFlight.stream()
+        .map(Placed::name)
+        .filter(name -> !later.contains(name))
+        .collect(Collectors.toSet());
   }
 
   private TallystickException missing(String what) {

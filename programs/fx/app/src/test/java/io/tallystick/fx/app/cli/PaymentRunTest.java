@@ -37,6 +37,11 @@ class PaymentRunTest extends PayingDesk {
         "B,USD,BBBBDEFF,,,2B\nC,USD,CCCCDEFF," + route);
   }
 
+  private void importEmptyStatement(int number, String day) throws IOException {
+    String statement = ":20:E%1$d\n:25:222222\n:28C:%1$d/1\n:60F:C%2$sUSD0,\n:62F:C%2$sUSD0,\n-\n";
+    ok("bank import " + file(statement.formatted(number, day)));
+  }
+
   private String orderFile() throws IOException {
     return Files.readString(MemberFolders.visible(place().bank().resolve("out")).get(0))
         .replaceAll(">\\s+<", "><");
@@ -239,6 +244,20 @@ class PaymentRunTest extends PayingDesk {
     assertThat(tasks()).isEmpty();
     at(DAY.plusDays(1), "00:00");
     assertThat(round()).containsExactly("C/USD/G1-1-C 500");
+  }
+
+  @Test
+  void anOrderCountsInTheReconciliationFromTheDateThatItStates() throws IOException {
+    grossTrades(1, DAY.plusDays(1));
+    assertThat(pay()).hasSize(1);
+
+    importEmptyStatement(1, "270113");
+    assertThat(run("bank reconcile USD")).as("%s", text).isZero();
+
+    at(DAY.plusDays(1), "20:00");
+    importEmptyStatement(2, "270114");
+    assertThat(run("bank reconcile USD")).isOne();
+    assertThat(text).contains("order not executed: C/USD/G1-1-C");
   }
 
   @ParameterizedTest
