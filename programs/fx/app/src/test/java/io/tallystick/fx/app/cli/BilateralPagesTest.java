@@ -240,7 +240,21 @@ class BilateralPagesTest extends OwnDesk {
     ok("payment stop C");
     assertThat(tasks()).hasSize(2);
 
-    assertThat(page("now")).contains("Exceptions: 1", "all payments to C are stopped");
+    assertThat(page("now"))
+        .contains("Exceptions: 1", "The stop of all payments to C holds 2 payables: USD 1,750.00");
+  }
+
+  @Test
+  void aWaitForTheReceiptIsAnExceptionOnlyOnTheLastDay() throws IOException {
+    String terms = "EUR,USD,400,500,1.25,2027-01-11," + DAY.plusDays(1) + ",,\n";
+    ok("trade import " + file(TRADE_COLUMNS + "T1,A,C,buy," + terms + "T1,C,A,sell," + terms));
+    pay();
+    assertThat(tasks()).containsExactly("exposure_limit C/T1-1 USD");
+
+    at(DAY, "15:59");
+    assertThat(page("now")).contains("Exceptions: 0");
+    at(DAY, "16:00");
+    assertThat(page("now")).contains("Exceptions: 1", "Exposure limit: C/T1-1 USD");
   }
 
   @Test

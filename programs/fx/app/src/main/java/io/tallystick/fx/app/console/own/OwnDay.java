@@ -10,13 +10,18 @@ import io.tallystick.fx.bilateral.tasks.BilateralTasks;
 import io.tallystick.fx.bilateral.tasks.PayableWaits;
 import io.tallystick.fx.trades.load.Member;
 import io.tallystick.program.console.Cell;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** A bank's own desk at one reading of a page. The costly figures are computed on first use. */
 public final class OwnDay extends DeskDay {
+  /** A task whose cut-off is further away is only a notice. */
+  private static final Duration SOON = Duration.ofDays(1);
+
   private final BilateralDesk desk;
   private final Lazy<PayableWaits> waits;
   private final Lazy<List<BilateralTask>> tasks;
@@ -48,27 +53,58 @@ public final class OwnDay extends DeskDay {
   }
 
   /**
-   * The tasks apart from the routine approval of payment runs. A debit's own task stands for the
-   * payables that it holds, and a stop's first payable for all that it stops.
+   * The tasks apart from routine waits. A debit's own task stands for the payables that it holds,
+   * and one task for all that a stop holds.
    */
   List<BilateralTask> exceptions() {
     Set<String> subjects = tasks().stream().map(BilateralTask::subject).collect(Collectors.toSet());
     Set<String> stopped = new HashSet<>();
     return tasks().stream()
-        .filter(one -> !awaitsApproval(one))
+        .filter(one -> !isRoutine(one))
+        .filter(one -> !is(one, Wait.Reason.PAYMENTS_STOPPED) || stopped.add(one.counterparty()))
+        .map(one -> is(one, Wait.Reason.PAYMENTS_STOPPED) ? wholeStop(one) : one)
         .filter(
             one ->
-                !one.code().equals(Wait.Reason.PAYMENTS_STOPPED.code())
-                    || stopped.add(one.counterparty()))
-        .filter(
-            one ->
-                !one.code().equals(Wait.Reason.DEBIT_UNAPPLIED.code())
+                !is(one, Wait.Reason.DEBIT_UNAPPLIED)
                     || one.entry().filter(subjects::contains).isEmpty())
         .toList();
   }
 
+  /** Under "receive first", every order waits for a receipt that comes on its value date. */
+  private boolean isRoutine(BilateralTask task) {
+    return awaitsApproval(task) || (is(task, Wait.Reason.EXPOSURE_LIMIT) && isFarOff(task));
+  }
+
+  boolean isFarOff(BilateralTask task) {
+    return task.deadline().filter(clock().now().plus(SOON)::isBefore).isPresent();
+  }
+
+  private BilateralTask wholeStop(BilateralTask first) {
+    String bank = first.counterparty();
+    List<Amount> held =
+        desk.orders().open().stream()
+            .filter(one -> one.fixing().name().counterparty().equals(bank))
+            .map(one -> one.leg().open())
+            .toList();
+    String totals =
+        held.stream()
+            .collect(Collectors.toMap(Amount::currency, one -> one, Amount::plus, TreeMap::new))
+            .values()
+            .stream()
+            .map(Amount::text)
+            .collect(Collectors.joining(", "));
+    String text =
+        "the stop of all payments to %s holds %s: %s"
+            .formatted(bank, Cell.counted(held.size(), "payable"), totals);
+    return new BilateralTask(first.code(), bank, bank, text, first.deadline(), first.remedies());
+  }
+
+  private static boolean is(BilateralTask task, Wait.Reason reason) {
+    return task.code().equals(reason.code());
+  }
+
   static boolean awaitsApproval(BilateralTask task) {
-    return task.code().equals(Wait.Reason.AWAITING_APPROVAL.code());
+    return is(task, Wait.Reason.AWAITING_APPROVAL);
   }
 
   Member bank() {

@@ -12,8 +12,6 @@ import io.tallystick.program.console.Table;
 import io.tallystick.program.console.Task;
 import io.tallystick.program.console.Tone;
 import io.tallystick.program.console.action.Action;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -30,9 +28,6 @@ final class OwnTasks {
 
   private static final int ROWS = 10;
   private static final int OF_COUNTERPARTY_MAX = 20;
-
-  /** A task whose cut-off is further away is only a notice. */
-  private static final Duration SOON = Duration.ofDays(1);
 
   private final OwnDay own;
   private final DeskActions actions;
@@ -152,14 +147,10 @@ final class OwnTasks {
   }
 
   private Tone tone(BilateralTask task) {
-    Instant now = own.clock().now();
-    if (task.deadline().filter(now::isAfter).isPresent()) {
+    if (task.deadline().filter(own.clock().now()::isAfter).isPresent()) {
       return Tone.BAD;
     }
-    return task.deadline().filter(now.plus(SOON)::isBefore).isPresent()
-            || OwnDay.awaitsApproval(task)
-        ? Tone.INFO
-        : Tone.WARN;
+    return own.isFarOff(task) || OwnDay.awaitsApproval(task) ? Tone.INFO : Tone.WARN;
   }
 
   /** The code of a task or a state in words. To a dealer, a "fixing" is a benchmark rate. */
