@@ -61,7 +61,7 @@ record SequenceFault(Cause cause, int expected) {
         .or(
             () ->
                 hasRestarted
-                    ? Optional.of(new SequenceFault(Cause.THEIRS_TOO_LOW, nextIn))
+                    ? Optional.of(new SequenceFault(Cause.OURS_TOO_HIGH, 1))
                     : Optional.empty());
   }
 

@@ -18,8 +18,8 @@ class SequenceFaultTest {
           Sequence number too small                         | 1          | OURS_TOO_LOW 0
           Invalid MsgSeqNum: expected 1, received 19        | 61         | OURS_TOO_HIGH 1
           sequence number 19 is greater than expected       | 4          | OURS_TOO_HIGH 0
-          Logon rejected                                    | 2          | THEIRS_TOO_LOW 17
-          ''                                                | 16         | THEIRS_TOO_LOW 17
+          Logon rejected                                    | 2          | OURS_TOO_HIGH 1
+          ''                                                | 16         | OURS_TOO_HIGH 1
           Logon rejected                                    | 1          | none
           Closed for maintenance                            | 17         | none
           Closed for the weekly sequence reset              | 18         | none

@@ -139,7 +139,7 @@ class VenueLogonTest extends DeskAtVenue {
     venue.session().setNextSenderMsgSeqNum(2);
 
     until(() -> status().stop().isPresent());
-    assertThat(status().stop().orElseThrow().cause()).isEqualTo(Stopped.Cause.THEIRS_TOO_LOW);
+    assertThat(status().stop().orElseThrow().cause()).isEqualTo(Stopped.Cause.OURS_TOO_HIGH);
   }
 
   @Test
