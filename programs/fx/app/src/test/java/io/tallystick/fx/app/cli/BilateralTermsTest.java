@@ -123,6 +123,21 @@ class BilateralTermsTest extends OwnDesk {
     assertThat(pay()).containsExactly(PAID);
   }
 
+  @ParameterizedTest
+  @CsvSource({"NEWT, XT1", "AMND, X2"})
+  void anImportThatEndsAfterItsFirstRequestHasRecordedTheirMark(String kind, String reference)
+      throws IOException {
+    ours("C", "T1", 1000, ",");
+    if (kind.equals("AMND")) {
+      mt300("C", "NEWT", "XT1", STANDARD, STANDARD);
+    }
+    ledger.loseAnswerAfter(0);
+    assertThat(mt300("C", kind, reference, CLS, CLS)).isNotZero();
+
+    assertThat(pay()).isEmpty();
+    assertThat(tasks()).contains("settlement_differs A/T1");
+  }
+
   @Test
   void theirMarkIsAcceptedForOneTradeOnly() throws IOException {
     confirmedByC("T1", CLS);

@@ -1,14 +1,20 @@
 package io.tallystick.fx.bilateral.desk;
 
+import io.tallystick.fx.trades.book.Action;
+import io.tallystick.fx.trades.book.SettlementTerms;
 import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.book.TradeBook;
+import io.tallystick.fx.trades.book.TradeId;
+import io.tallystick.fx.trades.book.TradeMessage;
 import io.tallystick.fx.trades.book.TradeRoom;
 import io.tallystick.fx.trades.booking.Arrival;
 import io.tallystick.fx.trades.booking.CapturePolicy;
 import io.tallystick.fx.trades.error.DeskError;
 import io.tallystick.fx.trades.error.TradeError;
 import io.tallystick.fx.trades.history.Turns;
+import io.tallystick.program.ledger.Posting;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Set;
 
 /** A bank's own desk takes that bank's trades, however late: they are owed all the same. */
@@ -32,6 +38,19 @@ record BilateralCapture(String ownBank) implements CapturePolicy {
           "an amendment keeps the counterparty: cancel the trade, and capture a new one");
     }
     return false;
+  }
+
+  /**
+   * A side without its terms would seem to agree with our tables, and be paid. Our new trade has
+   * its mark in its own row. An amendment without terms withdraws earlier ones.
+   */
+  @Override
+  public List<Posting> records(TradeMessage message, TradeId side) {
+    boolean hasTheirTerms =
+        !message.bank().equals(ownBank) && !message.settlement().equals(SettlementTerms.UNSTATED);
+    return message.action() == Action.AMEND || (message.isNew() && hasTheirTerms)
+        ? List.of(TermsSteps.recordOf(message, side))
+        : List.of();
   }
 
   @Override

@@ -90,7 +90,7 @@ public final class BilateralDesk extends Desk {
   public List<Capture> apply(List<TradeMessage> messages) {
     List<Capture> captures =
         affirmations().apply(messages.stream().map(terms()::routed).toList(), now());
-    terms().record(messages, captures);
+    terms().recordRepeats(messages, captures);
     return captures;
   }
 

@@ -47,30 +47,25 @@ public final class TermsSteps {
         marked.isElsewhere() ? marked : desk.timetable().ownBank().systemOf(message.trade()));
   }
 
-  /**
-   * A message's record has one id, so its repeat completes a capture and undoes no later message.
-   */
-  void record(List<TradeMessage> messages, List<Capture> captures) {
+  /** A message's record has one id, so its repeat undoes no later message. */
+  static Posting recordOf(TradeMessage message, TradeId side) {
+    return new TermsEvent.Stated(side.toString(), message.settlement())
+        .posting(message.id().toString());
+  }
+
+  /** Records the terms of messages that have booked no side or change of their own. */
+  void recordRepeats(List<TradeMessage> messages, List<Capture> captures) {
     Set<Posting> rows = new LinkedHashSet<>();
     for (int at = 0; at < messages.size(); at++) {
       TradeMessage message = messages.get(at);
       Capture capture = captures.get(at);
-      if (!capture.isTaken() || desk.book().state(capture.view().id()).isEmpty()) {
-        continue;
-      }
-      TradeId side = capture.view().id();
-      boolean isAmendment = message.action() == Action.AMEND;
-      // An amendment without terms withdraws earlier ones, which may be among these rows.
-      boolean isNews =
-          message.settlement().equals(SettlementTerms.UNSTATED)
-              ? isAmendment
-                  && !capture.isRepeat()
-                  && !(rows.isEmpty() && rules.stated(side).equals(SettlementTerms.UNSTATED))
-              : isAmendment || (message.isNew() && !isMarkOfCapture(message, capture));
-      if (isNews) {
-        rows.add(
-            new TermsEvent.Stated(side.toString(), message.settlement())
-                .posting(message.id().toString()));
+      if (capture.isTaken()
+          && capture.isRepeat()
+          && desk.book().state(capture.view().id()).isPresent()
+          && !message.settlement().equals(SettlementTerms.UNSTATED)
+          && (message.action() == Action.AMEND
+              || (message.isNew() && !isMarkOfCapture(message, capture)))) {
+        rows.add(recordOf(message, capture.view().id()));
       }
     }
     submit(List.copyOf(rows));

@@ -4,6 +4,8 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.fx.trades.book.CaptureChecks;
 import io.tallystick.fx.trades.book.Tolerance;
 import io.tallystick.fx.trades.book.Trade;
+import io.tallystick.fx.trades.book.TradeId;
+import io.tallystick.fx.trades.book.TradeMessage;
 import io.tallystick.fx.trades.book.TradeRoom;
 import io.tallystick.fx.trades.currency.AmountBound;
 import io.tallystick.fx.trades.error.TradeError;
@@ -15,6 +17,7 @@ import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Posting;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 
 /** Validates new trades: members, currencies, amounts, rates, dates, cut-offs and their number. */
@@ -124,5 +127,9 @@ public final class Admission {
           currency,
           "currencies.csv does not list this currency: add it and load the tables again");
     }
+  }
+
+  List<Posting> records(TradeMessage message, TradeId side) {
+    return policy.records(message, side);
   }
 }

@@ -273,11 +273,13 @@ final class NewTrades {
     if (!(pending.decision instanceof Fresh fresh)) {
       return List.of(chains.rows().referenced(((Alias) pending.decision).reference()));
     }
-    List<Posting> rows = chains.rows().captured(fresh.trade(), pending.utiAttempt, fresh.claims());
-    return pending.isLate
-        ? Ops.chain(
-            Stream.concat(rows.stream(), Stream.of(chains.rows().late(fresh.trade()))).toList())
-        : rows;
+    List<Posting> rows =
+        new ArrayList<>(chains.rows().captured(fresh.trade(), pending.utiAttempt, fresh.claims()));
+    if (pending.isLate) {
+      rows.add(chains.rows().late(fresh.trade()));
+    }
+    rows.addAll(admission.records(pending.message, fresh.trade().id()));
+    return Ops.chain(rows);
   }
 
   /** Why a chain was refused; empty if it can be retried with other ids. */

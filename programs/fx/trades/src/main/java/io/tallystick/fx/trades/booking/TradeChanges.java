@@ -147,7 +147,9 @@ final class TradeChanges {
     }
     List<Posting> claims =
         change.replacement().map(one -> admit(one, change, arrival)).orElse(List.of());
-    return chains.rows().changed(change, claims);
+    List<Posting> rows = new ArrayList<>(chains.rows().changed(change, claims));
+    rows.addAll(admission.records(message, change.reported()));
+    return rows;
   }
 
   /** Checks a replacement like a new trade, and returns the rows that follow its capture. */
