@@ -53,6 +53,11 @@ record Deal(
         random.nextInt(10) == 0 ? tomorrow : spot);
   }
 
+  /** Equal for identical deals. */
+  Deal terms() {
+    return new Deal(0, bank, base, quote, bought, rate, traded, valueDate);
+  }
+
   String ourId() {
     return "T" + number;
   }

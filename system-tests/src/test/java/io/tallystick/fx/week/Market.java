@@ -32,6 +32,9 @@ final class Market {
   private final List<Deal> cancelled = new ArrayList<>();
   private final List<Payment> delayed = new ArrayList<>();
 
+  /** The terms of the deals whose MT300 never arrives. */
+  private final Set<Deal> unconfirmed = new HashSet<>();
+
   /** Our reference of each net, by the counterparty's. */
   private final Map<String, String> ourNettings = new HashMap<>();
 
@@ -45,6 +48,7 @@ final class Market {
   void deal(LocalDate day, int count) throws IOException {
     StringBuilder ours = new StringBuilder(Deal.COLUMNS);
     Map<String, StringBuilder> theirs = new TreeMap<>();
+    Set<Deal> affirmed = new HashSet<>(unconfirmed);
     for (int n = 0; n < count; n++) {
       dealt++;
       Deal deal = Deal.random(random, dealt, Tables.BANKS.get(dealt % Tables.BANKS.size()), day);
@@ -52,7 +56,12 @@ final class Market {
       ours.append(deal.row());
       String text = deal.confirmation();
       if (n < Tables.BANKS.size() && strikes(Incident.NO_CONFIRMATION, deal.bank())) {
+        unconfirmed.add(deal.terms());
         continue;
+      }
+      // No desk can tell this MT300 from the one that is missing, so the new trade lacks one now.
+      if (affirmed.remove(deal.terms())) {
+        incidents.add(Incident.NO_CONFIRMATION);
       }
       if (dealt <= Tables.BANKS.size() && strikes(Incident.OTHER_AGENT, deal.bank())) {
         text = text.replace("AGNT", "OTHR");
