@@ -77,13 +77,14 @@ final class Removals {
     return removal;
   }
 
+  /** A restarted node that has restored the majority is no sign that a broken link returns. */
   private void countOutage(RaftView raft, ClusterView view) {
     boolean isWhole = view.brokenLinks().isEmpty();
     cutOffTicks = raft.leader().isEmpty() && !isWhole ? cutOffTicks + 1 : 0;
     if (cutOffTicks >= OUTAGE_TICKS) {
       recoveryTicksLeft = RECOVERY_TICKS;
     } else {
-      recoveryTicksLeft = isWhole ? 0 : Math.max(0, recoveryTicksLeft - 1);
+      recoveryTicksLeft = isWhole || view.isChanging() ? 0 : Math.max(0, recoveryTicksLeft - 1);
     }
   }
 

@@ -90,4 +90,13 @@ final class RemovalsTest {
     assertThat(removedWithin(Removals.RECOVERY_TICKS, Views.leading("Vv"), view)).isEmpty();
     assertThat(removedWithin(Removals.GRACE_TICKS, Views.leading("Vv"), view)).hasValue(3);
   }
+
+  @Test
+  void aRestartThatEndsAnOutageDoesNotWaitForTheBrokenLink() {
+    RaftView leaderless = new RaftView(Optional.empty(), List.of());
+    assertThat(removedWithin(30, leaderless, Views.cluster(1, "UUU", "1>2 1>3"))).isEmpty();
+
+    ClusterView view = Views.cluster(1, "UGU", "1>3");
+    assertThat(removedWithin(Removals.GRACE_TICKS, Views.leading("Vv"), view)).hasValue(3);
+  }
 }
