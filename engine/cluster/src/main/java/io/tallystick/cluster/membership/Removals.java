@@ -77,7 +77,7 @@ final class Removals {
     return removal;
   }
 
-  /** A restarted node that has restored the majority is no sign that a broken link returns. */
+  /** If a member is joining or leaving, a restart has ended the outage, so links get no time. */
   private void countOutage(RaftView raft, ClusterView view) {
     boolean isWhole = view.brokenLinks().isEmpty();
     cutOffTicks = raft.leader().isEmpty() && !isWhole ? cutOffTicks + 1 : 0;

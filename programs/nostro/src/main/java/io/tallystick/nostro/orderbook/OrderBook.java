@@ -228,7 +228,7 @@ public final class OrderBook {
         new Placed(order, OrderName.of(digest), states.size() + later.size(), steps));
   }
 
-  /** Those of some orders that state a settlement date after a day. */
+  /** Selects the orders whose settlement date is after a day. It reads them in one request. */
   public Set<OrderName> datedAfter(LocalDate day, List<Placed> placed) {
     List<Id> ids = placed.stream().map(one -> money.ids().state(one.payOut(), 1)).toList();
     return money.ledger().findAll(ids).stream()
