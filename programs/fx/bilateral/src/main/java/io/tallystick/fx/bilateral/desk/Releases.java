@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Requests one approval for paying several payables before their counterparties have paid. */
 final class Releases {
@@ -81,13 +82,11 @@ final class Releases {
 
   /** The open total in each currency. */
   private static List<String> payables(List<Fixing> fixings) {
-    return fixings.stream()
-        .flatMap(one -> one.legs().stream())
-        .filter(leg -> leg.isPayable() && leg.isOpen())
-        .collect(Collectors.toMap(Leg::currency, Leg::open, Amount::plus, TreeMap::new))
-        .values()
-        .stream()
-        .map(Amount::text)
-        .toList();
+    Stream<Amount> open =
+        fixings.stream()
+            .flatMap(one -> one.legs().stream())
+            .filter(leg -> leg.isPayable() && leg.isOpen())
+            .map(Leg::open);
+    return Amount.totals(open).stream().map(Amount::text).toList();
   }
 }

@@ -5,6 +5,10 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import io.tallystick.program.currency.MinorUnits;
 import io.tallystick.program.currency.Money;
 import java.math.BigDecimal;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An amount from the point of view of the desk's own bank, stored as in {@code EUR -1250.00}.
@@ -17,6 +21,14 @@ public record Amount(String currency, long minor, int scale) {
 
   public static Amount dollars(long cents) {
     return new Amount("USD", cents, CENTS_PLACES);
+  }
+
+  /** The sum in each currency, in the order of the currencies' codes. */
+  public static List<Amount> totals(Stream<Amount> amounts) {
+    return List.copyOf(
+        amounts
+            .collect(Collectors.toMap(Amount::currency, one -> one, Amount::plus, TreeMap::new))
+            .values());
   }
 
   @JsonCreator

@@ -99,7 +99,7 @@ final class Exposures {
     for (Draft net : openNets) {
       net.amounts(scales).forEach(one -> addReceivable(owed, Deal.ofNets(net.valueDate()), one));
     }
-    this.overdue = totals(late.stream());
+    this.overdue = Amount.totals(late.stream());
     this.paid = paid(counted.stream());
     this.paidWithoutRelease =
         new Lazy<>(() -> paid(counted.stream().filter(one -> one.releases().isEmpty())));
@@ -113,7 +113,7 @@ final class Exposures {
 
   private Paid paid(Stream<Fixing> fixings) {
     Set<Deal> deals = fixings.filter(Fixing::isPaidOut).map(Deal::of).collect(Collectors.toSet());
-    return new Paid(deals, totals(amounts(owed, deals.stream())));
+    return new Paid(deals, Amount.totals(amounts(owed, deals.stream())));
   }
 
   /** The risk once the orders of these fixings are booked. */
@@ -144,10 +144,5 @@ final class Exposures {
 
   private static Stream<Amount> amounts(Map<Deal, List<Amount>> byDeal, Stream<Deal> deals) {
     return deals.flatMap(deal -> byDeal.getOrDefault(deal, List.of()).stream());
-  }
-
-  private static List<Amount> totals(Stream<Amount> amounts) {
-    return List.copyOf(
-        amounts.collect(Collectors.toMap(Amount::currency, one -> one, Amount::plus)).values());
   }
 }

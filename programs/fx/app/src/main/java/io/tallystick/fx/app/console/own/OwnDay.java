@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** A bank's own desk at one reading of a page. The costly figures are computed on first use. */
@@ -87,12 +86,7 @@ public final class OwnDay extends DeskDay {
             .map(one -> one.leg().open())
             .toList();
     String totals =
-        held.stream()
-            .collect(Collectors.toMap(Amount::currency, one -> one, Amount::plus, TreeMap::new))
-            .values()
-            .stream()
-            .map(Amount::text)
-            .collect(Collectors.joining(", "));
+        Amount.totals(held.stream()).stream().map(Amount::text).collect(Collectors.joining(", "));
     String text =
         "the stop of all payments to %s holds %s: %s"
             .formatted(bank, Cell.counted(held.size(), "payable"), totals);
