@@ -16,6 +16,7 @@ class SequenceFaultTest {
           MsgSeqNum too low, expecting 25 but received 19   | 17         | OURS_TOO_LOW 25
           Bad sequence number (expected=25)                 | 17         | OURS_TOO_LOW 25
           Sequence number too small                         | 1          | OURS_TOO_LOW 0
+          MsgSeqNum too high, expecting 1 but received 19   | 17         | OURS_TOO_HIGH 1
           Invalid MsgSeqNum: expected 1, received 19        | 61         | OURS_TOO_HIGH 1
           sequence number 19 is greater than expected       | 4          | OURS_TOO_HIGH 0
           Logon rejected                                    | 2          | OURS_TOO_HIGH 1
