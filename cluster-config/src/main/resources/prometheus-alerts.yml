@@ -180,6 +180,45 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Packs were lost or damaged, and have been repaired. Check the disk and the rules of the bucket.
+      - alert: TallystickArchiveInodes
+        expr: tallystick_archive_inodes_used_ratio > 0.8
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: The archive's file system is running out of inodes, and no pack may be deleted. See docs/guides/sizing.md.
+      # After a recovery, Cassandra and a new archive receive the recovered history first.
+      - alert: TallystickNoSecondCopy
+        expr: |
+          tallystick_raft_voters == 1
+          unless on (job, instance) tallystick_archive_age_seconds < 60
+          unless on (job, instance) (
+            tallystick_journal_on == 1
+            and (tallystick_journal_lag_batches == 0 or changes(tallystick_journalled_height[1m]) > 0))
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: New transfers are only on this node's disk. Start the other nodes. See docs/guides/disaster-recovery.md.
+      # An idle ledger makes no batches, so a mirror that has reached its height is current.
+      - alert: TallystickMirrorBehind
+        expr: |
+          tallystick_mirror_age_seconds > 60
+          unless tallystick_mirror_height >= on (job) group_left max by (job) (tallystick_settled_height)
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: The mirror's newest batch is old, so the loss of the site would lose more. Check the archive's upload.
+      - alert: TallystickMirrorFailing
+        expr: tallystick_mirror_failing == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: The mirror cannot read its archive, or the next pack is missing or damaged; /health/ready gives the reason.
+      - alert: TallystickMirrorDown
+        expr: up == 0 and on (job, instance) last_over_time(tallystick_mirror_height[7d])
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: The mirror has stopped; its log gives the reason. After a recovery, start it on an empty folder.
       - alert: TallystickPoliciesLost
         expr: max by (job) (tallystick_policies_lost) > 0
         for: 5m

@@ -88,7 +88,7 @@ server_options="-Xms512m -Xmx2g -XX:MaxDirectMemorySize=8g -XX:+UseG1GC -XX:G1He
   -XX:MaxInlineLevel=5 -XX:FreqInlineSize=120 -XX:InlineSmallCode=800
   -XX:+ExitOnOutOfMemoryError -Dio.netty.leakDetection.level=disabled
   --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED"
-walk_options="-Xmx2g -XX:+UseParallelGC
+walk_options="-Xmx2g -XX:MaxDirectMemorySize=8g -XX:+UseParallelGC
   --add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED"
 # Simulated nodes log as much as real ones, several hundred lines per run.
 simulate_options="-Xmx2g -XX:+UseParallelGC -Dlogback.configurationFile=logback-simulate.xml"
@@ -283,7 +283,7 @@ run_program() {
 run_command() {
   on_out_of_memory=
   command=${1:-}
-  case $command in cluster | tls | transfer | ledger | receipt | log | approval) command="$command ${2:-}" ;; esac
+  case $command in cluster | tls | transfer | ledger | receipt | log | approval | archive) command="$command ${2:-}" ;; esac
   case $command in
     start | demo | "cluster start" | "cluster demo" | "cluster restart" | "cluster rolling-restart")
       [ -z "$ignored_options" ] ||
@@ -349,13 +349,13 @@ run_command() {
       options=$walk_options
       class_path=$(whole_class_path)
       ;;
-    # It keeps a ledger with the classes of a node, and may follow a log for longer than a build lasts.
-    "log monitor" | monitor)
+    # They keep a ledger with the classes of a node, and may run for longer than a build lasts.
+    "log monitor" | monitor | "archive mirror" | "archive -"*)
       options=$walk_options
       class_path=$(server_class_path)
       ;;
     # These read the nodes' settings or write their folders, with the classes that nodes use for them.
-    archive | "log key" | "cluster start" | "cluster restart" | "cluster rolling-restart")
+    "archive "* | "log key" | "cluster start" | "cluster restart" | "cluster rolling-restart")
       options=$client_options
       class_path=$(whole_class_path)
       ;;

@@ -3,7 +3,9 @@ package io.tallystick.cli;
 import io.tallystick.config.CassandraChoice;
 import io.tallystick.config.NodeOptions;
 import io.tallystick.node.NodeLauncher;
+import io.tallystick.node.RunningMirror;
 import io.tallystick.node.RunningNode;
+import io.tallystick.recovery.options.MirrorOptions;
 import io.tallystick.recovery.options.RebuildOptions;
 import io.tallystick.recovery.options.RecoverOptions;
 import io.tallystick.recovery.options.RestoreOptions;
@@ -104,6 +106,11 @@ public final class FakeLauncher implements NodeLauncher {
   @Override
   public RecoveryReport recover(RecoverOptions options, VerifyProgress progress) {
     throw new UnsupportedOperationException("tests of recoveries use real folders");
+  }
+
+  @Override
+  public RunningMirror mirror(MirrorOptions options, StartProgress progress) {
+    throw new UnsupportedOperationException("tests of mirrors use real ones");
   }
 
   @Override

@@ -27,6 +27,19 @@ final class CardTables {
             "limits", "member,currency,short_limit"));
   }
 
+  /** The tables of bank A's own desk, which may pay B first. */
+  static Path writeOwnDesk(Path folder) throws IOException {
+    return write(
+        writeDesk(folder),
+        Map.of(
+            "members",
+            "member,name,aggregate_limit_usd,bic\nA,Bank A,,TALYDEFF\nB,Bank B,1000.00,BBBBATWW",
+            "own-bank",
+            "member\nA",
+            "currencies",
+            "currency,cut_off,zone,instalments\nSGD,23:59,UTC,\nHKD,23:59,UTC,"));
+  }
+
   static Path write(Path folder) throws IOException {
     Map<String, String> tables =
         Map.of(

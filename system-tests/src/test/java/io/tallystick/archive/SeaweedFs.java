@@ -10,6 +10,7 @@ import io.tallystick.system.RequiredPrograms;
 import io.tallystick.system.Running;
 import java.io.File;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,6 +105,10 @@ final class SeaweedFs implements AutoCloseable {
                   !client.listBuckets().buckets().isEmpty()
                       || client.createBucket(bucket -> bucket.bucket(BUCKET)) != null);
     }
+  }
+
+  InetSocketAddress socket() {
+    return new InetSocketAddress("127.0.0.1", URI.create(endpoint).getPort());
   }
 
   String address(String prefix) {

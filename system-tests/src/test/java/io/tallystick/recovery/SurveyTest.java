@@ -148,7 +148,11 @@ class SurveyTest {
 
   private static Survey survey(List<Stored> sources) {
     return Survey.of(
-        sources, RestoreOptions.Until.END, Long.MAX_VALUE, (stage, height, last, records) -> {});
+        sources,
+        Optional.empty(),
+        RestoreOptions.Until.END,
+        Long.MAX_VALUE,
+        (stage, height, last, records) -> {});
   }
 
   private static List<String> ends(List<Line> lines) {

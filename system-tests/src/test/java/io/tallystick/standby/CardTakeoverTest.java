@@ -14,6 +14,7 @@ import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.inbox.MemberFolders;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.standby.ServerPair.Trap;
+import io.tallystick.system.SettlementBank;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -54,7 +55,7 @@ class CardTakeoverTest {
       payOut();
       servers.stopActive();
 
-      bank.closeDay("cards");
+      servers.closeDay(bank);
       assertThat(bank.fetchOrders()).containsExactly("EUR A " + NET + " copy");
       assertThat(servers.command("cards window list").ok().out().lines().skip(1))
           .singleElement()
@@ -67,7 +68,7 @@ class CardTakeoverTest {
   }
 
   private void loadTables() throws IOException {
-    bank = new SettlementBank(servers, Nostro.Use.SETTLEMENT, "EUR");
+    bank = servers.bank(Nostro.Use.SETTLEMENT, "EUR");
     servers.table(
         "members",
         "member,name,bic,currencies",

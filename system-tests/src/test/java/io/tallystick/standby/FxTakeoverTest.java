@@ -7,6 +7,7 @@ import io.tallystick.base.WholeFile;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.inbox.MemberFolders;
 import io.tallystick.standby.ServerPair.Trap;
+import io.tallystick.system.SettlementBank;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +53,7 @@ class FxTakeoverTest {
       String repeated = closeAndPayOut();
       servers.stopActive();
 
-      bank.closeDay("fx");
+      servers.closeDay(bank);
       assertThat(bank.fetchOrders())
           .containsExactlyInAnyOrder("SGD A " + SGD, "HKD B " + HKD, repeated + " copy");
       assertThat(states()).hasSize(2 * TRADES).containsOnly("SETTLED");
@@ -65,7 +66,7 @@ class FxTakeoverTest {
   }
 
   private void loadTables() throws IOException {
-    bank = new SettlementBank(servers, Nostro.Use.FX, "SGD", "HKD");
+    bank = servers.bank(Nostro.Use.FX, "SGD", "HKD");
     servers.table("members", "member,name,aggregate_limit_usd", "A,A,0", "B,B,0");
     servers.table(
         "rates",

@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.inbox.MemberFolders;
 import io.tallystick.system.FreePorts;
 import io.tallystick.system.Keyspace;
 import io.tallystick.system.Launcher;
 import io.tallystick.system.Patience;
 import io.tallystick.system.Ran;
 import io.tallystick.system.Running;
+import io.tallystick.system.SettlementBank;
 import io.tallystick.system.SharedCassandra;
+import io.tallystick.system.ShiftedClock;
 import io.tallystick.system.TcpProxy;
 import io.tallystick.system.TestCluster;
 import io.tallystick.system.TestNode;
@@ -23,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -111,6 +116,23 @@ final class ServerPair implements AutoCloseable {
 
   void importTables() {
     command(program + " table import", folder.resolve("tables")).ok();
+  }
+
+  /** Writes its tables. */
+  SettlementBank bank(Nostro.Use use, String... currencies) throws IOException {
+    return new SettlementBank(
+        shared(""), folder.resolve("tables"), LocalDate.now(clock), use, 0, currencies);
+  }
+
+  /** All that was paid in must have left again, in the bank's books and the program's. */
+  void closeDay(SettlementBank bank) throws IOException {
+    assertThat(bank.closingBalances().values()).containsOnly(0L);
+    bank.sendStatements();
+    until("the statements", () -> MemberFolders.visible(shared("bank/in")).isEmpty());
+    for (String currency : bank.closingBalances().keySet()) {
+      assertThat(command(program + " bank reconcile", currency, LocalDate.now(clock)).ok().out())
+          .contains("Everything matches.");
+    }
   }
 
   /** Starts both servers at once. */

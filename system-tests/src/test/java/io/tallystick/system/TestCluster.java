@@ -83,7 +83,13 @@ public final class TestCluster implements AutoCloseable {
     return new TestCluster(folder, count, setup, NodeSetup::launch).startAll();
   }
 
-  private TestCluster startAll() {
+  /** Only chooses the addresses, for a test that prepares the folders before it starts nodes. */
+  public static TestCluster stopped(
+      Path folder, int count, Setup setup, Function<NodeSetup, TestNode> starter) {
+    return new TestCluster(folder, count, setup, starter);
+  }
+
+  public TestCluster startAll() {
     try {
       CompletableFuture.allOf(
               peers.addresses().keySet().stream()

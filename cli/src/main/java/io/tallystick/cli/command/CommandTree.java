@@ -72,6 +72,7 @@ import io.tallystick.cli.command.participant.ParticipantUpdateCommand;
 import io.tallystick.cli.command.receipt.ReceiptPageCommand;
 import io.tallystick.cli.command.receipt.ReceiptVerifyCommand;
 import io.tallystick.cli.command.recovery.ArchiveCreateCommand;
+import io.tallystick.cli.command.recovery.ArchiveMirrorCommand;
 import io.tallystick.cli.command.recovery.PayOutResumeCommand;
 import io.tallystick.cli.command.recovery.RebuildCommand;
 import io.tallystick.cli.command.recovery.RecoverCommand;
@@ -379,8 +380,9 @@ public final class CommandTree {
         "Back up and recover",
         noun(
             "archive",
-            "Begin a node's continuous backup in a new folder.",
-            verb("create", () -> new ArchiveCreateCommand(launcher)).alias("archive new")),
+            "Begin a node's continuous backup, or mirror it at a second site.",
+            verb("create", () -> new ArchiveCreateCommand(launcher)).alias("archive new"),
+            verb("mirror", () -> new ArchiveMirrorCommand(launcher))),
         verb("recover", () -> new RecoverCommand(launcher))
             .optionAlias("--from", "--other-data")
             .optionAlias("--keep", "--keep-source"),

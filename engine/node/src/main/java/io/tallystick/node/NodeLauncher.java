@@ -1,6 +1,7 @@
 package io.tallystick.node;
 
 import io.tallystick.config.NodeOptions;
+import io.tallystick.recovery.options.MirrorOptions;
 import io.tallystick.recovery.options.RebuildOptions;
 import io.tallystick.recovery.options.RecoverOptions;
 import io.tallystick.recovery.options.RestoreOptions;
@@ -50,6 +51,9 @@ public interface NodeLauncher {
 
   /** Fills a new data folder from an archive, in a new epoch. */
   RestoreReport restore(RestoreOptions options, VerifyProgress progress);
+
+  /** Begins to keep a data folder current from an archive. */
+  RunningMirror mirror(MirrorOptions options, StartProgress progress);
 
   /** Lets a node that has had an archive begin a new one in this empty folder. */
   void allowNewArchive(Path folder);

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
  * @param isOfCluster whether a source was written by a cluster
  * @param voters those of the kept Raft log; a node that was added later may be in no list of peers
  * @param supplied the nodes whose folder, with a readable log, is a source
+ * @param isMirror whether the data folder is a mirror, which is no node's folder
  * @param written the journals and archives that a running node writes
  */
 record EpochGuard(
@@ -26,6 +27,7 @@ record EpochGuard(
     boolean isOfCluster,
     List<Integer> voters,
     Set<Integer> supplied,
+    boolean isMirror,
     List<String> written) {
 
   /** Asks the peers, and watches the sources for a few seconds. */
@@ -59,6 +61,7 @@ record EpochGuard(
             .map(SurvivingLog::voters)
             .orElse(List.of()),
         supplied,
+        found.sources().promotesMirror(),
         written);
   }
 
@@ -101,7 +104,11 @@ record EpochGuard(
     SortedSet<Integer> missing = new TreeSet<>(voters);
     peers.forEach(peer -> missing.add(peer.node()));
     peers.stream().filter(Peer::hasAnswered).forEach(peer -> missing.remove(peer.node()));
-    missing.remove(consent.place().node());
+    if (isMirror) {
+      missing.add(consent.place().node());
+    } else {
+      missing.remove(consent.place().node());
+    }
     missing.removeAll(supplied);
     return missing;
   }

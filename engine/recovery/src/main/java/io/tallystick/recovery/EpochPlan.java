@@ -66,6 +66,7 @@ final class EpochPlan {
     Survey survey = found.survey();
     Optional<Source> archive = sources.named(PackSource.ARCHIVE);
     return archive.isPresent()
+        && !sources.promotesMirror()
         && sources.archives().stream()
             .filter(PackSource::isOwn)
             .allMatch(
@@ -92,7 +93,8 @@ final class EpochPlan {
         sources.archives().stream().anyMatch(PackSource::isOwn)
             || options.ignored().contains(PackSource.ARCHIVE)
             || options.ignored().contains(PackSource.COPY);
-    boolean moves = isArchiveUsed && !continuesArchive;
+    // The lost site may still write to a mirror's archive.
+    boolean moves = sources.promotesMirror() || (isArchiveUsed && !continuesArchive);
     Optional<Path> archive =
         settings
             .archive()
@@ -127,6 +129,10 @@ final class EpochPlan {
     }
     changes.addAll(fences.changes());
     warnings.addAll(fences.warnings());
+    if (sources.promotesMirror()) {
+      warnings.add(
+          "No fence reaches the lost site. Keep it shut out from callers, from S3 and from the banks.");
+    }
     return new RecoveryReport(
         RecoveryReport.Action.NEW_EPOCH,
         applies,
@@ -173,7 +179,10 @@ final class EpochPlan {
         "Epoch "
             + epoch.number()
             + " begins with this node as its only member. Pay-outs are held.");
-    if (LogFolders.hasFiles(found.data().segments()) || sources.own().identity().isPresent()) {
+    if (sources.promotesMirror() && terms.keepsSegments()) {
+      changes.add("The mirror becomes this node's data folder, and follows its archive no more.");
+    } else if (LogFolders.hasFiles(found.data().segments())
+        || sources.own().identity().isPresent()) {
       changes.add(
           (terms.keepsSegments() ? "The segments stay; the other old files" : "The old files")
               + " move to "

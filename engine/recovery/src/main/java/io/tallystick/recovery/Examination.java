@@ -22,6 +22,7 @@ final class Examination {
   private final Surroundings around;
   private final Survey survey;
   private final Logs logs;
+  private final boolean isMirrorVerified;
   private Optional<PeerAnswers> answers = Optional.empty();
   private Optional<Boolean> hasIntactSegments = Optional.empty();
 
@@ -34,7 +35,12 @@ final class Examination {
     this.logs = logs;
     this.until = until;
     this.around = around;
-    this.survey = Survey.of(sources.all(), until, SetAside.unfinishedEpoch(data), progress());
+    // Only the old packs have the policies of an earlier time.
+    Optional<VerifiedStart> verified =
+        until.goesBack() ? Optional.empty() : VerifiedStart.of(sources);
+    this.isMirrorVerified = verified.isPresent();
+    this.survey =
+        Survey.of(sources.all(), verified, until, SetAside.unfinishedEpoch(data), progress());
   }
 
   NodeFolder data() {
@@ -88,7 +94,7 @@ final class Examination {
       hasIntactSegments =
           Optional.of(
               survey.damage(own).isEmpty()
-                  && own.hasIntactSegments(survey.height(own), progress()));
+                  && (isMirrorVerified || own.hasIntactSegments(survey.height(own), progress())));
     }
     return hasIntactSegments.get();
   }
@@ -123,7 +129,7 @@ final class Examination {
     warnings.addAll(kept.logNotes());
     sources
         .absent(PackSource.ARCHIVE)
-        .filter(absent -> absent.problem().isEmpty())
+        .filter(absent -> absent.problem().isEmpty() && !sources.promotesMirror())
         .ifPresent(
             absent ->
                 warnings.add("Nothing was read in " + absent.place() + ". Is its disk mounted?"));

@@ -1,5 +1,6 @@
 package io.tallystick.recovery;
 
+import io.tallystick.account.guard.ArchivedGuard;
 import io.tallystick.account.journal.FileJournal;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
@@ -18,6 +19,8 @@ import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.commit.SegmentFamilies;
 import io.tallystick.pipeline.commit.SegmentSubtrees;
 import io.tallystick.protocol.Id;
+import io.tallystick.recovery.mirror.MirrorFiles;
+import io.tallystick.recovery.mirror.MirrorState;
 import io.tallystick.recovery.verify.OfflineVerify;
 import io.tallystick.recovery.verify.VerifyProgress;
 import io.tallystick.storage.folder.BalanceEntriesReplay;
@@ -44,6 +47,7 @@ final class FolderSource implements Source {
   private final NodeFolder folder;
   private final NodeSettings settings;
   private final Optional<GroupIdentity> identity;
+  private final Optional<MirrorState> mirror;
   private final long notedHeight;
   private final long checkpointHeight;
   private final boolean hasSegments;
@@ -56,6 +60,7 @@ final class FolderSource implements Source {
     this.settings = settings;
     this.identity =
         unlessDamaged(() -> GroupIdentity.read(FileAccess.standard(), folder.identity()));
+    this.mirror = new MirrorFiles(folder).state();
     this.notedHeight =
         JournalPosition.noted(folder.journalPosition()).map(JournalPosition::height).orElse(0L);
     this.checkpointHeight = CheckpointStore.newestHeight(folder.checkpoints());
@@ -106,6 +111,11 @@ final class FolderSource implements Source {
     return identity;
   }
 
+  /** Empty if it is no mirror, or one that has lost its state. */
+  Optional<MirrorState> mirror() {
+    return mirror;
+  }
+
   /**
    * The cluster's node that it belongs to; empty for a single node's, and if that is unreadable.
    */
@@ -117,9 +127,10 @@ final class FolderSource implements Source {
     return unlessDamaged(() -> ReplicaFile.read(folder)).map(file -> file.replica().node());
   }
 
-  /** Whether its node or a recovery has recorded that a later epoch began. */
+  /** Whether its node, its mirror or a recovery has recorded that a later epoch began. */
   boolean isFenced() {
-    return unlessDamaged(() -> identity.filter(new EpochFiles(folder)::isFenced)).isPresent();
+    return mirror.filter(MirrorState::isSuperseded).isPresent()
+        || unlessDamaged(() -> identity.filter(new EpochFiles(folder)::isFenced)).isPresent();
   }
 
   Optional<SealedBatchStore> store() {
@@ -166,12 +177,12 @@ final class FolderSource implements Source {
 
   @Override
   public Optional<String> groupName() {
-    return identity.map(GroupIdentity::name);
+    return identity.map(GroupIdentity::name).or(() -> mirror.map(MirrorState::groupName));
   }
 
   @Override
   public long epoch() {
-    return identity.map(GroupIdentity::epoch).orElse(0L);
+    return identity.map(GroupIdentity::epoch).or(() -> mirror.map(MirrorState::epoch)).orElse(0L);
   }
 
   @Override
@@ -181,18 +192,27 @@ final class FolderSource implements Source {
 
   @Override
   public Optional<Long> recoveredNs() {
-    return identity.flatMap(GroupIdentity::recovery).map(GroupIdentity.RecoveryStamp::timeNs);
+    return identity
+        .flatMap(GroupIdentity::recovery)
+        .map(GroupIdentity.RecoveryStamp::timeNs)
+        .or(() -> mirror.flatMap(state -> state.note().recoveredNs()));
   }
 
   @Override
   public boolean isOfCluster() {
     // A node that only waited for its cluster to form has that file too.
-    return Files.exists(folder.replica()) && (identity.isPresent() || hasSegments);
+    return (Files.exists(folder.replica()) && (identity.isPresent() || hasSegments))
+        || mirror.filter(state -> state.note().isOfCluster()).isPresent();
   }
 
   @Override
   public long statedHeight() {
     return store.map(SealedBatchStore::forcedHeight).orElse(0L);
+  }
+
+  @Override
+  public long heightAtMost() {
+    return store.map(SealedBatchStore::lastHeight).orElse(0L);
   }
 
   @Override
@@ -256,13 +276,16 @@ final class FolderSource implements Source {
         }
       }
     }
-    return List.of();
+    ArchivedGuard mirrored = new ArchivedGuard(account);
+    new MirrorFiles(folder).capture(account).ifPresent(mirrored::addEarlier);
+    return mirrored.eventsAt(claim, untilNs);
   }
 
   @Override
   public Optional<byte[]> checkpoint() {
     return RestoredLog.checkpointIn(folder.publicLog())
-        .or(() -> RestoredLog.checkpointIn(folder.restored().publicLog()));
+        .or(() -> RestoredLog.checkpointIn(folder.restored().publicLog()))
+        .or(() -> mirror.flatMap(MirrorState::checkpoint));
   }
 
   void close() {

@@ -54,6 +54,13 @@ final class Line {
     return new Line(number, Optional.empty(), new Position(start, start), witness);
   }
 
+  /** The first line of a survey, if one source has all batches up to a verified state. */
+  static Line upTo(SealState end, Source source) {
+    Line line = new Line(0, Optional.empty(), new Position(end, end), source);
+    line.stretches.add(new Stretch(source, 1));
+    return line;
+  }
+
   /** A line that shares this one's batches up to a position. */
   Line fork(int forkNumber, Position at, Source forkWitness) {
     Line fork = new Line(forkNumber, Optional.of(this), at, forkWitness);

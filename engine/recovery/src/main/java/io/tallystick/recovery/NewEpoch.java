@@ -4,6 +4,7 @@ import io.tallystick.base.Checks;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchHead;
+import io.tallystick.batch.BatchHeader;
 import io.tallystick.batch.SealState;
 import io.tallystick.batch.verify.RecordReplay;
 import io.tallystick.config.NodeSettings;
@@ -94,7 +95,7 @@ final class NewEpoch {
    * Whether the journal is an intact beginning of the kept history, and its policies are current.
    */
   boolean canContinueJournal() {
-    if (sources.journals().size() != 1 || kept.discardsAny()) {
+    if (sources.journals().size() != 1 || kept.discardsAny() || sources.promotesMirror()) {
       return false;
     }
     JournalSource journal = sources.journals().get(0);
@@ -145,7 +146,8 @@ final class NewEpoch {
   BatchHead begin(
       Terms terms, Discards discards, RestoreSpace space, Runnable prepare, Runnable follow) {
     // A node limits its own folder once it runs.
-    boolean isLimited = !terms.keepsSegments() || Files.exists(data.recoveryMark());
+    boolean isLimited =
+        !terms.keepsSegments() || (Files.exists(data.recoveryMark()) && !sources.promotesMirror());
     String groupName = groupName();
     Map<Long, Discards> earlier = earlierDiscards();
     UUID recovery = aside.begin(sources.own(), number, terms.keepsSegments());
@@ -187,6 +189,7 @@ final class NewEpoch {
     }
     identity.write(FileAccess.standard(), data.identity());
     follow.run();
+    aside.move(data.mirror());
     aside.finish();
     return head;
   }
@@ -216,11 +219,8 @@ final class NewEpoch {
   private RecoveredLedger fill(GroupIdentity group, Optional<RestoreSpace> space) {
     // A failed index fails the next insert too, and is rebuilt from the segments at the start.
     try (LocalStore store = LocalStore.open(data, settings, group, problem -> {})) {
-      if (store.store().lastHeight() > 0) {
-        store.replayStored(0);
-      }
       Ledger ledger = store.newest().ledger();
-      SealState stored = store.newest().chain();
+      SealState stored = SegmentReplay.run(store.store(), ledger, inStoredEpoch(store));
       long last = kept.sealed().height();
       RecordReplay writing = StoreRestorer.after(store.store(), store.index(), ledger, stored);
       SealState sealed =
@@ -244,6 +244,14 @@ final class NewEpoch {
       store.checkpointNow(result);
       return result;
     }
+  }
+
+  /** The checkpoint that a mirror keeps may be that of an interrupted promotion. */
+  private static SealState inStoredEpoch(LocalStore store) {
+    SealState checkpoint = store.newest().chain();
+    long height = checkpoint.head().height();
+    long epoch = height == 0 ? 1 : BatchHeader.decode(store.store().readHeader(height), 0).epoch();
+    return new SealState(checkpoint.head().inEpoch(epoch), checkpoint.frontier());
   }
 
   private SealState applyLog(LocalStore store, Ledger ledger, SealState sealed) {
@@ -358,7 +366,10 @@ final class NewEpoch {
                     source -> survey.tip(source).filter(tip -> !tip.isIn(kept.line())).isPresent())
                 .thenComparing(source -> source.epoch() < kept.line().head().epoch())
                 .thenComparing(source -> !first.isInstance(source))
-                .thenComparingLong(source -> -survey.height(source)))
+                .thenComparingLong(source -> -survey.height(source))
+                // Packs without batches may follow a mirror's last one.
+                .thenComparing(
+                    source -> source instanceof FolderSource folder && folder.mirror().isPresent()))
         .toList();
   }
 }

@@ -29,6 +29,9 @@ final class PackSource implements Source {
   static final String ARCHIVE = "archive";
   static final String COPY = "copy";
 
+  /** The archive that a mirror has followed, unless the settings name it. */
+  static final String MIRRORED = "mirrored";
+
   private final String name;
   private final PackStore store;
   private final RestoreOptions.Until until;

@@ -10,6 +10,7 @@ import io.tallystick.recovery.error.RecoveryError;
 import io.tallystick.recovery.options.RecoverOptions;
 import io.tallystick.recovery.report.RecoveryReport;
 import io.tallystick.storage.archive.RestoreSpace;
+import io.tallystick.storage.error.StorageError;
 import io.tallystick.storage.folder.GroupIdentity;
 import io.tallystick.storage.folder.NodeFolder;
 import io.tallystick.storage.journal.DataFolders;
@@ -41,7 +42,10 @@ public final class Recovery {
     this.settings = around.configuration().settings();
     this.data = new NodeFolder(options.node().data());
     this.mayFill =
-        options.isDrill() || options.consent().isGiven() || options.node().place().isAlone();
+        options.isDrill()
+            || options.consent().isGiven()
+            || options.node().place().isAlone()
+            || data.isMirror();
   }
 
   public RecoveryReport run() {
@@ -54,6 +58,10 @@ public final class Recovery {
     try {
       boolean isRunning =
           !lock(data, options.applies() && (mayFill || Repair.hasFiles(data)), open);
+      if (isRunning && data.isMirror()) {
+        throw StorageError.MIRROR_FOLDER.error(
+            "The mirror in " + data.root() + " is running. Stop it, and then run recover");
+      }
       Sources sources = sources(open);
       Logs logs = new Logs(isRunning ? Optional.empty() : Optional.of(data));
       open.add("logs", logs);
@@ -156,7 +164,9 @@ public final class Recovery {
       return undecided(found, onlyRepairs ? noMajority(found) : noChoice(candidates));
     }
     KeptHistory kept = new KeptHistory(found, candidates.get(0));
-    if (!choosesHistory() && isOnlyMemberWithAll(found, kept)) {
+    if (!choosesHistory()
+        && !found.sources().promotesMirror()
+        && isOnlyMemberWithAll(found, kept)) {
       return new Repair(found, options.applies()).ofOnlyMember(kept);
     }
     if (onlyRepairs) {
@@ -269,11 +279,16 @@ public final class Recovery {
                 .formatted(absent.name(), absent.name()));
       }
     }
-    if (found.sources().lacksArchive()) {
-      obstacles.add(
-          "The archive is empty or missing, but this ledger had one, which may have a longer history."
-              + " Mount its disk, or give it up with --ignore archive.");
-    }
+    found
+        .sources()
+        .emptiedArchive()
+        .ifPresent(
+            archive ->
+                obstacles.add(
+                    "The archive is empty or missing, but this ledger had one, which may have a longer history."
+                        + " Mount its disk, or give it up with --ignore "
+                        + archive.name()
+                        + '.'));
     Line line = kept.line();
     if (found.survey().isPresumed(line)
         && !options.keep().equals(Optional.of(line.witness().name()))) {

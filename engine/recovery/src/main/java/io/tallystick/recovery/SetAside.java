@@ -105,12 +105,11 @@ final class SetAside {
     }
     move(data.log());
     new LogFolders(data).leftovers().forEach(this::move);
-    List.of(
-            data.checkpoints(),
-            data.formats(),
-            data.departures(),
-            data.journalPosition(),
-            data.fence())
+    // A mirror's checkpoints refer to no log, and spare its promotion the replay of all batches.
+    if (!keepsSegments || !data.isMirror()) {
+      move(data.checkpoints());
+    }
+    List.of(data.formats(), data.departures(), data.journalPosition(), data.fence())
         .forEach(this::move);
     if (!keepsSegments) {
       // Derived files first: those of other records must never be beside new segments.

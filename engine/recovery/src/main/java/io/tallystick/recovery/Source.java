@@ -35,6 +35,11 @@ interface Source {
   /** The height that it must reach if it is intact; unverified. */
   long statedHeight();
 
+  /** The height of its last batch, which may be an interrupted write; unverified. */
+  default long heightAtMost() {
+    return statedHeight();
+  }
+
   /** Whether unreadable data beyond the stated height is an interrupted write, and no damage. */
   default boolean mayEndTorn() {
     return false;

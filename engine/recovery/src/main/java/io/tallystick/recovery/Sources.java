@@ -14,6 +14,7 @@ import io.tallystick.persistence.journal.JournalSessions;
 import io.tallystick.persistence.journal.JournalSettings;
 import io.tallystick.protocol.Restores;
 import io.tallystick.recovery.error.RecoveryError;
+import io.tallystick.recovery.mirror.MirrorState;
 import io.tallystick.recovery.options.RestoreOptions;
 import io.tallystick.storage.archive.ArchiveSource;
 import io.tallystick.storage.archive.EpochArchives;
@@ -55,6 +56,11 @@ final class Sources implements AutoCloseable {
   private final List<PackSource> archives = new ArrayList<>();
   private final List<JournalSource> journals = new ArrayList<>();
   private final List<Absent> absent = new ArrayList<>();
+  private boolean promotesMirror;
+
+  /** The archive that the data folder has mirrored. */
+  private Optional<String> mirrored = Optional.empty();
+
   private Optional<CqlSession> session = Optional.empty();
 
   Sources(NodeConfiguration configuration, RestoreOptions.Until until, Set<String> ignored) {
@@ -68,6 +74,14 @@ final class Sources implements AutoCloseable {
   void addOwn(NodeFolder data) {
     folders.add(new FolderSource(FolderSource.OWN, data, settings));
     SetAside.unfinished(data).forEach(this::addFolder);
+    promotesMirror =
+        data.isMirror() || SetAside.unfinished(data).stream().anyMatch(NodeFolder::isMirror);
+    mirrored = own().mirror().map(MirrorState::archive);
+  }
+
+  /** Whether the data folder is a mirror, or was one before an interrupted recovery. */
+  boolean promotesMirror() {
+    return promotesMirror;
   }
 
   void addFolder(NodeFolder folder) {
@@ -80,13 +94,28 @@ final class Sources implements AutoCloseable {
    * @param download wraps the copy if no local archive has packs
    */
   void addConfiguredArchives(UnaryOperator<PackStore> download) {
-    settings
-        .archive()
-        .folder()
-        .ifPresent(
-            root -> addArchive(PackSource.ARCHIVE, root.toString(), UnaryOperator.identity()));
+    Optional<String> folder = settings.archive().folder().map(Path::toString).map(this::current);
+    Optional<String> copy = settings.archive().copy().map(this::current);
+    folder.ifPresent(root -> addArchive(PackSource.ARCHIVE, root, UnaryOperator.identity()));
     UnaryOperator<PackStore> reading = archives.isEmpty() ? download : UnaryOperator.identity();
-    settings.archive().copy().ifPresent(address -> addArchive(PackSource.COPY, address, reading));
+    copy.ifPresent(address -> addArchive(PackSource.COPY, address, reading));
+    if (mirrored.isPresent() && !mirrored.equals(folder) && !mirrored.equals(copy)) {
+      addArchive(PackSource.MIRRORED, mirrored.get(), UnaryOperator.identity());
+      archives.stream()
+          .filter(packs -> packs.name().equals(PackSource.MIRRORED))
+          .findFirst()
+          .ifPresent(this::addSuccessorOf);
+    }
+  }
+
+  /**
+   * A mirror lacks the settings of earlier recoveries, but has followed the archive that they
+   * chose.
+   */
+  private String current(String configured) {
+    return mirrored
+        .filter(address -> EpochArchives.areRelated(address, configured))
+        .orElse(configured);
   }
 
   /**
@@ -224,13 +253,17 @@ final class Sources implements AutoCloseable {
     }
   }
 
-  /** Whether the configured archive has no packs, although a copy or a folder shows it had some. */
-  boolean lacksArchive() {
-    boolean isEmpty =
-        !ignored.contains(PackSource.ARCHIVE)
-            && absent(PackSource.ARCHIVE).filter(one -> one.problem().isEmpty()).isPresent()
-            && archives.stream().noneMatch(one -> one.name().startsWith(PackSource.ARCHIVE));
-    return isEmpty
+  /** The archive that has no packs, although another source shows that it had some. */
+  Optional<Absent> emptiedArchive() {
+    return absent.stream()
+        .filter(one -> one.problem().isEmpty() && !ignored.contains(one.name()))
+        .filter(one -> promotesMirror ? mirrored.equals(Optional.of(one.place())) : hadPacks(one))
+        .findFirst();
+  }
+
+  private boolean hadPacks(Absent empty) {
+    return empty.name().equals(PackSource.ARCHIVE)
+        && archives.stream().noneMatch(one -> one.name().startsWith(PackSource.ARCHIVE))
         && (archives.stream().anyMatch(PackSource::isOwn)
             || folders.stream()
                 .map(one -> KnownArchive.addressOf(one.folder().segments(), FileAccess.standard()))

@@ -81,11 +81,13 @@ final class Survey {
 
   /**
    * @param sources the cheapest to read first
+   * @param verified the batches that are not read again
    * @param unfinishedEpoch the start of this and of later epochs is the work of an interrupted
    *     recovery, and decides nothing
    */
   static Survey of(
       List<? extends Source> sources,
+      Optional<VerifiedStart> verified,
       RestoreOptions.Until until,
       long unfinishedEpoch,
       VerifyProgress progress) {
@@ -96,13 +98,30 @@ final class Survey {
           .forEach(row -> survey.starts.add(new Start(row, source)));
     }
     long last = sources.stream().mapToLong(Source::statedHeight).max().orElse(0);
-    List<Verified> found = survey.read(1);
-    for (long height = 1; !found.isEmpty(); found = survey.read(++height)) {
+    long first = verified.map(survey::beginAfter).orElse(1L);
+    List<Verified> found = survey.read(first);
+    for (long height = first; !found.isEmpty(); found = survey.read(++height)) {
       progress.at("sources", height, last, found.get(0).tip().head().recordCount());
     }
     survey.addEmptyLine();
     survey.presumeEpoch(unfinishedEpoch);
     return survey;
+  }
+
+  /** Returns the first height to read. */
+  private long beginAfter(VerifiedStart start) {
+    Line line = Line.upTo(start.end(), start.mirror());
+    lines.add(line);
+    start
+        .places()
+        .forEach(
+            (source, place) -> {
+              reading(source).reach(new Tip(line, place.head()));
+              reading(source).batches =
+                  Optional.of(place.rest())
+                      .filter(any -> place.head().height() == line.head().height());
+            });
+    return line.head().height() + 1;
   }
 
   /** A log that begins with its group can replace all segments. */

@@ -91,7 +91,29 @@ class RecoveryRulesTest {
             true,
             numbers(voters),
             Set.copyOf(numbers(sources)),
+            false,
             Stream.ofNullable(written).toList()),
+        obstacle);
+  }
+
+  @ParameterizedTest(name = "--give-up {0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          2,3   | --give-up 1,2,3
+          1,2,3 |
+          """)
+  void aMirrorIsNoVotersFolder(String givenUp, String obstacle) {
+    assertObstacle(
+        new EpochGuard(
+            new EpochConsent(FIRST_OF_THREE, true, Set.copyOf(numbers(givenUp))),
+            List.of(peer(2, "silent"), peer(3, "silent")),
+            true,
+            List.of(),
+            Set.of(),
+            true,
+            List.of()),
         obstacle);
   }
 
@@ -113,6 +135,7 @@ class RecoveryRulesTest {
             isOfCluster,
             List.of(),
             Set.of(),
+            false,
             Stream.ofNullable(written).toList()),
         obstacle);
   }

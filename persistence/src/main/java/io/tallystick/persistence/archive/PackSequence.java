@@ -7,7 +7,9 @@ import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.segment.BatchStoreSettings;
 import io.tallystick.persistence.segment.CopiedBatches;
 import io.tallystick.persistence.segment.FamilyReader;
+import io.tallystick.persistence.segment.FamilySettings;
 import io.tallystick.persistence.segment.StoreEnd;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -23,6 +25,7 @@ import java.util.OptionalLong;
 public final class PackSequence implements FamilyReader {
   private final PackStore store;
   private final BatchStoreSettings settings;
+  private final List<FamilySettings> families;
   private final long newest;
   private ReadAhead ahead;
   private CopiedBatches batches;
@@ -35,16 +38,39 @@ public final class PackSequence implements FamilyReader {
 
   private long number;
 
+  /** Of pack {@link #number}; every batch refers to it. */
+  private String place;
+
   /** Whether the next pack is the target of a skip, whose predecessor is unknown. */
   private boolean hasSkipped;
 
+  /** The pack before the next one, if another sequence has read it. */
+  private Optional<PackLink> resumed = Optional.empty();
+
   public PackSequence(PackStore store, BatchStoreSettings settings) {
+    this(store, settings, 0, store.newest());
+  }
+
+  /** Reads the packs after one that was read earlier, up to {@code newest}. */
+  public PackSequence(PackStore store, BatchStoreSettings settings, PackLink last, long newest) {
+    this(store, settings, last.number(), newest);
+    this.resumed = Optional.of(last);
+  }
+
+  private PackSequence(PackStore store, BatchStoreSettings settings, long number, long newest) {
     this.store = store;
     this.settings = settings;
-    this.newest = store.newest();
-    this.ahead = new ReadAhead(store, 1, newest);
+    this.families = settings.families();
+    moveTo(number);
+    this.newest = newest;
+    this.ahead = new ReadAhead(store, number + 1, newest);
     this.batches = new CopiedBatches(settings, StoreEnd.empty(settings), this);
-    this.blocks = new Pack.Block[settings.families().size()];
+    this.blocks = new Pack.Block[families.size()];
+  }
+
+  private void moveTo(long packNumber) {
+    number = packNumber;
+    place = store.place(Math.max(1, packNumber));
   }
 
   /** Number of the last pack; 0 if the archive is empty. */
@@ -108,13 +134,17 @@ public final class PackSequence implements FamilyReader {
   }
 
   private void continueWith(PackHead head) {
-    // Only the counts of this end are used.
-    StoreEnd before = new StoreEnd(new byte[PackHead.HASH_BYTES], head.from());
-    batches = new CopiedBatches(settings, before, this);
+    batches = batchesFrom(head);
     ahead = new ReadAhead(store, head.number(), newest);
-    number = head.number() - 1;
+    moveTo(head.number() - 1);
     pack = null;
     hasSkipped = true;
+  }
+
+  private CopiedBatches batchesFrom(PackHead head) {
+    // Only the counts of this end are used.
+    return new CopiedBatches(
+        settings, new StoreEnd(new byte[PackHead.HASH_BYTES], head.from()), this);
   }
 
   /**
@@ -127,10 +157,18 @@ public final class PackSequence implements FamilyReader {
     if (number == newest) {
       return Optional.empty();
     }
-    number++;
+    moveTo(number + 1);
     Pack next = load(number, ahead.read(number));
-    if (!hasSkipped && !next.follows(Optional.ofNullable(pack))) {
+    boolean follows =
+        resumed
+            .map(last -> last.isFollowedBy(next.head()))
+            .orElseGet(() -> hasSkipped || next.follows(Optional.ofNullable(pack)));
+    if (!follows) {
       throw next.damaged("it does not follow the previous pack");
+    }
+    if (resumed.isPresent()) {
+      batches = batchesFrom(next.head());
+      resumed = Optional.empty();
     }
     hasSkipped = false;
     pack = next;
@@ -138,11 +176,21 @@ public final class PackSequence implements FamilyReader {
   }
 
   private Pack load(long packNumber, Optional<byte[]> found) {
-    String place = store.place(packNumber);
+    String packPlace = store.place(packNumber);
     byte[] bytes =
         found.orElseThrow(
-            () -> PersistenceError.PACK_MISSING.error("The pack " + place + " is missing"));
-    return Pack.whole(settings, packNumber, place, bytes);
+            () -> PersistenceError.PACK_MISSING.error("The pack " + packPlace + " is missing"));
+    return Pack.whole(settings, packNumber, packPlace, bytes);
+  }
+
+  /** The current pack's head. */
+  public PackHead head() {
+    return pack.head();
+  }
+
+  /** The current pack, for a later sequence that continues after it. */
+  public PackLink link() {
+    return PackLink.of(number, pack.link());
   }
 
   /** Whether the current pack has a further batch. */
@@ -162,13 +210,13 @@ public final class PackSequence implements FamilyReader {
 
   /** The current pack, or the one that could not be read. */
   public String place() {
-    return store.place(Math.max(1, number));
+    return place;
   }
 
   /** Reads entries of the current pack. */
   @Override
   public void read(int family, long first, int count, byte[] into, int offset) {
-    int entryBytes = settings.families().get(family).recordBytes();
+    int entryBytes = families.get(family).recordBytes();
     for (int done = 0; done < count; ) {
       if (blocks[family] == null || !blocks[family].contains(family, first + done)) {
         blocks[family] = pack.blockOf(family, first + done);

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,10 +22,20 @@ final class EarlierEpochs {
   private final MessagesTable table;
   private final UnitSource source;
   private final WriterLease lease;
+  private final Consumer<String> progress;
   private long beatAt = System.nanoTime();
 
-  /** {@code lease} must be held; it is renewed from time to time. */
-  EarlierEpochs(CqlSession session, String keyspace, UnitSource source, WriterLease lease) {
+  /**
+   * @param lease must be held; it is renewed from time to time
+   * @param progress receives a text for the journal's status after each unit
+   */
+  EarlierEpochs(
+      CqlSession session,
+      String keyspace,
+      UnitSource source,
+      WriterLease lease,
+      Consumer<String> progress) {
+    this.progress = progress;
     this.histories = new HistoryTable(session, keyspace);
     this.reader = new JournalReader(session, keyspace);
     this.table = new MessagesTable(session, keyspace);
@@ -59,6 +70,7 @@ final class EarlierEpochs {
       JournalUnit unit = JournalRepair.required(number, source.unitAfter(height, number));
       table.insert(epoch.persistenceId(), unit);
       height = unit.lastHeight();
+      progress.accept("writing the recovered history, height " + height + " of " + end);
       goOn();
     }
   }

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,9 +67,10 @@ final class JournalConnection implements AutoCloseable {
    * Connects if necessary, checks the history table, takes over the journal, rewrites missing or
    * marked units, recovers the persistent actor and compares the result with the local history.
    *
+   * @param progress receives texts for the status while earlier epochs are written
    * @return the journal's last position
    */
-  JournalPosition recover() throws InterruptedException {
+  JournalPosition recover(Consumer<String> progress) throws InterruptedException {
     if (session == null) {
       settings = where.get();
       session = JournalSessions.open(settings);
@@ -85,7 +87,7 @@ final class JournalConnection implements AutoCloseable {
     checkHistory();
     lease.take(source);
     mend();
-    new EarlierEpochs(session, settings.keyspace(), source, lease).complete(history);
+    new EarlierEpochs(session, settings.keyspace(), source, lease, progress).complete(history);
     JournalRepair repair = new JournalRepair(table, source, history);
     JournalRepair.Outcome outcome = repair.run();
     JournalPosition position = recoverActor();

@@ -164,7 +164,8 @@ public final class JournalWriter implements AutoCloseable {
       long pauseMs = PAUSE_MS_MIN;
       while (!closed()) {
         try {
-          JournalPosition position = connection.recover();
+          JournalPosition position =
+              connection.recover(text -> become(JournalStatus.State.STARTING, text, ""));
           pauseMs = PAUSE_MS_MIN;
           follow(connection, position);
         } catch (RuntimeException | Error e) {

@@ -1,5 +1,7 @@
 package io.tallystick.persistence.segment;
 
+import io.tallystick.base.TallystickException;
+
 /** Serves many short, ascending reads of one family from few long ones. Not thread-safe. */
 final class BufferedFamily {
 
@@ -22,16 +24,24 @@ final class BufferedFamily {
   void read(long number, int count, byte[] target) {
     if (number < first || number + count > end) {
       int ahead = (int) Math.min(buffer.length / recordBytes, family.count() - number);
-      if (ahead <= count) {
+      if (ahead <= count || !fill(number, ahead)) {
         family.read(number, count, target, 0);
         return;
       }
-      // A failed read must leave the buffer empty.
-      end = first;
-      family.read(number, ahead, buffer, 0);
-      first = number;
-      end = number + ahead;
     }
     System.arraycopy(buffer, (int) (number - first) * recordBytes, target, 0, count * recordBytes);
+  }
+
+  /** False if a record cannot be read. Only the read that requires it may fail. */
+  private boolean fill(long number, int count) {
+    first = number;
+    end = number;
+    try {
+      family.read(number, count, buffer, 0);
+    } catch (TallystickException reportedLater) {
+      return false;
+    }
+    end = number + count;
+    return true;
   }
 }

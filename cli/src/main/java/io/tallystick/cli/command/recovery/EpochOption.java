@@ -31,9 +31,6 @@ final class EpochOption extends CommandOptions {
     if (!givenUp.isEmpty() && (!isGiven || place.isAlone())) {
       throw usage("--give-up requires --new-epoch, --node and --peers");
     }
-    if (givenUp.contains(place.node())) {
-      throw usage("--give-up takes other nodes, but --node is " + place.node());
-    }
     return new EpochConsent(place, isGiven, givenUp);
   }
 }

@@ -37,6 +37,7 @@ import picocli.CommandLine.Option;
       "It verifies the data folder, further folders, the archive, its copy in S3 and Cassandra, and"
           + " prints a plan: the history that it keeps, and what is lost. Nothing changes without"
           + " --apply, and no file is deleted. An interrupted run can be repeated.",
+      "On the folder of archive mirror it reads only the remaining packs, and always begins an epoch.",
       "In a cluster, --apply alone only repairs this folder or the journal, and only while a majority answers."
           + " --new-epoch continues with this node alone; a single node needs no such option. After a new epoch"
           + " the programs pay nothing out until pay-out resume. The exit code is 1 if the plan cannot be applied."
@@ -50,7 +51,7 @@ import picocli.CommandLine.Option;
       "  ./tallystick recover --config node.conf --until 2026-11-24T10:15:00Z"
     })
 public final class RecoverCommand extends ResultCommand {
-  private static final Set<String> CONFIGURED = Set.of("archive", "copy", "cassandra");
+  private static final Set<String> CONFIGURED = Set.of("archive", "copy", "mirrored", "cassandra");
 
   @Mixin public final NodeOption node = new NodeOption();
   @Mixin final PlaceOption place = new PlaceOption();
@@ -85,7 +86,8 @@ public final class RecoverCommand extends ResultCommand {
   @Option(
       names = "--ignore",
       paramLabel = "SOURCE",
-      description = "Give up archive, copy or cassandra if it cannot be read. Can be repeated.")
+      description =
+          "Give up archive, copy, mirrored or cassandra if it cannot be read. Can be repeated.")
   List<String> ignored = new ArrayList<>();
 
   @Option(
@@ -120,7 +122,8 @@ public final class RecoverCommand extends ResultCommand {
     }
     for (String source : ignored) {
       if (!CONFIGURED.contains(source)) {
-        throw usage("--ignore takes archive, copy or cassandra, not " + TerminalText.of(source));
+        throw usage(
+            "--ignore takes archive, copy, mirrored or cassandra, not " + TerminalText.of(source));
       }
     }
     List<String> further = new ArrayList<>(archives.stream().map(this::address).toList());
@@ -137,12 +140,7 @@ public final class RecoverCommand extends ResultCommand {
   }
 
   private String address(String archive) {
-    if (archive.isBlank()) {
-      throw usage("--archive requires a folder, or s3://BUCKET/PREFIX");
-    }
-    return archive.contains("://")
-        ? archive
-        : Path.of(archive).toAbsolutePath().normalize().toString();
+    return ArchiveAddress.of(archive, spec);
   }
 
   /**

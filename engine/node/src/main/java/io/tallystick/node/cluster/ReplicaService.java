@@ -179,7 +179,7 @@ final class ReplicaService implements MemberService, AutoCloseable {
     List<Integer> lengths = new ArrayList<>();
     long first = wanted.afterHeight() + 1;
     if (first >= 1 && first <= store.lastHeight()) {
-      try (BatchCursor cursor = store.cursor(first)) {
+      try (BatchCursor cursor = store.scan(first)) {
         while (cursor.next()) {
           ByteBuffer sealed = StoreBatchSource.sealedBatch(cursor);
           if (!lengths.isEmpty() && bytes.size() + sealed.remaining() > wanted.bytesMax()) {

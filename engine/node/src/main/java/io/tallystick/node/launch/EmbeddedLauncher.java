@@ -12,6 +12,7 @@ import io.tallystick.config.NodeRole;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.config.error.ConfigError;
 import io.tallystick.node.NodeLauncher;
+import io.tallystick.node.RunningMirror;
 import io.tallystick.node.RunningNode;
 import io.tallystick.node.cluster.PeerProbe;
 import io.tallystick.node.cluster.PeerReach;
@@ -30,6 +31,7 @@ import io.tallystick.recovery.Rebuild;
 import io.tallystick.recovery.Recovery;
 import io.tallystick.recovery.Surroundings;
 import io.tallystick.recovery.options.EpochConsent;
+import io.tallystick.recovery.options.MirrorOptions;
 import io.tallystick.recovery.options.RebuildOptions;
 import io.tallystick.recovery.options.RecoverOptions;
 import io.tallystick.recovery.options.RestoreOptions;
@@ -46,6 +48,7 @@ import io.tallystick.storage.archive.NewArchive;
 import io.tallystick.storage.folder.FolderAccess;
 import io.tallystick.storage.folder.GroupIdentity;
 import io.tallystick.storage.folder.NodeFolder;
+import io.tallystick.storage.journal.DataFolders;
 import io.tallystick.storage.lifecycle.StartProgress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,6 +82,9 @@ public final class EmbeddedLauncher implements NodeLauncher {
       progress.step(
           "the folder is a drill's: the node runs alone on loopback, without Cassandra, archive or witnesses");
       return start(Drill.confine(options), Drill.configuration(options), progress);
+    }
+    if (options.place().role() == NodeRole.LEDGER) {
+      DataFolders.requireNoMirror(new NodeFolder(options.data()));
     }
     NodeOptions current = withEpochSettings(options, progress);
     return start(current, NodeConfiguration.of(current.config(), current.settings()), progress);
@@ -310,6 +316,11 @@ public final class EmbeddedLauncher implements NodeLauncher {
     } finally {
       NodeSystem.stop(system);
     }
+  }
+
+  @Override
+  public RunningMirror mirror(MirrorOptions options, StartProgress progress) {
+    return MirrorProcess.start(options, wallNanos, progress);
   }
 
   @Override

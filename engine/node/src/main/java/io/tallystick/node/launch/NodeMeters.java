@@ -123,6 +123,15 @@ final class NodeMeters {
 
   /** Adds the disk, and the settings with which alert rules compare other meters. */
   static void bindLimits(MeterRegistry registry, NodeFolder folder, NodeSettings settings) {
+    bindDisk(registry, folder, settings);
+    gauge(
+        registry,
+        "tallystick.journal.lag.max.bytes",
+        "the setting journal.backlog-bytes-max",
+        settings.journal()::backlogBytesMax);
+  }
+
+  static void bindDisk(MeterRegistry registry, NodeFolder folder, NodeSettings settings) {
     File data = folder.root().toFile();
     gauge(
         registry,
@@ -139,11 +148,6 @@ final class NodeMeters {
         "tallystick.disk.free.min.bytes",
         "the setting store.free-bytes-min",
         settings.store()::freeBytesMin);
-    gauge(
-        registry,
-        "tallystick.journal.lag.max.bytes",
-        "the setting journal.backlog-bytes-max",
-        settings.journal()::backlogBytesMax);
   }
 
   static void bindWarmUp(MeterRegistry registry, boolean completed) {
@@ -230,8 +234,7 @@ final class NodeMeters {
         .count();
   }
 
-  private static void gauge(
-      MeterRegistry registry, String name, String help, Supplier<Number> value) {
+  static void gauge(MeterRegistry registry, String name, String help, Supplier<Number> value) {
     Gauge.builder(name, value).description(help).register(registry);
   }
 }

@@ -20,6 +20,8 @@ import io.tallystick.pipeline.commit.SegmentFamilies;
 import io.tallystick.pipeline.commit.SegmentSubtrees;
 import io.tallystick.protocol.hash.Hash;
 import io.tallystick.recovery.error.RecoveryError;
+import io.tallystick.recovery.mirror.MirrorFiles;
+import io.tallystick.recovery.mirror.MirrorState;
 import io.tallystick.storage.folder.BalanceEntriesReplay;
 import io.tallystick.storage.folder.GroupIdentity;
 import io.tallystick.storage.folder.NodeFolder;
@@ -54,6 +56,7 @@ public final class OfflineVerify {
   public VerifyReport run(NodeConfiguration configuration) {
     GroupIdentity identity =
         GroupIdentity.read(FileAccess.standard(), folder.identity())
+            .or(() -> new MirrorFiles(folder).state().map(MirrorState::group))
             .orElseThrow(
                 () ->
                     RecoveryError.NO_HISTORY.error(

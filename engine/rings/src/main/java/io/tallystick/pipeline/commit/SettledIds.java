@@ -93,10 +93,15 @@ public final class SettledIds implements TransferLookup {
 
   /** Adds the ids of a batch's records. */
   void insert(long height, ApplyOutput output) {
+    sealIfDue(index, height);
+    insert(index, output.records(), 0, output.recordCount(), output.firstNumber());
+  }
+
+  /** Called before the ids of each batch are added. */
+  public static void sealIfDue(IdTable index, long height) {
     if (height % SEAL_EVERY_BATCHES == 0) {
       index.seal();
     }
-    insert(index, output.records(), 0, output.recordCount(), output.firstNumber());
   }
 
   /**

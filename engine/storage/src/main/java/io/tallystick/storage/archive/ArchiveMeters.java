@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tallystick.settlement.RecoveryState;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -26,7 +27,7 @@ final class ArchiveMeters {
     this.startedMs = clock.millis();
   }
 
-  void bind(LongSupplier repairs, LongSupplier copyPassMs) {
+  void bind(LongSupplier repairs, LongSupplier copyPassMs, Supplier<Optional<Inodes>> inodes) {
     Gauge.builder("tallystick.policies.lost", () -> status.get().lostPolicies().size())
         .register(registry);
     if (status.get().archive().isEmpty()) {
@@ -36,6 +37,11 @@ final class ArchiveMeters {
         .register(registry);
     // A counter refers to its object weakly, so that is the registry.
     FunctionCounter.builder("tallystick.archive.repairs", registry, any -> repairs.getAsLong())
+        .register(registry);
+    Gauge.builder(
+            "tallystick.archive.inodes.used.ratio",
+            () -> inodes.get().map(Inodes::usedRatio).orElse(Double.NaN))
+        .description("used share of the inodes of the archive's file system; NaN if unknown")
         .register(registry);
     Supplier<RecoveryState.Place> archive = () -> status.get().archive().orElseThrow();
     seconds("tallystick.archive.age", () -> archive.get().ageMs());

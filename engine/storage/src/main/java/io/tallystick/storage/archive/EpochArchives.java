@@ -32,6 +32,11 @@ public final class EpochArchives {
     return address.replaceFirst("(/epoch-[0-9]+)?/*$", "");
   }
 
+  /** Whether two archives are the same, or one has replaced the other. */
+  public static boolean areRelated(String address, String other) {
+    return first(address).equals(first(other));
+  }
+
   /**
    * The newest archive that has replaced one.
    *

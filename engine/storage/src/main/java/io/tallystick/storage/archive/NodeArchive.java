@@ -106,7 +106,8 @@ public final class NodeArchive {
     new ArchiveMeters(registry, this::status, InstantSource.system())
         .bind(
             () -> archive.map(RunningArchive::repairs).orElse(0L),
-            () -> archive.map(RunningArchive::copyPassMs).orElse(0L));
+            () -> archive.map(RunningArchive::copyPassMs).orElse(0L),
+            () -> archive.flatMap(RunningArchive::inodes));
   }
 
   /** Never waits for the archive. Requires {@link #start}. */

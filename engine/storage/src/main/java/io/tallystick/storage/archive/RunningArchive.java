@@ -39,6 +39,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /** The background work on a node's archive and its copy. */
 final class RunningArchive {
@@ -49,6 +50,8 @@ final class RunningArchive {
 
   /** A failed comparison has read a whole file, so it is not repeated soon. */
   private static final Chore.Pauses DELETIONS = new Chore.Pauses(500, 60_000);
+
+  private static final Chore.Pauses INODES = new Chore.Pauses(60_000, 60_000);
 
   private static final Set<ErrorCode> OTHER_HISTORY =
       Set.of(PersistenceError.ARCHIVE_DIFFERS, PersistenceError.HISTORY_NEWER_EPOCH);
@@ -69,6 +72,7 @@ final class RunningArchive {
   private Packing packing;
   private RequestBudget budget;
   private Optional<PackCopy> copy = Optional.empty();
+  private volatile Optional<Inodes> inodes = Optional.empty();
 
   /** The chores for the folder, or those for the copy. */
   private final class Work {
@@ -247,6 +251,18 @@ final class RunningArchive {
             packing::attach,
             () -> owner.losses() + TimeUnit.MILLISECONDS.toDays(clock.millis() - startedMs));
     onFolder.run("archive-policies", POLICIES, isEnding -> capture.step(isEnding.getAsBoolean()));
+    onFolder.run("archive-inodes", INODES, this::countInodes);
+  }
+
+  private boolean countInodes(BooleanSupplier isEnding) {
+    if (!isEnding.getAsBoolean()) {
+      inodes = Inodes.of(folder.root());
+    }
+    return false;
+  }
+
+  Optional<Inodes> inodes() {
+    return inodes;
   }
 
   ArchivedPolicies.Found findPolicies(Map<Id, GuardView> claims) {

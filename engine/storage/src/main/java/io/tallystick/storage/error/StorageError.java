@@ -66,6 +66,10 @@ public enum StorageError implements ErrorCode {
       "The public log's signing keys or folder cannot be read or created, or a key belongs to"
           + " another origin. Check `log.origin` and `log.keys`, and see [public"
           + " log](public-log.md)."),
+  MIRROR_FOLDER(
+      UNPROCESSABLE,
+      "The folder is a mirror. No node starts on it, and `recover` requires that the mirror is"
+          + " stopped. See [disaster recovery](../guides/disaster-recovery.md)."),
   NODE_NUMBER_DIFFERS(INVALID, "The data folder belongs to a node other than the one in `--node`."),
   PEER_CHAIN_DIFFERS(DAMAGED, "The batches from other nodes do not continue this node's history."),
   REBUILD_INTERRUPTED(

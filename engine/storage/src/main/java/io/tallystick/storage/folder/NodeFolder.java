@@ -32,6 +32,15 @@ public record NodeFolder(Path root) {
     return Files.exists(drillMark());
   }
 
+  /** The position and policies of {@code archive mirror}; exists until the folder is promoted. */
+  public Path mirror() {
+    return root.resolve("mirror");
+  }
+
+  public boolean isMirror() {
+    return Files.exists(mirror());
+  }
+
   /** See {@link EpochFiles#fence}. */
   public Path fence() {
     return root.resolve("superseded");

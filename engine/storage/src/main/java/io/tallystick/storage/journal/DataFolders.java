@@ -61,6 +61,16 @@ public final class DataFolders {
     }
   }
 
+  /** A node on a mirror would settle a second history beside the mirrored one. */
+  public static void requireNoMirror(NodeFolder folder) {
+    if (folder.isMirror()) {
+      throw StorageError.MIRROR_FOLDER.error(
+          folder.root()
+              + " is a mirror of another site's ledger. Only if that site is lost, promote it"
+              + " with recover: see docs/guides/disaster-recovery.md");
+    }
+  }
+
   /** Refuses the folder of a drill as the source or target of a recovery. */
   public static void requireNoDrill(NodeFolder folder) {
     if (folder.isDrill()) {

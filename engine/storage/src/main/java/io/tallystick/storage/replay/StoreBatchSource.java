@@ -15,6 +15,11 @@ public final class StoreBatchSource implements SealedBatchSource {
   private long bytes;
   private long height;
 
+  /** The number and the name of the last batch's file of records. */
+  private long fileNumber = -1;
+
+  private String file = "";
+
   /** Reads heights 1 to {@code lastHeight}. */
   public StoreBatchSource(SealedBatchStore store, long lastHeight) {
     this(store, 1, lastHeight);
@@ -24,7 +29,7 @@ public final class StoreBatchSource implements SealedBatchSource {
   public StoreBatchSource(SealedBatchStore store, long firstHeight, long lastHeight) {
     this.store = store;
     this.height = firstHeight - 1;
-    this.cursor = store.cursor(firstHeight);
+    this.cursor = store.scan(firstHeight);
     this.lastHeight = lastHeight;
   }
 
@@ -41,8 +46,18 @@ public final class StoreBatchSource implements SealedBatchSource {
             sealed.array(),
             0,
             sealed.remaining(),
-            store.records().fileOf(cursor.firstNumber()).toString(),
+            fileOf(cursor.firstNumber()),
             store.records().positionOf(cursor.firstNumber())));
+  }
+
+  /** Formatting the name costs more than reading a small batch. */
+  private String fileOf(long record) {
+    long number = record / store.records().settings().recordsPerFile();
+    if (number != fileNumber) {
+      fileNumber = number;
+      file = store.records().fileOf(record).toString();
+    }
+    return file;
   }
 
   /** The bytes of the batch at a cursor: header, hash, records and side section. */

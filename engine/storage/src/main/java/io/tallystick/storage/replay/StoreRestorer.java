@@ -50,13 +50,15 @@ public final class StoreRestorer implements RecordReplay {
         store,
         ledger,
         end.merkleLog(subtrees(store)),
-        batch ->
-            SettledIds.insert(
-                index,
-                batch.bytes(),
-                batch.recordOffset(0),
-                batch.header().recordCount(),
-                batch.header().firstRecord()));
+        batch -> {
+          SettledIds.sealIfDue(index, batch.header().height());
+          SettledIds.insert(
+              index,
+              batch.bytes(),
+              batch.recordOffset(0),
+              batch.header().recordCount(),
+              batch.header().firstRecord());
+        });
   }
 
   private static SegmentSubtrees subtrees(SealedBatchStore store) {

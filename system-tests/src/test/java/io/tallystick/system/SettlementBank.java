@@ -1,4 +1,4 @@
-package io.tallystick.standby;
+package io.tallystick.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
  * A bank that knows a program only by the files in its folder {@code bank}, and pays each UETR
  * once.
  */
-final class SettlementBank {
+public final class SettlementBank {
   private static final int SCALE = 2;
   private static final String FLAG = "\\s*<PssblDplct>true</PssblDplct>";
 
@@ -35,21 +35,28 @@ final class SettlementBank {
    * Each file that it has fetched, as {@code CURRENCY PAYEE MINOR_UNITS}, and {@code copy} if
    * flagged.
    */
-  final List<String> fetched = new ArrayList<>();
+  public final List<String> fetched = new ArrayList<>();
 
-  private final ServerPair servers;
   private final LocalDate today;
   private final Map<String, SimulatedBank> accounts = new TreeMap<>();
 
   /** By UETR, the name and content of its first file. */
   private final Map<String, String> paid = new HashMap<>();
 
+  private Path folder;
   private int files;
 
-  /** Writes the tables of its accounts, and of the members A and B. */
-  SettlementBank(ServerPair servers, Nostro.Use use, String... currencies) throws IOException {
-    this.servers = servers;
-    this.today = LocalDate.now(servers.clock);
+  /**
+   * Writes the tables of its accounts, and of the members A and B.
+   *
+   * @param folder the program's
+   * @param opening each account's balance, in whole units
+   */
+  public SettlementBank(
+      Path folder, Path tables, LocalDate today, Nostro.Use use, long opening, String... currencies)
+      throws IOException {
+    this.folder = folder;
+    this.today = today;
     List<String> nostros =
         new ArrayList<>(
             List.of("nostro,currency,use,bic,account,own_bic,service,zone,from,opening_balance"));
@@ -66,7 +73,7 @@ final class SettlementBank {
               Nostro.USUAL_SERVICE,
               ZoneOffset.UTC,
               today,
-              0);
+              100 * opening);
       accounts.put(currency, new SimulatedBank(nostro));
       nostros.add(
           String.join(
@@ -80,21 +87,21 @@ final class SettlementBank {
               nostro.service(),
               "UTC",
               today.toString(),
-              "0.00"));
+              opening + ".00"));
       for (String member : List.of("A", "B")) {
         instructions.add(String.join(",", member, currency, bic(member), "AC-" + member));
       }
     }
-    servers.table("nostros", nostros.toArray(String[]::new));
-    servers.table("settlement-instructions", instructions.toArray(String[]::new));
+    Files.write(Files.createDirectories(tables).resolve("nostros.csv"), nostros);
+    Files.write(tables.resolve("settlement-instructions.csv"), instructions);
   }
 
-  static String bic(String member) {
+  private static String bic(String member) {
     return member.repeat(4) + "ATWW";
   }
 
   /** Credits a member's payment, and sends its notice. */
-  void receive(String member, String currency, long amount) throws IOException {
+  public void receive(String member, String currency, long amount) throws IOException {
     SimulatedBank account = accounts.get(currency);
     BankBooking credit =
         account.receive(
@@ -103,13 +110,13 @@ final class SettlementBank {
   }
 
   private Path nextFile() {
-    return servers.shared("bank/in/message-" + ++files + ".xml");
+    return folder.resolve("bank/in/message-" + ++files + ".xml");
   }
 
   /** Takes the orders out of the folder, and pays the new ones. Returns {@link #fetched}. */
-  List<String> fetchOrders() throws IOException {
-    for (Path file : MemberFolders.visible(servers.shared("bank/out"))) {
-      Path taken = Files.move(file, servers.shared(".fetched"), StandardCopyOption.ATOMIC_MOVE);
+  public List<String> fetchOrders() throws IOException {
+    for (Path file : MemberFolders.visible(folder.resolve("bank/out"))) {
+      Path taken = Files.move(file, folder.resolve(".fetched"), StandardCopyOption.ATOMIC_MOVE);
       execute(file.getFileName().toString(), Files.readString(taken));
     }
     return fetched;
@@ -152,20 +159,23 @@ final class SettlementBank {
     return found.group(1);
   }
 
-  /**
-   * Sends the statements. All that was paid in must have left again, in the bank's books and the
-   * program's.
-   */
-  void closeDay(String program) throws IOException {
+  /** Exchanges files with the program in another folder from now on. */
+  public void linkTo(Path otherFolder) {
+    folder = otherFolder;
+  }
+
+  /** Sends the day's statement of each account. */
+  public void sendStatements() throws IOException {
     for (SimulatedBank account : accounts.values()) {
-      assertThat(account.opening(today.plusDays(1))).as("closing balance").isZero();
       CamtFile.statement(nextFile(), account, 1, today, SCALE);
     }
-    servers.until(
-        "the statements", () -> MemberFolders.visible(servers.shared("bank/in")).isEmpty());
-    for (String currency : accounts.keySet()) {
-      assertThat(servers.command(program + " bank reconcile", currency, today).ok().out())
-          .contains("Everything matches.");
-    }
+  }
+
+  /** By currency, in minor units. */
+  public Map<String, Long> closingBalances() {
+    Map<String, Long> balances = new TreeMap<>();
+    accounts.forEach(
+        (currency, account) -> balances.put(currency, account.opening(today.plusDays(1))));
+    return balances;
   }
 }

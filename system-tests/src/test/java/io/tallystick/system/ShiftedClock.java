@@ -1,11 +1,7 @@
-package io.tallystick.standby;
+package io.tallystick.system;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.tallystick.system.Launcher;
-import io.tallystick.system.RequiredPrograms;
-import io.tallystick.system.Running;
-import io.tallystick.system.TestClock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -20,12 +16,12 @@ import java.util.Optional;
  *
  * @param environment the variables of a process with this clock
  */
-record ShiftedClock(Clock clock, Map<String, String> environment) {
+public record ShiftedClock(Clock clock, Map<String, String> environment) {
   private static final Path COMPILER = Path.of("/usr/bin/cc");
   private static final Path SOURCE = Launcher.ROOT.resolve("load-tests/week-model/clock.c");
 
   /** Compiles the library into a folder; skips the test where that is not possible. */
-  static ShiftedClock in(Path folder) {
+  public static ShiftedClock in(Path folder) {
     assumeTrue(System.getProperty("os.name").equals("Linux"), "a shifted clock requires Linux");
     assumeTrue(
         RequiredPrograms.check("cc", Optional.of(COMPILER).filter(Files::isExecutable)).isPresent(),
