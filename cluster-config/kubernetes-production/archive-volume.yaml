@@ -11,4 +11,5 @@
       accessModes: ["ReadWriteOnce"]
       resources:
         requests:
-          storage: 50Gi
+          # Each pack takes an inode. With ext4's default of one for 16 KiB, 50Gi last a year; see docs/guides/sizing.md.
+          storage: 250Gi

@@ -92,7 +92,7 @@ class Bench:
         return path
 
     @contextlib.contextmanager
-    def running(self) -> Iterator[None]:
+    def running(self, options: str = '') -> Iterator[None]:
         """Runs the node, on a new ledger unless the folder has one."""
         is_new = not (self.folder / 'ledger').exists()
         if self.signed and is_new:
@@ -100,7 +100,7 @@ class Bench:
             self.run('key new programs.pem')
         line = f'start --without-cassandra --data ledger --port {self.port} --peers 1=127.0.0.1:{self.peer_port}'
         line += ' --security signed --operator-key operator.pem' if self.signed else ''
-        with self.serving('node', line, 'Ctrl-C stops it') as self.node:
+        with self.serving('node', line + options, 'Ctrl-C stops it') as self.node:
             if self.signed and is_new:
                 self.admit_programs()
             if self.signed:

@@ -1,5 +1,6 @@
 """Lives through business days with the real commands, on a clock that begins in the past and skips the nights."""
 
+import contextlib
 import dataclasses
 import datetime
 import json
@@ -10,6 +11,7 @@ import re
 import subprocess
 import time
 import zipfile
+from collections.abc import Callable, Iterator
 
 import desk
 import network
@@ -76,11 +78,10 @@ class Commands:
             raise Failed(f'{line} failed: {self.bench.output("commands", "err")[-1000:]}')
 
 
-def prepare(version: Version, folder: pathlib.Path, days: int, signed: bool, today: datetime.date) -> None:
-    """The last day is the day before yesterday. The description is written last: it marks the folder as complete."""
-    history, bench = History(days, signed), Bench(version, folder, signed)
-    first = today - datetime.timedelta(days + 1)
-    library, shift_file = folder / 'logs/clock.so', bench.write('logs/shift', '\0' * 8)
+@contextlib.contextmanager
+def shifted_clock(bench: Bench) -> Iterator[Callable[[datetime.date], None]]:
+    """Yields a function that advances the clock of the bench's processes to 9:00 UTC of a day."""
+    library, shift_file = bench.folder / 'logs/clock.so', bench.write('logs/shift', '\0' * 8)
     subprocess.run(['cc', '-shared', '-fPIC', '-O1', '-o', library, HERE.parent / 'week-model/clock.c', '-ldl'],
                    check=True)
     bench.environment |= {'LD_PRELOAD': str(library), 'CLOCK_SHIFT_FILE': str(shift_file)}
@@ -90,6 +91,14 @@ def prepare(version: Version, folder: pathlib.Path, days: int, signed: bool, tod
             morning = datetime.datetime.combine(day, datetime.time(9), datetime.UTC)
             memoryview(shift).cast('q')[0] = int(morning.timestamp() - time.time())
 
+        yield set_morning
+
+
+def prepare(version: Version, folder: pathlib.Path, days: int, signed: bool, today: datetime.date) -> None:
+    """The last day is the day before yesterday. The description is written last: it marks the folder as complete."""
+    history, bench = History(days, signed), Bench(version, folder, signed)
+    first = today - datetime.timedelta(days + 1)
+    with shifted_clock(bench) as set_morning:
         set_morning(first - datetime.timedelta(1))
         with bench.running():
             network.load_tables(bench)

@@ -193,7 +193,7 @@ groups:
           unless on (job, instance) tallystick_archive_age_seconds < 60
           unless on (job, instance) (
             tallystick_journal_on == 1
-            and (tallystick_journal_lag_batches == 0 or changes(tallystick_journalled_height[1m]) > 0))
+            and (tallystick_journal_lag_batches == 0 or changes(tallystick_journalled_height[2m]) > 0))
         for: 1m
         labels: {severity: critical}
         annotations:

@@ -509,6 +509,112 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'tallystick_archive_inodes_used_ratio{job="t",instance="a"}', values: 0.81x40}
+    alert_rule_test:
+      - alertname: TallystickArchiveInodes
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, severity: warning}
+            exp_annotations:
+              summary: The archive's file system is running out of inodes, and no pack may be deleted. See docs/guides/sizing.md.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_archive_inodes_used_ratio{job="t",instance="a"}', values: 0.79x40}
+    alert_rule_test:
+      - {alertname: TallystickArchiveInodes, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_raft_voters{job="t",instance="a"}', values: 1x40}
+      - {series: 'tallystick_journal_on{job="t",instance="a"}', values: 1x40}
+      - {series: 'tallystick_journal_lag_batches{job="t",instance="a"}', values: 5+5x40}
+      - {series: 'tallystick_journalled_height{job="t",instance="a"}', values: 900x40}
+      - {series: 'tallystick_archive_age_seconds{job="t",instance="a"}', values: 86400x40}
+    alert_rule_test:
+      - alertname: TallystickNoSecondCopy
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, severity: critical}
+            exp_annotations:
+              summary: New transfers are only on this node's disk. Start the other nodes. See docs/guides/disaster-recovery.md.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_raft_voters{job="t",instance="a"}', values: 2x40}
+      - {series: 'tallystick_journal_on{job="t",instance="a"}', values: 1x40}
+      - {series: 'tallystick_journal_lag_batches{job="t",instance="a"}', values: 5+5x40}
+      - {series: 'tallystick_raft_voters{job="t",instance="b"}', values: 1x40}
+      - {series: 'tallystick_journal_on{job="t",instance="b"}', values: 1x40}
+      - {series: 'tallystick_journal_lag_batches{job="t",instance="b"}', values: 5+5x40}
+      - {series: 'tallystick_archive_age_seconds{job="t",instance="b"}', values: 9x40}
+      - {series: 'tallystick_raft_voters{job="t",instance="c"}', values: 1x40}
+      - {series: 'tallystick_journal_on{job="t",instance="c"}', values: 1x40}
+      - {series: 'tallystick_journal_lag_batches{job="t",instance="c"}', values: 5+5x40}
+      - {series: 'tallystick_journalled_height{job="t",instance="c"}', values: 900+5x40}
+      - {series: 'tallystick_raft_voters{job="t",instance="d"}', values: 1x40}
+      - {series: 'tallystick_journal_on{job="t",instance="d"}', values: 1x40}
+      - {series: 'tallystick_journal_lag_batches{job="t",instance="d"}', values: 0x40}
+    alert_rule_test:
+      - {alertname: TallystickNoSecondCopy, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_mirror_age_seconds{job="t",instance="a"}', values: 0+60x40}
+      - {series: 'tallystick_mirror_height{job="t",instance="a"}', values: 7x40}
+      - {series: 'tallystick_settled_height{job="t",instance="b"}', values: 8x40}
+    alert_rule_test:
+      - alertname: TallystickMirrorBehind
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, severity: warning}
+            exp_annotations:
+              summary: The mirror's newest batch is old, so the loss of the site would lose more. Check the archive's upload.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_mirror_age_seconds{job="t",instance="a"}', values: 0+60x40}
+      - {series: 'tallystick_mirror_height{job="t",instance="a"}', values: 7x40}
+      - {series: 'tallystick_settled_height{job="t",instance="b"}', values: 7x40}
+      - {series: 'tallystick_mirror_age_seconds{job="t",instance="c"}', values: 25x40}
+      - {series: 'tallystick_mirror_height{job="t",instance="c"}', values: 6x40}
+    alert_rule_test:
+      - {alertname: TallystickMirrorBehind, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_mirror_failing{job="t",instance="a"}', values: 1x40}
+    alert_rule_test:
+      - alertname: TallystickMirrorFailing
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, severity: critical}
+            exp_annotations:
+              summary: The mirror cannot read its archive, or the next pack is missing or damaged; /health/ready gives the reason.
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_mirror_failing{job="t",instance="a"}', values: 0x40}
+    alert_rule_test:
+      - {alertname: TallystickMirrorFailing, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="t",instance="a"}', values: 1 0x40}
+      - {series: 'tallystick_mirror_height{job="t",instance="a"}', values: 7 stale}
+    alert_rule_test:
+      - alertname: TallystickMirrorDown
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, severity: critical}
+            exp_annotations:
+              summary: The mirror has stopped; its log gives the reason. After a recovery, start it on an empty folder.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="t",instance="a"}', values: 1x40}
+      - {series: 'tallystick_mirror_height{job="t",instance="a"}', values: 7x40}
+      - {series: 'up{job="t",instance="b"}', values: 0x40}
+    alert_rule_test:
+      - {alertname: TallystickMirrorDown, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
       - {series: 'tallystick_policies_lost{job="t",instance="a"}', values: 2x40}
     alert_rule_test:
       - alertname: TallystickPoliciesLost

@@ -1,5 +1,7 @@
 package io.tallystick.archive;
 
+import java.util.stream.Stream;
+import java.io.IOException;
 import static org.awaitility.Awaitility.await;
 
 import io.tallystick.config.CassandraChoice;
@@ -47,6 +49,7 @@ class MirrorBenchmark {
   void printsTheTimeOfEachStep() throws Exception {
     Path archive = folder.resolve("archive");
     SmallBatches.write(folder.resolve("lost"), archive, BATCHES);
+    verify(folder.resolve("lost"), archive);
     FileTree.remove(folder.resolve("lost"));
     Path group = SharedCassandra.keyspace().writeConfig(folder.resolve("group.conf"));
     Path first =
@@ -66,6 +69,16 @@ class MirrorBenchmark {
       promote(nodes, first);
       join(nodes);
     }
+  }
+
+  private void verify(Path data, Path archive) throws IOException {
+    try (Stream<Path> packs = Files.walk(archive)) {
+      long bytes = packs.mapToLong(pack -> pack.toFile().length()).sum();
+      System.out.println("the archive has " + bytes / BATCHES + " bytes for each batch");
+    }
+    beganNs = System.nanoTime();
+    launcher().run("verify", "--without-cassandra", "--data", data).ok();
+    print("verify");
   }
 
   private void mirror(Path archive, Path data) {

@@ -173,12 +173,10 @@ class SiteLossTest {
     cardBank.sendStatements();
     fxBank.sendStatements();
     site.awaitBankFiles();
-    site.run("fx fixing run").ok();
     decideOrders(site);
-    assertThat(site.run("pay-out resume").ok().text()).doesNotContain("warning");
 
     // The operator repeats both pay-outs, since the ledger has forgotten them.
-    site.run("cards member pay-out A EUR 400 --reference out-1").exits(1);
+    assertThat(site.run("cards member pay-out A EUR 400 --reference out-1").ok().out()).contains("nothing moved again");
     site.run("cards member pay-out A EUR 100 --reference out-2").ok();
     until(
         "the second orders",
@@ -193,9 +191,11 @@ class SiteLossTest {
   /** The bank has paid the orders that it has debited, and confirms that it has no others. */
   private static void decideOrders(Site site) {
     site.run("cards bank item assign", onlyItem(site, "cards"), "A").ok();
-    site.run("fx receipt apply", onlyItem(site, "fx"), "B/T1-1").ok();
     assertThat(site.run("cards bank reconcile").out()).contains("A/EUR/out-2");
     site.run("cards bank order release A/EUR/out-2").ok();
+    assertThat(site.run("pay-out resume").ok().text()).doesNotContain("warning");
+    site.run("fx fixing run").ok();
+    site.run("fx receipt apply", onlyItem(site, "fx"), "B/T1-1").ok();
     assertThat(site.run("fx bank reconcile").out()).contains("B/HKD/T2-1-B");
     site.run("fx bank order release B/HKD/T2-1-B").ok();
   }
