@@ -1,7 +1,5 @@
 package io.tallystick.archive;
 
-import java.util.stream.Stream;
-import java.io.IOException;
 import static org.awaitility.Awaitility.await;
 
 import io.tallystick.config.CassandraChoice;
@@ -13,12 +11,14 @@ import io.tallystick.system.NodeSetup;
 import io.tallystick.system.Running;
 import io.tallystick.system.SharedCassandra;
 import io.tallystick.system.TestCluster;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;

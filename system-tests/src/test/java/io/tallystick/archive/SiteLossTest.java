@@ -176,7 +176,8 @@ class SiteLossTest {
     decideOrders(site);
 
     // The operator repeats both pay-outs, since the ledger has forgotten them.
-    assertThat(site.run("cards member pay-out A EUR 400 --reference out-1").ok().out()).contains("nothing moved again");
+    assertThat(site.run("cards member pay-out A EUR 400 --reference out-1").ok().out())
+        .contains("nothing moved again");
     site.run("cards member pay-out A EUR 100 --reference out-2").ok();
     until(
         "the second orders",
