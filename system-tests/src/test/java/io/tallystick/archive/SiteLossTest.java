@@ -40,13 +40,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Follows docs/guides/disaster-recovery.md. The site is lost while both programs pay out: the
- * mirror has neither of each program's two orders, and the bank has paid only the first.
+ * mirror lacks each program's last two orders, and the bank has paid only the first of them. The
+ * copy of the cards' folder is newer than the mirror, and that of the desk's is older than the
+ * loss.
  */
 @Tag("recovery")
 class SiteLossTest {
   private static final String TRADES =
       """
       trade_id,party,counterparty,side,base,quote,base_amount,quote_amount,rate,trade_date,value_date
+      T0,A,B,buy,SGD,HKD,5.00,30.00,6,%1$s,%1$s
       T1,A,B,buy,SGD,HKD,100.00,600.00,6,%1$s,%1$s
       T2,A,B,buy,SGD,HKD,20.00,120.00,6,%1$s,%1$s
       """;
@@ -128,6 +131,8 @@ class SiteLossTest {
         .ok();
     site.startPrograms();
     cardBank.receive("A", "EUR", 100_000);
+    site.run("fx trade affirm A/T0").ok();
+    site.awaitDeskOrder();
     site.awaitBankFiles();
   }
 
@@ -143,12 +148,10 @@ class SiteLossTest {
     site.run("cards member pay-out A EUR 400 --reference out-1").ok();
     site.run("fx trade affirm A/T1").ok();
     until(
-        "the first orders", () -> cardBank.fetchOrders().size() + fxBank.fetchOrders().size() == 2);
+        "the first orders", () -> cardBank.fetchOrders().size() + fxBank.fetchOrders().size() == 3);
     site.run("cards member pay-out A EUR 100 --reference out-2").ok();
     site.run("fx trade affirm A/T2").ok();
-    until(
-        "the desk's second order",
-        () -> !MemberFolders.visible(site.folder.resolve("data/fx/bank/out")).isEmpty());
+    site.awaitDeskOrder();
   }
 
   /** Step 3. */
@@ -161,13 +164,14 @@ class SiteLossTest {
         .contains("The mirror becomes", "Pay-outs are held", s3.address("ledger/epoch-1000"));
   }
 
-  /** Steps 5 to 8. */
+  /** Steps 7 to 14. */
   private void resume(Site site) throws IOException {
     site.startPrograms();
     assertThat(site.run("cards member pay-out A EUR 400 --reference out-1").exits(1).err())
         .contains("pay-out resume");
     site.run("fx trade affirm A/T1").ok();
     site.run("fx trade affirm A/T2").ok();
+    clearCopiedOrders(site);
     cardBank.linkTo(site.folder.resolve("data/cards"));
     fxBank.linkTo(site.folder.resolve("data/fx"));
     cardBank.sendStatements();
@@ -181,18 +185,30 @@ class SiteLossTest {
     site.run("cards member pay-out A EUR 100 --reference out-2").ok();
     until(
         "the second orders",
-        () -> cardBank.fetchOrders().size() + fxBank.fetchOrders().size() >= 4);
+        () -> cardBank.fetchOrders().size() + fxBank.fetchOrders().size() >= 5);
     assertThat(site.run("fx fixing run").ok().out()).doesNotContain("is not paid");
     assertThat(site.run("cards member pay-out A EUR 501 --reference out-3").exits(1).err())
         .contains("500.00");
     assertThat(cardBank.fetchOrders()).containsExactly("EUR A 40000", "EUR A 10000");
-    assertThat(fxBank.fetchOrders()).containsExactly("HKD B 60000", "HKD B 12000");
+    assertThat(fxBank.fetchOrders())
+        .containsExactlyInAnyOrder("HKD B 3000", "HKD B 60000", "HKD B 12000");
+  }
+
+  /** Step 8. The desk's older copy still has the order that the bank has fetched since. */
+  private static void clearCopiedOrders(Site site) throws IOException {
+    assertThat(site.run("cards bank reconcile").err()).doesNotContain("from before the recovery");
+    assertThat(site.run("fx bank reconcile").err()).contains("from before the recovery (1)");
+    for (Path order : MemberFolders.visible(site.folder.resolve("data/fx/bank/out"))) {
+      Files.delete(order);
+    }
   }
 
   /** The bank has paid the orders that it has debited, and confirms that it has no others. */
   private static void decideOrders(Site site) {
     site.run("cards bank item assign", onlyItem(site, "cards"), "A").ok();
     assertThat(site.run("cards bank reconcile").out()).contains("A/EUR/out-2");
+    assertThat(site.run("cards bank order release --all").ok().err())
+        .contains("another reason (1)");
     site.run("cards bank order release A/EUR/out-2").ok();
     assertThat(site.run("pay-out resume").ok().text()).doesNotContain("warning");
     site.run("fx fixing run").ok();
@@ -246,6 +262,12 @@ class SiteLossTest {
         programs.add(launcher.with(date.environment()).start(program, "serve"));
       }
       programs.forEach(program -> program.awaitOutput(" active: "));
+    }
+
+    void awaitDeskOrder() {
+      until(
+          "the desk's order",
+          () -> !MemberFolders.visible(folder.resolve("data/fx/bank/out")).isEmpty());
     }
 
     void awaitBankFiles() {

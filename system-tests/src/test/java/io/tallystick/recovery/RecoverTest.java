@@ -387,7 +387,8 @@ class RecoverTest {
         .contains("readable sources: data");
     assertThat(recover(" --apply --other-data " + folder.resolve("nowhere")).exits(1).err())
         .contains("mounted");
-    assertThat(recover(" --ignore data").exits(2).err()).contains("archive, copy or cassandra");
+    assertThat(recover(" --ignore data").exits(2).err())
+        .contains("archive, copy, mirrored or cassandra");
     String away =
         "recover --apply --keep-source data --cassandra 127.0.0.1:"
             + FreePorts.next()

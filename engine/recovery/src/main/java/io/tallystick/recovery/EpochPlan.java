@@ -214,15 +214,16 @@ final class EpochPlan {
           (chosen.changesGroup()
                   ? " The other nodes require its group.conf and keys: copy the folder into their data folders."
                   : "")
-              + " Then, on each other node, run recover --apply with its own options and start it as that says.";
+              + (sources.promotesMirror()
+                  ? " Then start the other nodes."
+                  : " Then, on each other node, run recover --apply with its own options and start it as that says.");
     }
     return List.of(
         start
             + " Have callers resend every request that had no answer by "
             + Instant.ofEpochSecond(0, kept.timeNs())
             + ", and every later one. Repeat the revocations, policies and blocks made since.",
-        "For cards and fx: bank import the statements from that day on, and resolve all that bank"
-            + " reconcile lists. For fx: have the banks resend their trades, and run fx trade admit.",
-        "Run ./tallystick pay-out resume, and let order files go to the banks again.");
+        "For cards and fx: send no order file to a bank yet, and follow docs/guides/disaster-recovery.md#pay-again.",
+        "Only then run ./tallystick pay-out resume, and let order files go to the banks again.");
   }
 }

@@ -37,7 +37,9 @@ final class AfterRecovery {
     if (tables.members().isEmpty()) {
       return;
     }
-    new ForgottenFiles(money, folder.resolve("bank")).setAside();
+    ForgottenFiles files = new ForgottenFiles(money, folder.resolve("bank"));
+    files.setAside();
+    files.warnOfRemaining();
     if (!OrderBook.of(money).forgotten().payOuts().hasList()
         && ledger.lastRestore().filter(Restore::holdsPayOuts).isPresent()) {
       ledger.warn(UndecidedView.LIST_MISSING);

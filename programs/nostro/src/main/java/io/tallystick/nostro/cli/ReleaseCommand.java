@@ -13,7 +13,9 @@ import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,14 +51,17 @@ final class ReleaseCommand extends BankCommand {
     MemberMoney money = program.money(ledger);
     ForgottenPayOuts payOuts = OrderBook.of(money).forgotten().payOuts();
     payOuts.update();
-    List<Undecided> chosen =
-        all
-            ? payOuts.undecided().stream()
-                .filter(one -> one.reason() == Undecided.Reason.DUE)
-                .toList()
-            : named(payOuts);
+    Map<Boolean, List<Undecided>> isDue =
+        payOuts.undecided().stream()
+            .collect(Collectors.partitioningBy(one -> one.reason() == Undecided.Reason.DUE));
+    List<Undecided> chosen = all ? isDue.get(true) : named(payOuts);
     PaymentOutcome outcome = new ForgottenDecisions(money, program.tables(ledger)).release(chosen);
     report(chosen.stream().map(one -> one.terms().key()).toList(), outcome);
+    if (all && !isDue.get(false).isEmpty()) {
+      ledger.warn(
+          "--all leaves the pay-outs that wait for another reason (%d): bank reconcile lists them. Release each by its name"
+              .formatted(isDue.get(false).size()));
+    }
     return waiting.exitCode(outcome.isWaiting());
   }
 
@@ -78,7 +83,7 @@ final class ReleaseCommand extends BankCommand {
     if (outcome.isWaiting()) {
       print(WAITS);
     } else if (keys.isEmpty()) {
-      print("Nothing is left to release.");
+      print(all ? "Nothing is left to release with --all." : "Nothing is left to release.");
     } else {
       keys.forEach(key -> print(key + " is released"));
       print("serve makes the automatic and approved ones; repeat pay-out for the others.");

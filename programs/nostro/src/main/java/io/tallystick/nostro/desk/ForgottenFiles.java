@@ -57,6 +57,21 @@ public final class ForgottenFiles {
     }
   }
 
+  /**
+   * Warns of the files that remain while pay-outs are held. They were written before the recovery,
+   * and nothing shows whether the bank has fetched them from another copy of this folder.
+   */
+  public void warnOfRemaining() throws IOException {
+    Path folder = BankFolder.orders(bank);
+    int remaining = Files.isDirectory(folder) ? MemberFolders.visible(folder).size() : 0;
+    if (remaining > 0 && ledger.lastRestore().filter(Restore::holdsPayOuts).isPresent()) {
+      ledger.warn(
+          ("%s has order files from before the recovery (%d). If this folder is a copy, the bank may"
+                  + " have paid them already: move them away, and do not send them")
+              .formatted(folder, remaining));
+    }
+  }
+
   private List<WrittenOrder> read(Path folder) throws IOException {
     List<WrittenOrder> written = new ArrayList<>();
     if (!Files.isDirectory(folder)) {
