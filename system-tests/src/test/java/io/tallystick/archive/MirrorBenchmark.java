@@ -39,7 +39,7 @@ class MirrorBenchmark {
           "TALLYSTICK_JAVA_OPTS",
           "",
           "TALLYSTICK_WARM_UP",
-          "on");
+          "9s");
 
   @TempDir Path folder;
   private long beganNs;

@@ -41,6 +41,19 @@ class RenewalsTest {
     }
   }
 
+  @Test
+  void thePostingCheckReadsNoRenewal() throws IOException {
+    try (RenewedScheme scheme = new RenewedScheme(folder)) {
+      scheme.clear("71.00");
+      scheme.renew(OF_A_NIGHT);
+      scheme.responseBytes.set(0);
+      scheme.run("cards posting check");
+      assertThat(scheme.responseBytes.get())
+          .as("a renewal has over 400 bytes")
+          .isBetween(1L, 100L * OF_A_NIGHT);
+    }
+  }
+
   private long requestsOfStatements(RenewedScheme scheme, int window, int renewals)
       throws IOException {
     scheme.clear("71.00");

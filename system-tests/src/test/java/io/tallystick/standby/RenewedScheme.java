@@ -46,6 +46,9 @@ final class RenewedScheme implements AutoCloseable {
   /** That the node has answered for {@link #run}. */
   final AtomicLong requests = new AtomicLong();
 
+  /** Of those responses. */
+  final AtomicLong responseBytes = new AtomicLong();
+
   private final Path folder;
   private final TcpProxy proxy;
   private final LedgerClient client;
@@ -58,7 +61,11 @@ final class RenewedScheme implements AutoCloseable {
     this.folder = folder;
     int port = FreePorts.next();
     proxy = new TcpProxy(new InetSocketAddress("127.0.0.1", port));
-    proxy.onResponse(part -> requests.addAndGet(RESPONSE.matcher(part).results().count()));
+    proxy.onResponse(
+        part -> {
+          requests.addAndGet(RESPONSE.matcher(part).results().count());
+          responseBytes.addAndGet(part.length());
+        });
     proxy.listen();
     String authority = "127.0.0.1:" + proxy.address().getPort();
     node =

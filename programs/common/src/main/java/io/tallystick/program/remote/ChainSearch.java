@@ -5,6 +5,8 @@ import io.tallystick.client.SettledTransfer;
 import io.tallystick.client.TransferFlag;
 import io.tallystick.client.TransferQuery;
 import io.tallystick.program.ledger.ChainRow;
+import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Ops;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -32,12 +34,30 @@ final class ChainSearch {
   void forEach(List<String> ledgers, TransferQuery period, Consumer<List<ChainRow>> each) {
     PriorityQueue<Head> heads =
         new PriorityQueue<>(Comparator.comparingLong(head -> -head.row().timestampNs()));
-    ledgers.forEach(code -> advance(heads, client.transfers(period.ledger(code)).iterator()));
+    CompleteSearch.of(client, ledgers, period)
+        .forEach(search -> advance(heads, client.transfers(search).iterator()));
     Deque<ChainRow> chain = new ArrayDeque<>();
+    long takenNs = Long.MAX_VALUE;
+    long completedNs = Long.MAX_VALUE;
     while (!heads.isEmpty()) {
-      Head newest = heads.remove();
-      advance(heads, newest.older());
-      SettledTransfer row = newest.row();
+      SettledTransfer row = heads.element().row();
+      long atNs = row.timestampNs();
+      if (isLinked(row) && atNs + 1 < takenNs && atNs < completedNs) {
+        // The chain continues with a row that the searches lack, such as a void.
+        completedNs = atNs;
+        long toNs = Math.min(takenNs - 1, atNs + Ledger.ROWS_MAX);
+        advance(
+            heads,
+            client
+                .transfers(TransferQuery.ALL.ledger(Ops.LEDGER).from(atNs + 1).to(toNs))
+                .iterator());
+        continue;
+      }
+      advance(heads, heads.remove().older());
+      if (atNs == takenNs) {
+        continue;
+      }
+      takenNs = atNs;
       if (!chain.isEmpty() && !isLinkedTo(row, chain.getFirst())) {
         each.accept(List.copyOf(chain));
         chain.clear();
@@ -59,7 +79,10 @@ final class ChainSearch {
   }
 
   private static boolean isLinkedTo(SettledTransfer row, ChainRow next) {
-    return row.transfer().flags().contains(TransferFlag.LINKED)
-        && row.timestampNs() + 1 == next.transfer().timestampNs();
+    return isLinked(row) && row.timestampNs() + 1 == next.transfer().timestampNs();
+  }
+
+  private static boolean isLinked(SettledTransfer row) {
+    return row.isCreated() && row.transfer().flags().contains(TransferFlag.LINKED);
   }
 }

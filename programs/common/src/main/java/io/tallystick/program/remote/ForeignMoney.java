@@ -73,7 +73,7 @@ final class ForeignMoney {
     this.authorship = authorship;
     SuspectTransfers.Search byOperator =
         new SuspectTransfers.Search(
-            List.of(TransferQuery.ALL.submitter(OPERATOR)), ForeignMoney::namesOwnAccount);
+            period -> List.of(period.submitter(OPERATOR)), ForeignMoney::namesOwnAccount);
     this.ofOperator =
         new SuspectTransfers(ledger, client, "operator-transfers-1", () -> byOperator);
     this.ofAnybody = new SuspectTransfers(ledger, client, "foreign-transfers-1", this::allLedgers);
@@ -301,12 +301,9 @@ final class ForeignMoney {
   /** Lists the accounts again, so that it knows all that a transfer of the period can have. */
   private SuspectTransfers.Search allLedgers() {
     accounts = own.list();
+    List<String> ledgers = accounts.values().stream().map(Listed::ledger).distinct().toList();
     return new SuspectTransfers.Search(
-        accounts.values().stream()
-            .map(Listed::ledger)
-            .distinct()
-            .map(TransferQuery.ALL::ledger)
-            .toList(),
+        period -> CompleteSearch.of(client, ledgers, period),
         settled -> !foreignOn(settled).isEmpty());
   }
 

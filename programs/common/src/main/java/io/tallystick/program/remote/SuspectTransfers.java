@@ -13,10 +13,12 @@ import io.tallystick.program.projection.Feed;
 import io.tallystick.program.projection.KryoFormat;
 import io.tallystick.program.projection.Projection;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -31,10 +33,12 @@ final class SuspectTransfers {
   /**
    * A search.
    *
-   * @param conditions one for each search
+   * @param conditions given a period, returns those of each search
    * @param isSuspect selects from their results
    */
-  record Search(List<TransferQuery> conditions, Predicate<SettledTransfer> isSuspect) {}
+  record Search(
+      Function<TransferQuery, List<TransferQuery>> conditions,
+      Predicate<SettledTransfer> isSuspect) {}
 
   private record Found(List<PublicId> ids) implements Projection.State {
     @Override
@@ -60,10 +64,12 @@ final class SuspectTransfers {
   }
 
   private Feed.Progress search(Search search, long fromNs, long toNs, Consumer<Settled> each) {
-    List<Settled> suspects = new ArrayList<>();
+    // By time, since two searches may find one transfer.
+    SortedMap<Long, Settled> suspects = new TreeMap<>();
     long rows = 0;
-    for (TransferQuery conditions : search.conditions()) {
-      String path = conditions.from(OldestFirst.from(fromNs)).to(toNs).on("/v1/transfers");
+    TransferQuery period = TransferQuery.ALL.from(OldestFirst.from(fromNs)).to(toNs);
+    for (TransferQuery conditions : search.conditions().apply(period)) {
+      String path = conditions.on("/v1/transfers");
       String cursor = "";
       do {
         Page<SettledTransfer> page = Pages.transferPage(client.api(), path, cursor);
@@ -72,12 +78,11 @@ final class SuspectTransfers {
         page.rows().stream()
             .filter(search.isSuspect())
             .map(Translation::settled)
-            .forEach(suspects::add);
+            .forEach(one -> suspects.put(one.timestampNs(), one));
         cursor = page.cursor();
       } while (!cursor.isEmpty());
     }
-    suspects.sort(Comparator.comparingLong(Settled::timestampNs));
-    suspects.forEach(each);
+    suspects.values().forEach(each);
     return new Feed.Progress(toNs, rows - suspects.size());
   }
 

@@ -20,6 +20,7 @@ import io.tallystick.client.TransferFlag;
 import io.tallystick.client.TransferId;
 import io.tallystick.client.TransferQuery;
 import io.tallystick.client.UserData;
+import io.tallystick.options.lease.LeasedProgram;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ledger;
@@ -42,6 +43,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -388,6 +390,43 @@ class ForeignMoneyTest {
       network.run(0, "cards check");
       assertThat(network.run(0, "cards window close")).contains("window 1 ");
     }
+  }
+
+  /** The refund follows voids in its chain, which only a search of the whole ledger returns. */
+  @Test
+  void renewalsHideNothingForeignAndSplitNoChain() throws IOException {
+    try (Network network = Network.of(node, folder, "renewed").load()) {
+      network.runApproved("cards pay-in A EUR 100 --reference in-1");
+      submit(operator, network.credit(operator, "mark", 7).code(LeasedProgram.FX_CODE));
+      for (int code : List.of(LeasedProgram.CARDS_CODE, 9)) {
+        submit(
+            operator,
+            move(network.named("marked"), "air:OPS", code, "OPS")
+                .code(code)
+                .pending(Duration.ZERO));
+      }
+      submit(operator, network.credit(operator, "pos:B:EUR", 500));
+      submit(operator, move(network.named("set:A:EUR"), "air:EUR", 2_000, "EUR"));
+      renew(network);
+      assertThat(network.run(1, "cards check"))
+          .containsPattern("mark +credit +7 OPS")
+          .containsPattern("marked +held debit +778 OPS")
+          .containsPattern("marked +held debit +9 OPS");
+
+      network.runApproved("cards quarantine");
+      renew(network);
+      network.run(0, "cards check");
+      assertThat(network.net("set:A:EUR")).isEqualTo(10_000);
+    }
+  }
+
+  private static void renew(Network network) {
+    List<Transfer> renewals =
+        Stream.generate(
+                () -> move("mark", "marked", 0, "OPS").code(LeasedProgram.CARDS_CODE).build())
+            .limit(8_000)
+            .toList();
+    assertThat(network.anna.submit(renewals).rows()).allMatch(RowResult::isCreated);
   }
 
   @Test
