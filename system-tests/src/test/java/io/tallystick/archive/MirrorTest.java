@@ -5,16 +5,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.batch.BatchHeader;
 import io.tallystick.node.RunningMirror;
 import io.tallystick.node.launch.EmbeddedLauncher;
 import io.tallystick.persistence.archive.PackFolder;
 import io.tallystick.persistence.archive.PackStore;
+import io.tallystick.persistence.archive.PackWriter;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.file.FileTree;
+import io.tallystick.persistence.journal.HistoryRow;
+import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.recovery.mirror.MirrorFiles;
 import io.tallystick.recovery.mirror.MirrorState;
 import io.tallystick.recovery.options.MirrorOptions;
 import io.tallystick.storage.folder.NodeFolder;
+import io.tallystick.storage.folder.OldHistory;
 import io.tallystick.system.FreePorts;
 import io.tallystick.system.Ran;
 import io.tallystick.system.TestNode;
@@ -27,7 +32,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -295,6 +302,34 @@ class MirrorTest {
       assertThat(pay(node, "later", 5)).contains("exists");
       assertThat(pay(node, "undone", 5)).contains("created");
     }
+  }
+
+  /** The new archive gets the recovered history first, here in a pack of its own. */
+  @Test
+  void anArchiveThatARecoveryIsStillFillingHidesNoFormerOne() throws Exception {
+    settle("old");
+    PackFolder filling =
+        new PackFolder(
+            Files.createDirectories(archive.resolve("epoch-1000")), FileAccess.standard());
+    NodeFolder first = new NodeFolder(folder.resolve("first"));
+    try (SealedBatchStore store = new OldHistory(first, Optional.empty()).openForReading()) {
+      UUID group = BatchHeader.decode(store.readHeader(1), 0).groupId();
+      PackWriter writer =
+          new PackWriter(
+              filling,
+              store.families(),
+              new HistoryRow("main", 1000, group, 0, new byte[32]),
+              PackWriter.Sizes.STANDARD);
+      assertThat(writer.resume()).isTrue();
+      writer.write(Map.of());
+    }
+    settle("not-yet-copied");
+    try (RunningMirror running = mirror()) {
+      assertThat(running.archive()).endsWith("epoch-1000");
+      awaitPack(1);
+    }
+    assertThat(recover("--archive", archive.toString(), "--apply").exits(1).out())
+        .contains("may be incomplete");
   }
 
   @Test

@@ -180,7 +180,7 @@ final class EpochPlan {
             + epoch.number()
             + " begins with this node as its only member. Pay-outs are held.");
     if (sources.promotesMirror() && terms.keepsSegments()) {
-      changes.add("The mirror becomes this node's data folder, and follows its archive no more.");
+      changes.add("The mirror becomes this node's data folder, and no longer follows its archive.");
     } else if (LogFolders.hasFiles(found.data().segments())
         || sources.own().identity().isPresent()) {
       changes.add(

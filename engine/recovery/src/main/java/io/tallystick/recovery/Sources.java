@@ -58,8 +58,8 @@ final class Sources implements AutoCloseable {
   private final List<Absent> absent = new ArrayList<>();
   private boolean promotesMirror;
 
-  /** The archive that the data folder has mirrored. */
-  private Optional<String> mirrored = Optional.empty();
+  /** That of the data folder. */
+  private Optional<MirrorState> mirror = Optional.empty();
 
   private Optional<CqlSession> session = Optional.empty();
 
@@ -76,7 +76,7 @@ final class Sources implements AutoCloseable {
     SetAside.unfinished(data).forEach(this::addFolder);
     promotesMirror =
         data.isMirror() || SetAside.unfinished(data).stream().anyMatch(NodeFolder::isMirror);
-    mirrored = own().mirror().map(MirrorState::archive);
+    mirror = own().mirror();
   }
 
   /** Whether the data folder is a mirror, or was one before an interrupted recovery. */
@@ -99,6 +99,7 @@ final class Sources implements AutoCloseable {
     folder.ifPresent(root -> addArchive(PackSource.ARCHIVE, root, UnaryOperator.identity()));
     UnaryOperator<PackStore> reading = archives.isEmpty() ? download : UnaryOperator.identity();
     copy.ifPresent(address -> addArchive(PackSource.COPY, address, reading));
+    Optional<String> mirrored = mirror.map(MirrorState::archive);
     if (mirrored.isPresent() && !mirrored.equals(folder) && !mirrored.equals(copy)) {
       addArchive(PackSource.MIRRORED, mirrored.get(), UnaryOperator.identity());
       archives.stream()
@@ -110,10 +111,12 @@ final class Sources implements AutoCloseable {
 
   /**
    * A mirror lacks the settings of earlier recoveries, but has followed the archive that they
-   * chose.
+   * chose. Until that has a batch of its own epoch, it may lack history that the former one has.
    */
   private String current(String configured) {
-    return mirrored
+    return mirror
+        .filter(state -> state.end().head().epoch() == state.epoch())
+        .map(MirrorState::archive)
         .filter(address -> EpochArchives.areRelated(address, configured))
         .orElse(configured);
   }
@@ -257,8 +260,12 @@ final class Sources implements AutoCloseable {
   Optional<Absent> emptiedArchive() {
     return absent.stream()
         .filter(one -> one.problem().isEmpty() && !ignored.contains(one.name()))
-        .filter(one -> promotesMirror ? mirrored.equals(Optional.of(one.place())) : hadPacks(one))
+        .filter(one -> promotesMirror ? wasMirrored(one) : hadPacks(one))
         .findFirst();
+  }
+
+  private boolean wasMirrored(Absent empty) {
+    return mirror.filter(state -> state.archive().equals(empty.place())).isPresent();
   }
 
   private boolean hadPacks(Absent empty) {
