@@ -20,6 +20,11 @@ public interface CommittedEntries extends AutoCloseable {
     return System.nanoTime();
   }
 
+  /** The same for when it was settled here. It may have waited for this consumer since then. */
+  default long settledNanos(long index) {
+    return System.nanoTime();
+  }
+
   /** Whether no further entries will be settled here; {@link #take} then no longer waits. */
   boolean isStopped();
 

@@ -35,6 +35,11 @@ final class CommittedStream implements CommittedEntries {
   }
 
   @Override
+  public long settledNanos(long index) {
+    return state.settledTimes.of(index);
+  }
+
+  @Override
   public boolean isStopped() {
     return closed || state.gate.isStopped();
   }

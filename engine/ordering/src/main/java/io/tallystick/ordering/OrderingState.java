@@ -17,7 +17,8 @@ final class OrderingState {
   final AtomicLong bytesInFlight = new AtomicLong();
   final AtomicBoolean consumerOpen = new AtomicBoolean();
   final CommitGate gate = new CommitGate();
-  final DurableTimes durableTimes = new DurableTimes();
+  final IndexTimes durableTimes = new IndexTimes();
+  final IndexTimes settledTimes = new IndexTimes();
 
   private volatile Membership membership;
   private volatile Membership withDepartures;

@@ -268,6 +268,9 @@ final class ReplicaDriver {
     for (RaftMessage message : ready.messages()) {
       transport.send(message);
     }
+    if (ready.committedTo() != 0) {
+      state.settledTimes.reached(ready.committedTo(), System.nanoTime());
+    }
     // The status must be updated before callers are notified.
     showStatus();
     if (ready.committedTo() != 0) {

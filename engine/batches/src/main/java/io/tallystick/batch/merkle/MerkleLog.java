@@ -11,7 +11,8 @@ import java.util.Arrays;
 /**
  * The growing Merkle tree of RFC 6962 over all records. It stores only the roots of the full
  * subtrees that make up the log (the frontier: one hash for each bit set in the size, largest
- * first). Appending takes two hashes per record and allocates nothing.
+ * first). Appending takes two hashes per record. {@link BlockWorkers} computes those of a large
+ * batch.
  *
  * <p>Roots of {@link SubtreePositions#BLOCK_LEAVES} leaves or more are written to the {@link
  * SubtreeStore}. If the store already has one, because records are applied again after a restart,
@@ -54,24 +55,44 @@ public final class MerkleLog {
 
   /** Adds {@code count} records of {@link LeafSource#LEAF_BYTES} bytes each. */
   public void append(byte[] records, int offset, int count) {
+    int beforeBlock = (int) (-size & (SubtreePositions.BLOCK_LEAVES - 1));
+    int blocks = (count - beforeBlock) / SubtreePositions.BLOCK_LEAVES;
+    if (blocks < BlockWorkers.BLOCKS_MIN) {
+      appendEach(records, offset, count);
+      return;
+    }
+    appendEach(records, offset, beforeBlock);
+    byte[] roots =
+        BlockWorkers.roots(records, offset + beforeBlock * LeafSource.LEAF_BYTES, blocks);
+    for (int block = 0; block < blocks; block++) {
+      System.arraycopy(roots, block * HASH, stack, depth * HASH, HASH);
+      keep(depth * HASH);
+      added(SubtreePositions.BLOCK_LEVEL);
+    }
+    int done = beforeBlock + blocks * SubtreePositions.BLOCK_LEAVES;
+    appendEach(records, offset + done * LeafSource.LEAF_BYTES, count - done);
+  }
+
+  private void appendEach(byte[] records, int offset, int count) {
     int at = offset;
     for (int i = 0; i < count; i++) {
       hasher.record(records, at, stack, depth * HASH);
       at += LeafSource.LEAF_BYTES;
-      addedLeaf();
+      added(0);
     }
   }
 
   /** Adds one leaf by its hash. */
   public void appendLeafHash(Hash leaf) {
     leaf.copyTo(stack, depth * HASH);
-    addedLeaf();
+    added(0);
   }
 
-  private void addedLeaf() {
+  /** Joins the subtree above the frontier to it. The size is a multiple of that subtree's. */
+  private void added(int subtreeLevel) {
     depth++;
-    int level = 0;
-    for (long rest = size; (rest & 1) != 0; rest >>>= 1) {
+    int level = subtreeLevel;
+    for (long rest = size >>> subtreeLevel; (rest & 1) != 0; rest >>>= 1) {
       int left = (depth - 2) * HASH;
       hasher.node(stack, left, stack, left);
       depth--;
@@ -80,7 +101,7 @@ public final class MerkleLog {
         keep(left);
       }
     }
-    size++;
+    size += 1L << subtreeLevel;
   }
 
   private void keep(int offset) {

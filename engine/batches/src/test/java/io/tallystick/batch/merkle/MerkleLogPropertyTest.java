@@ -30,6 +30,40 @@ class MerkleLogPropertyTest {
     }
   }
 
+  @Property(tries = 30, seed = "1")
+  void the_workers_give_the_roots_of_a_single_thread(
+      @ForAll @Size(min = 1, max = 3) List<@IntRange(max = 8192) Integer> parts,
+      @ForAll long seed) {
+    int total = parts.stream().mapToInt(Integer::intValue).sum();
+    RecordList records = new RecordList(total, seed);
+    MemorySubtreeStore store = new MemorySubtreeStore();
+    MerkleLog single = new MerkleLog(store);
+    for (int record = 0; record < total; record++) {
+      single.append(records.bytes(), record * LeafSource.LEAF_BYTES, 1);
+    }
+    // It compares each root with the stored one.
+    MerkleLog log = new MerkleLog(store);
+    int done = 0;
+    for (int part : parts) {
+      log.append(records.bytes(), done * LeafSource.LEAF_BYTES, part);
+      done += part;
+    }
+    assertThat(log.frontier()).isEqualTo(single.frontier());
+    assertThat(log.root()).isEqualTo(NaiveMerkle.root(records.first(total)));
+    assertThat(store.count()).isEqualTo(SubtreePositions.count(total));
+  }
+
+  @Example
+  void the_first_of_several_damaged_blocks_is_named() {
+    MemorySubtreeStore store = new MemorySubtreeStore();
+    RecordList records = new RecordList(8192, 1);
+    records.log(store);
+    records.bytes()[(5 * 256 + 7) * LeafSource.LEAF_BYTES] ^= 1;
+    records.bytes()[30 * 256 * LeafSource.LEAF_BYTES] ^= 1;
+    assertThatThrownBy(() -> records.log(store))
+        .hasMessageContaining("subtree root " + SubtreePositions.of(8, 5) + ":");
+  }
+
   @Property(tries = 40, seed = "1")
   void a_frontier_from_the_store_is_the_one_that_grew(
       @ForAll @IntRange(max = 3000) int total,

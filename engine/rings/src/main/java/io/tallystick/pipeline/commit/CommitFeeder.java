@@ -41,7 +41,11 @@ public final class CommitFeeder implements Runnable {
       while (!isOver()) {
         CommittedEntry entry = entries.take(LOOK_NANOS);
         if (entry != null) {
-          ring.publish(entry, entries.durableNanos(entry.index()), this::isOver);
+          ring.publish(
+              entry,
+              entries.durableNanos(entry.index()),
+              entries.settledNanos(entry.index()),
+              this::isOver);
         } else if (entries.isStopped()) {
           return;
         }

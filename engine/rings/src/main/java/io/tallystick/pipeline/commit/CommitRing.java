@@ -82,10 +82,10 @@ public final class CommitRing implements AutoCloseable {
    * every 50 µs meanwhile, which costs a replica that is behind a tenth of its CPU time.
    *
    * @param durableNanos when the entry reached this node's disk
+   * @param settledNanos when it was settled here
    * @param isOver whether the ring has stopped, in which case the entry is dropped
    */
-  void publish(CommittedEntry entry, long durableNanos, BooleanSupplier isOver) {
-    long settledNanos = System.nanoTime();
+  void publish(CommittedEntry entry, long durableNanos, long settledNanos, BooleanSupplier isOver) {
     EventTranslator<CommitSlot> fill =
         (slot, sequence) -> {
           slot.set(entry);
