@@ -68,6 +68,10 @@ final class Engine {
       this.interruption = interruption;
     }
 
+    /** Gatling would ask the internet for its latest release. */
+    @Override
+    public void displayVersionWarning() {}
+
     @Override
     public StatsEngine newStatsEngine(SimulationParams simulation, RunMessage run) {
       return new WatchedStats(super.newStatsEngine(simulation, run), watch, interruption);

@@ -1,5 +1,6 @@
 package io.tallystick.gatling.command;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.gatling.core.Predef$;
 import io.gatling.core.config.GatlingConfiguration;
 import io.gatling.javaapi.core.Simulation;
@@ -14,6 +15,7 @@ import io.tallystick.gatling.program.ProgramSetup;
 import io.tallystick.gatling.run.MeasuredSimulation;
 import io.tallystick.gatling.run.ProgramSimulation;
 import io.tallystick.gatling.settings.Parameter;
+import io.tallystick.load.common.RunVerdict;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -122,7 +124,8 @@ final class GatlingCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out =
+        output.json && !help ? spec.commandLine().getErr() : spec.commandLine().getOut();
     if (help && name == null) {
       new Help(out).print(spec.commandLine());
       return DONE;
@@ -237,6 +240,13 @@ final class GatlingCommand implements Callable<Integer> {
       throw wrong("--merge runs nothing, so it takes no simulation, parameters or server");
     }
     int code = merge.run(comparison, out);
+    RunVerdict verdict = RunVerdict.PASSED.and(comparison.objections());
+    for (MergeOptions.Merged run : merge.merged()) {
+      out.println("report: " + MergedPage.write(results(), run, verdict));
+      printJson(run.all().toJson());
+    }
+    out.println(verdict.line());
+    out.flush();
     output.end("merge", code, comparison.objections());
     return code;
   }
@@ -317,14 +327,34 @@ final class GatlingCommand implements Callable<Integer> {
       code = run.run(nodes, out, new Recording());
     }
     if (code == DONE) {
-      code = comparison.runRecorded(kind, out, recording -> run.run(nodes, out, recording));
+      code =
+          comparison.runRecorded(
+              kind,
+              out,
+              recording -> {
+                int ofRun = run.run(nodes, out, recording);
+                printJson(run.json());
+                return ofRun;
+              });
     }
     if (interruption.exitCode() != 0) {
       output.aborted(run.simulation().getName(), "cut short by a signal");
     } else {
       output.end(run.simulation().getName(), code, comparison.objections());
+      if (comparison.hasConclusion()) {
+        out.println(
+            RunVerdict.fromJson(run.json().path("verdict")).and(comparison.objections()).line());
+        out.flush();
+      }
     }
     return code;
+  }
+
+  private void printJson(JsonNode run) {
+    if (output.json && !run.isMissingNode()) {
+      spec.commandLine().getOut().println(run.toPrettyString());
+      spec.commandLine().getOut().flush();
+    }
   }
 
   private ParameterException wrong(String problem) {

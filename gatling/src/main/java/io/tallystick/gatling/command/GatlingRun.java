@@ -1,15 +1,19 @@
 package io.tallystick.gatling.command;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.gatling.app.RunResult;
 import io.gatling.javaapi.core.Simulation;
 import io.tallystick.baseline.Recording;
 import io.tallystick.client.ApiClient;
 import io.tallystick.gatling.run.Figures;
 import io.tallystick.gatling.run.MeasuredSimulation;
+import io.tallystick.load.common.RunVerdict;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,6 +27,7 @@ final class GatlingRun {
   private final Path folder;
   private final RunOutput output;
   private final Interruption interruption;
+  private JsonNode json = MissingNode.getInstance();
 
   /**
    * @param results where Gatling writes its reports
@@ -43,6 +48,11 @@ final class GatlingRun {
 
   Class<? extends Simulation> simulation() {
     return simulation;
+  }
+
+  /** The latest run's {@code run.json}; a missing node if it has no report. */
+  JsonNode json() {
+    return json;
   }
 
   Path folder() {
@@ -70,6 +80,7 @@ final class GatlingRun {
       throws IOException {
     Path file = folder.resolve("figures.json");
     Files.deleteIfExists(file);
+    json = MissingNode.getInstance();
     System.setProperty(Figures.PROPERTY, file.toString());
     Engine engine = new Engine(simulation, results);
     RunWatch watch = new RunWatch(nodes, MeasuredSimulation.class.isAssignableFrom(simulation));
@@ -88,10 +99,12 @@ final class GatlingRun {
         output.gatling(
             () -> engine.report(cutShort ? new RunResult(result.runId(), false) : result));
     RunLog log = RunLog.read(results.resolve(result.runId()));
+    List<String> problems = new ArrayList<>();
     if (!cutShort) {
-      output.assertions(log, out);
+      problems.addAll(output.assertions(log, out));
       Optional<String> errors = log.errors().or(logged::summary);
       errors.ifPresent(found -> output.errors(found, out));
+      errors.ifPresent(found -> problems.add("Gatling reports errors"));
       passed &= errors.isEmpty();
     }
     // Simulations of this module exclude their warm-up, and know how many transfers they settled.
@@ -101,10 +114,11 @@ final class GatlingRun {
             ? Figures.read(file).summary()
             : watch.plainFigures().addTo(recording, log.successesPerSecond());
     List<String> findings = hasOwn ? Figures.readInto(recording, file) : List.of();
+    RunWatch.Seen seen = watch.addTo(recording);
+    RunVerdict verdict = RunVerdict.of(problems, seen.ownCpu(), seen.stages());
     ReportAdditions additions =
-        new ReportAdditions(
-            summary, cutShort ? List.of() : findings, watch.addTo(recording), cutShort);
-    additions.write(log.folder(), recording);
+        new ReportAdditions(summary, cutShort ? List.of() : findings, seen, verdict, cutShort);
+    json = additions.write(log.folder(), recording);
     additions.print(log.folder(), out);
     return passed ? DONE : FAILED;
   }

@@ -1,8 +1,10 @@
 package io.tallystick.gatling.command;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.baseline.Recording;
 import io.tallystick.charts.Html;
+import io.tallystick.load.common.RunVerdict;
 import io.tallystick.load.common.StagesSection;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -17,9 +19,14 @@ import java.util.stream.Collectors;
  *
  * @param summary the run in one line
  * @param findings the simulation's own results, such as a capacity
+ * @param verdict not shown if the run was cut short
  */
 record ReportAdditions(
-    String summary, List<String> findings, RunWatch.Seen seen, boolean cutShort) {
+    String summary,
+    List<String> findings,
+    RunWatch.Seen seen,
+    RunVerdict verdict,
+    boolean cutShort) {
   static final String PAGE = "index.html";
   static final String JSON = "run.json";
 
@@ -51,15 +58,18 @@ record ReportAdditions(
     if (Files.exists(folder.resolve(PAGE))) {
       out.println("report: " + folder.resolve(PAGE));
     }
-    out.println(summary);
+    out.println(cutShort ? summary : summary + "; " + verdict.line());
   }
 
-  void write(Path folder, Recording run) throws IOException {
+  /** Returns the JSON. */
+  JsonNode write(Path folder, Recording run) throws IOException {
     ObjectNode json = (ObjectNode) run.toJson();
     json.put("cut_short", cutShort).put("summary", summary);
     if (cutShort) {
       // Levels that never ran have not failed, so a search would report the highest as held.
       json.withObjectProperty("figures").remove("held_requests_per_s");
+    } else {
+      json.set("verdict", verdict.json());
     }
     findings.forEach(json.putArray("findings")::add);
     Files.writeString(folder.resolve(JSON), json.toPrettyString() + System.lineSeparator());
@@ -72,12 +82,13 @@ record ReportAdditions(
       }
       Files.writeString(folder.resolve(PAGE), page.substring(0, at) + html() + page.substring(at));
     }
+    return json;
   }
 
   private String html() {
     return "<div class=\"schema findings\">"
         + STYLE
-        + (cutShort ? "<p class=\"cut\">" + CUT_SHORT + "</p>\n" : "")
+        + (cutShort ? "<p class=\"cut\">" + CUT_SHORT + "</p>\n" : verdict.html())
         + findings.stream()
             .map(finding -> "<h2>" + Html.text(finding) + "</h2>\n")
             .collect(Collectors.joining())

@@ -25,6 +25,11 @@ final class RunOutput {
       description = "Write the assertions of all runs as JUnit XML.")
   Path junit;
 
+  @Option(
+      names = "--json",
+      description = "Print each run's run.json, and everything else to standard error.")
+  boolean json;
+
   private final List<Result> results = new ArrayList<>();
   private int runs;
 
@@ -41,18 +46,30 @@ final class RunOutput {
 
   /** Runs Gatling. It prints through Scala's console, which its threads inherit. */
   <T> T gatling(Supplier<T> run) {
-    return quiet ? Console.withOut(OutputStream.nullOutputStream(), run::get) : run.get();
+    if (quiet) {
+      return Console.withOut(OutputStream.nullOutputStream(), run::get);
+    }
+    return json ? Console.withOut(System.err, run::get) : run.get();
   }
 
-  /** Reports the assertions of the next run. Gatling has printed them unless it was quiet. */
-  void assertions(RunLog run, PrintWriter out) {
+  /**
+   * Reports the assertions of the next run. Gatling has printed them unless it was quiet.
+   *
+   * @return those that failed
+   */
+  List<String> assertions(RunLog run, PrintWriter out) {
     runs++;
+    List<String> failed = new ArrayList<>();
     for (Result one : AssertionResults.of(run)) {
       add(one);
-      if (quiet && !one.held()) {
-        out.println("failed: " + one.assertion() + " (" + one.actual() + ")");
+      if (!one.held()) {
+        failed.add(one.assertion() + " (" + one.actual() + ")");
       }
     }
+    if (quiet) {
+      failed.forEach(one -> out.println("failed: " + one));
+    }
+    return failed;
   }
 
   /** Reports the {@link RunLog#errors errors} of that run as a failure. */

@@ -2,6 +2,7 @@ package io.tallystick.gatling.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.sun.management.OperatingSystemMXBean;
 import io.tallystick.baseline.Metric;
 import io.tallystick.baseline.Recording;
 import io.tallystick.client.ApiClient;
@@ -9,6 +10,7 @@ import io.tallystick.gatling.run.MeasuredSimulation;
 import io.tallystick.load.common.ServerBuild;
 import io.tallystick.load.common.ServerMetrics;
 import io.tallystick.load.common.Stages;
+import java.lang.management.ManagementFactory;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +24,12 @@ final class RunWatch {
   /** One outage is enough to change it, so it is shown beside a baseline's but not judged. */
   private static final Metric LONGEST_PAUSE = new Metric("longest_pause_ms", true, false, 1);
 
-  /** What is known when the load has ended. */
-  record Seen(ServerBuild server, JsonNode stages, double longestPauseMs) {}
+  /**
+   * What is known when the load has ended.
+   *
+   * @param ownCpu the utilisation of this machine, 0 to 1; negative if it is unknown
+   */
+  record Seen(ServerBuild server, JsonNode stages, double longestPauseMs, double ownCpu) {}
 
   private final List<ApiClient> nodes;
   private final boolean hasWarmUp;
@@ -31,6 +37,12 @@ final class RunWatch {
   private final PlainFigures plain = new PlainFigures();
   private CompletableFuture<ServerMetrics> before;
   private CompletableFuture<ServerMetrics> after;
+  private final OperatingSystemMXBean machine =
+      ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+
+  /** Each reading covers the time since the previous one. */
+  private double ownCpu;
+
   private boolean isMeasuring;
   private long fromMs = Long.MAX_VALUE;
   private long toMs;
@@ -47,6 +59,7 @@ final class RunWatch {
   /** Before a warm-up too: the first reading is slow on both sides, and would disturb the run. */
   synchronized void begin() {
     before = CompletableFuture.completedFuture(ServerMetrics.read(nodes));
+    ownCpu = machine.getCpuLoad();
     isMeasuring = !hasWarmUp;
   }
 
@@ -54,6 +67,7 @@ final class RunWatch {
     if (!isMeasuring && isMeasured(scenario)) {
       isMeasuring = true;
       before = read();
+      ownCpu = machine.getCpuLoad();
     }
   }
 
@@ -70,6 +84,7 @@ final class RunWatch {
   /** Gatling logs no request after this. */
   synchronized void end() {
     after = read();
+    ownCpu = machine.getCpuLoad();
   }
 
   private boolean isMeasured(String scenario) {
@@ -98,7 +113,7 @@ final class RunWatch {
                 .objectNode()
                 .put("unavailable", "The run has no URL of a node whose /metrics it could read.")
             : Stages.between(before.join(), after.join()).json();
-    Seen seen = new Seen(serverBuild(), stages, pause.longestMs());
+    Seen seen = new Seen(serverBuild(), stages, pause.longestMs(), ownCpu);
     Map<String, String> facts = new LinkedHashMap<>();
     seen.server()
         .json()

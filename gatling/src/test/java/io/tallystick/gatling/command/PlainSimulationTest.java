@@ -67,6 +67,9 @@ final class PlainSimulationTest {
       int code = run.run(List.of(), new PrintWriter(printed), new Recording());
       output.end("Checkout", code, List.of());
       assertThat(code).isEqualTo(1);
+      assertThat(printed.toString().lines().reduce((first, last) -> last).orElseThrow())
+          .contains("; verdict: FAILED: ");
+      assertThat(run.json().at("/verdict/problems")).isNotEmpty();
       assertThat(shop.requests()).hasSize(10).containsOnly("GET /basket HTTP/1.1");
       assertThat(ledger.requests()).filteredOn(line -> line.contains("/v1/transfers")).hasSize(10);
     }

@@ -6,6 +6,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.baseline.MergeOptions;
 import io.tallystick.baseline.Metric;
 import io.tallystick.baseline.Recording;
+import io.tallystick.load.common.RunVerdict;
 import io.tallystick.load.process.RunFolder;
 import io.tallystick.load.process.Tool;
 import io.tallystick.load.report.CapacityPage;
@@ -70,6 +71,9 @@ public final class DriverCommand extends Tool {
           "--merge", "--save", "--baseline", "--worse", "--report", "--json", "--quiet", "--root");
 
   final Interruption interruption = new Interruption();
+
+  /** Of the latest run. */
+  private RunVerdict verdict = RunVerdict.PASSED;
 
   @Mixin DriverOptions options = new DriverOptions();
 
@@ -153,6 +157,7 @@ public final class DriverCommand extends Tool {
       ObjectNode figures = SavedFigures.report(run);
       code = Math.max(code, finish(figures, new RunPage(figures).html(), true));
     }
+    sayVerdict();
     return code;
   }
 
@@ -206,11 +211,17 @@ public final class DriverCommand extends Tool {
               into -> runOnce(run, nextSeed.getAndSet(laterSeeds.next() >>> SEED_SHIFT), into));
       if (code == CUT_SHORT) {
         err().println("cut short: nothing was saved or compared with a baseline");
+      } else if (!options.findCapacity) {
+        sayVerdict();
       }
       out().flush();
       err().flush();
       return code;
     }
+  }
+
+  private void sayVerdict() {
+    say("%s", verdict.and(options.comparison.objections()).line());
   }
 
   private int runOnce(Run run, long seed, Recording into) {
@@ -219,6 +230,7 @@ public final class DriverCommand extends Tool {
     }
     RunReport report = run.report(seed);
     ObjectNode figures = report.json();
+    verdict = RunVerdict.fromJson(figures.path("verdict"));
     new Summary(figures, progress()).print();
     SavedFigures.record(figures, report.latencyMicros(), into);
     List<String> problems = figures.path("cut_short").asBoolean() ? List.of() : report.problems();
@@ -255,6 +267,7 @@ public final class DriverCommand extends Tool {
       return true;
     } catch (IOException e) {
       err().println("the page cannot be written to " + options.report + ": " + e);
+      verdict = verdict.and(List.of("the page was not written"));
       return false;
     }
   }

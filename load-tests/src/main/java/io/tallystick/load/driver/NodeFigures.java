@@ -21,7 +21,8 @@ record NodeFigures(Target target, ServerMeter.Reading before, ServerMeter.Readin
     for (int i = 0; i < nodes.size(); i++) {
       ObjectNode node = all.addObject().put("node", nodes.get(i).name());
       node.put("loaded", target.urls().contains(nodes.get(i).url()));
-      if (cpuNanos(i) != ProcessUse.UNKNOWN && transfersPerSecond > 0) {
+      // A node without any CPU time was stopped throughout.
+      if (cpuNanos(i) > 0 && transfersPerSecond > 0) {
         double cores = cpuNanos(i) / nanos;
         node.put("cpu_cores", Rounding.thousandths(cores));
         node.put(

@@ -96,10 +96,20 @@ final class OwnServer implements AutoCloseable {
     group =
         NodeGroup.start(
             plan,
-            launcher,
+            warmsUp(options) ? launcher.withWarmUp() : launcher,
             Network.LOOPBACK,
             !options.temporary.withoutCassandra,
             Optional.ofNullable(options.temporary.config));
+  }
+
+  /** Warm nodes would hide a regression against a baseline of cold ones. */
+  private static boolean warmsUp(DriverOptions options) {
+    return options.scenario.name().startsWith("production-")
+        && options
+            .comparison
+            .baselineServer()
+            .map(facts -> "yes".equals(facts.get("warm_up")))
+            .orElse(true);
   }
 
   /**

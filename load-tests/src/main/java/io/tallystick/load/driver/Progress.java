@@ -48,6 +48,12 @@ final class Progress {
   }
 
   private static String heights(StatusDocument status) {
+    if (!status.journalOff() && status.role().equals("follower")) {
+      return String.format(
+          Locale.ROOT,
+          "batches: %,d settled, the leader writes the journal",
+          status.settledHeight());
+    }
     return status.journalOff()
         ? String.format(Locale.ROOT, "batches: %,d settled, no journal", status.settledHeight())
         : String.format(

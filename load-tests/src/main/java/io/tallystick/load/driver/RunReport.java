@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.api.status.StatusDocument;
+import io.tallystick.load.common.RunVerdict;
 import io.tallystick.protocol.TransferResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -129,8 +130,7 @@ final class RunReport {
     // An interruption can precede the first sample of the measured part.
     if (measured.after().nanos() - measured.before().nanos() > 0) {
       addProcesses(root);
-      new NodeFigures(target, measured.before(), measured.after())
-          .addTo(root, root.path("transfers_per_s").asDouble());
+      new NodeFigures(target, measured.before(), measured.after()).addTo(root, settledPerSecond());
     }
     ArrayNode perSecond = root.putArray("transfers_by_second");
     for (int second = 0; second < measured.window().seconds(); second++) {
@@ -138,9 +138,27 @@ final class RunReport {
     }
     new SecondFigures(measured).addTo(root.putArray("by_second"));
     if (!context.cutShort()) {
-      new Saturation(measured).addTo(root);
+      Saturation saturation = new Saturation(measured);
+      saturation.addTo(root);
+      saturation.addSerialThread(root, settledPerSecond());
+      root.set("verdict", RunVerdict.of(problems(), saturation.cpuUsed(), context.stages()).json());
     }
     return root;
+  }
+
+  private double settledPerSecond() {
+    return total.steadyResults().created() / measured.window().steadySeconds();
+  }
+
+  /**
+   * Below 1 if the server also worked off a backlog of the warm-up, which is not part of the rate.
+   */
+  private double scheduledShare() {
+    double due =
+        options.open()
+            ? options.requestsPerSecond() * measured.window().steadySeconds()
+            : Double.MAX_VALUE;
+    return total.steadyRequests() > due ? due / total.steadyRequests() : 1;
   }
 
   /** Null if the run ended in its warm-up. */
@@ -148,7 +166,9 @@ final class RunReport {
     double seconds = measured.window().steadySeconds();
     root.put(
         field,
-        Rounding.thousandths(seconds) == 0 ? null : (Double) Rounding.thousandths(count / seconds));
+        Rounding.thousandths(seconds) == 0
+            ? null
+            : (Double) Rounding.thousandths(scheduledShare() * count / seconds));
   }
 
   private void addInput(ObjectNode root) {
@@ -219,6 +239,10 @@ final class RunReport {
       root.put("journal", after.journal());
       if (after.journalOff()) {
         root.put("journal_lag_at_end", 0);
+        return;
+      }
+      if (after.role().equals("follower")) {
+        // Only the leader knows the lag.
         return;
       }
       root.put("journal_lag_at_end", after.journalLagBatches());

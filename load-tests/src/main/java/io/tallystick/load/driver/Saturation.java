@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.api.status.StatusDocument;
+import io.tallystick.load.common.RunVerdict;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,8 +17,11 @@ import java.util.TreeMap;
  * which may lag behind.
  */
 final class Saturation {
-  /** A resource is saturated from this utilisation on. */
-  static final double SATURATED = 0.9;
+  /**
+   * Name prefixes of the threads through which every transfer passes, however many cores there are.
+   */
+  private static final List<String> SERIAL_THREADS =
+      List.of("ring-", "commit-feeder", "raft-", "journal-writer");
 
   /** Threads and disks below this utilisation are omitted. */
   private static final double WORTH_NAMING = 0.02;
@@ -71,7 +75,7 @@ final class Saturation {
           .addObject()
           .put("part", limit.part())
           .put("used", Rounding.thousandths(limit.used()))
-          .put("saturated", limit.used() >= SATURATED);
+          .put("saturated", limit.used() >= RunVerdict.SATURATED);
     }
     figures.put("others_cpu_cores", Rounding.thousandths(othersCores()));
     ObjectNode threads = figures.putObject("server_threads");
@@ -82,12 +86,39 @@ final class Saturation {
         .forEach(entry -> threads.put(entry.getKey(), Rounding.thousandths(entry.getValue())));
   }
 
+  /** The utilisation of this machine's processors; negative if it is unknown. */
+  double cpuUsed() {
+    double ticks = after.allTicks() - before.allTicks();
+    return ticks > 0 ? (after.busyTicks() - before.busyTicks()) / ticks : -1;
+  }
+
+  /**
+   * Adds the server's busiest serial thread, and the rate at which it would be full. That is an
+   * upper bound for a machine with more of the same cores.
+   */
+  void addSerialThread(ObjectNode figures, double transfersPerSecond) {
+    after.threads().entrySet().stream()
+        .filter(entry -> SERIAL_THREADS.stream().anyMatch(entry.getValue().name()::startsWith))
+        .map(entry -> new Limit(entry.getValue().name(), cores(entry.getKey())))
+        .max(Comparator.comparingDouble(Limit::used))
+        .filter(thread -> thread.used() >= WORTH_NAMING && transfersPerSecond > 0)
+        .ifPresent(
+            thread ->
+                figures
+                    .put("serial_thread", thread.part())
+                    .put(
+                        "serial_thread_cpu_us_per_transfer",
+                        Rounding.thousandths(1e6 * thread.used() / transfersPerSecond))
+                    .put(
+                        "serial_thread_full_at_per_s",
+                        Math.round(transfersPerSecond / thread.used())));
+  }
+
   /** The resources, the highest utilisation first. */
   List<Limit> limits() {
     List<Limit> limits = new ArrayList<>();
-    if (after.allTicks() > before.allTicks()) {
-      double busy = after.busyTicks() - before.busyTicks();
-      limits.add(new Limit(processors(), busy / (after.allTicks() - before.allTicks())));
+    if (cpuUsed() >= 0) {
+      limits.add(new Limit(processors(), cpuUsed()));
     }
     after.diskBusyMs().forEach((name, ms) -> addDisk(name, ms, limits));
     busiestThread(limits);

@@ -32,6 +32,7 @@ final class ServerView implements AutoCloseable {
   private final Map<URI, LedgerClient> clients = new HashMap<>();
   private final List<LedgerClient> patient;
   private int asked;
+  private boolean isFirstSilent;
 
   /**
    * @param signer signs every request; null for none
@@ -58,13 +59,25 @@ final class ServerView implements AutoCloseable {
     return ServerMetrics.read(patient.stream().map(LedgerClient::api).toList());
   }
 
-  /** A node's heights and lag; null if it does not respond in time, and the next is asked then. */
+  /**
+   * The heights and the lag, from the leader if it has one of the URLs. Null if a node does not
+   * respond in time; the next one is asked then.
+   */
   StatusDocument status() {
-    try {
-      return StatusDocument.of(clients.get(urls.get(asked)).api().get("/v1/status"));
-    } catch (TallystickException refusedOrSilent) {
-      asked = (asked + 1) % urls.size();
-      return null;
+    for (int others = urls.size() - 1; ; others--) {
+      try {
+        StatusDocument status =
+            StatusDocument.of(clients.get(urls.get(asked)).api().get("/v1/status"));
+        isFirstSilent &= asked != 0;
+        if (others == 0 || !status.role().equals("follower")) {
+          return status;
+        }
+        asked = (asked + 1) % urls.size();
+      } catch (TallystickException refusedOrSilent) {
+        isFirstSilent |= asked == 0;
+        asked = (asked + 1) % urls.size();
+        return null;
+      }
     }
   }
 
@@ -75,7 +88,7 @@ final class ServerView implements AutoCloseable {
 
   /** The first node's total garbage collection pauses since its start, in seconds. */
   OptionalDouble pausedSeconds() {
-    return asked == 0
+    return !isFirstSilent
         ? text(urls.get(0), "/metrics")
             .map(text -> new MetricsText(text).sum("jvm_gc_pause_seconds_sum"))
             .orElse(OptionalDouble.empty())
@@ -101,7 +114,7 @@ final class ServerView implements AutoCloseable {
     long endNanos = start + TimeUnit.SECONDS.toNanos(seconds);
     do {
       StatusDocument now = status();
-      if (now != null && now.journalOff()) {
+      if (now != null && (now.journalOff() || now.role().equals("follower"))) {
         return -1;
       }
       if (now != null && now.journalledHeight() >= now.settledHeight()) {

@@ -65,6 +65,13 @@ final class Summary {
           decimal("processor_wait_max_ms"));
       line("  limits       %s", Saturation.inWords(figures));
     }
+    if (figures.has("serial_thread")) {
+      line(
+          "  upper bound  %,d transfers/s on more cores: thread %s takes %.3f µs a transfer",
+          number("serial_thread_full_at_per_s"),
+          text("serial_thread"),
+          decimal("serial_thread_cpu_us_per_transfer"));
+    }
     out.flush();
   }
 

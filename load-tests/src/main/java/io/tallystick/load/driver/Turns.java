@@ -15,7 +15,12 @@ import java.util.stream.IntStream;
  */
 final class Turns {
   private static final List<String> FIGURES =
-      List.of("transfers_per_s", "p50_ms", "p99_ms", "busiest_node_cpu_us_per_transfer");
+      List.of(
+          "transfers_per_s",
+          "p50_ms",
+          "p99_ms",
+          "busiest_node_cpu_us_per_transfer",
+          "serial_thread_cpu_us_per_transfer");
 
   private final String workload;
   private final List<JsonNode> older = new ArrayList<>();
@@ -57,14 +62,14 @@ final class Turns {
   String table() {
     StringBuilder text = new StringBuilder(workload).append('\n');
     text.append(
-        "  %-32s %12s %12s %8s  %s\n"
+        "  %-34s %12s %12s %8s  %s\n"
             .formatted("median of " + older.size() + " rounds", "old", "new", "new/old", "range"));
     for (var figure : json().path("figures").properties()) {
       JsonNode values = figure.getValue();
       text.append(
           String.format(
               Locale.ROOT,
-              "  %-32s %,12.2f %,12.2f %8.2f  %.2f … %.2f\n",
+              "  %-34s %,12.2f %,12.2f %8.2f  %.2f … %.2f\n",
               figure.getKey(),
               values.path("old").asDouble(),
               values.path("new").asDouble(),

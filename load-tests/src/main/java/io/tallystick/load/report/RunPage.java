@@ -5,6 +5,7 @@ import io.tallystick.charts.Axis;
 import io.tallystick.charts.Html;
 import io.tallystick.charts.LineChart;
 import io.tallystick.charts.Page;
+import io.tallystick.load.common.RunVerdict;
 import io.tallystick.load.common.StagesSection;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,9 @@ public final class RunPage {
     StringBuilder page = new StringBuilder();
     if (figures.path("cut_short").asBoolean()) {
       page.append("<p><strong>This run was cut short.</strong></p>\n");
+    }
+    if (figures.has("verdict")) {
+      page.append(RunVerdict.fromJson(figures.path("verdict")).html());
     }
     page.append("<p>").append(Html.text(setting())).append("</p>\n");
     page.append(ServerParagraph.html(figures));
@@ -169,6 +173,7 @@ public final class RunPage {
     tile(page, "server CPU time", "server_cpu_s", "%,.1f s");
     tile(
         page, "busiest node's CPU time a transfer", "busiest_node_cpu_us_per_transfer", "%,.2f µs");
+    tile(page, "upper bound on more cores", "serial_thread_full_at_per_s", "%,.0f/s");
     tile(page, "server memory", "server_rss_mb", "%,.0f MiB");
     tile(page, "wait for a processor, p99.9", "processor_wait_p999_ms", "%,.2f ms");
     tile(page, "unanswered requests", "unanswered_requests", "%,.0f");

@@ -140,6 +140,16 @@ public final class ComparisonOptions {
     return new ParameterException(spec.commandLine(), problem);
   }
 
+  /** What the baseline records of its server, once it is checked; empty without a baseline. */
+  public Optional<Map<String, String>> baselineServer() {
+    return earlier.map(SavedRuns::server);
+  }
+
+  /** Whether anything is printed after the last run. */
+  public boolean hasConclusion() {
+    return save != null || baseline != null || runs() > 1;
+  }
+
   /** Whether the spread of several runs will be saved or compared. */
   public boolean judgesSpread() {
     return (save != null || baseline != null) && runs() > 1;

@@ -140,6 +140,12 @@ public final class MergeOptions {
     } catch (IOException e) {
       throw wrong("--merge " + file + " cannot be read: " + e.getMessage());
     }
+    if (saved.kind().parameters().containsKey("find-capacity")) {
+      throw wrong(
+          "--merge "
+              + file
+              + " has a capacity search, and the searches of several generators cannot be added. Run each generator with the same --rate instead");
+    }
     if (saved.recorded().isEmpty()
         || saved.recorded().size() != saved.runs()
         || !saved.recorded().stream().allMatch(Recording::merges)) {

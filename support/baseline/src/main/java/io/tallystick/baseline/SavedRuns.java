@@ -1,10 +1,12 @@
 package io.tallystick.baseline;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.nio.charset.MalformedInputException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,7 +50,12 @@ record SavedRuns(Kind kind, int runs, Map<String, Spread> figures, List<Recordin
    * @throws IOException also if it is not such a file, with a message that says so
    */
   static SavedRuns read(Path file) throws IOException {
-    JsonNode root = MAPPER.readTree(Files.readString(file));
+    JsonNode root;
+    try {
+      root = MAPPER.readTree(Files.readString(file));
+    } catch (JsonProcessingException | MalformedInputException e) {
+      throw new IOException("it is cut off, or is no JSON: copy or save the file again", e);
+    }
     if (root.path("version").asInt() != VERSION || !root.path("figures").isObject()) {
       throw new IOException("it was not written by --save of this version");
     }

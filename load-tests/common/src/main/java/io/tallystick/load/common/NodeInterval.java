@@ -38,6 +38,12 @@ record NodeInterval(ServerMetrics.Node before, ServerMetrics.Node after) {
             .anyMatch(counter -> increase(counter) < 0);
   }
 
+  /** The share of its cores that the node's process used; 0 if that is unknown. */
+  double cpuUsed() {
+    double coreSeconds = increase("process_uptime_seconds") * gauge("system_cpu_count");
+    return coreSeconds > 0 ? increase("process_cpu_time_ns_total") / 1e9 / coreSeconds : 0;
+  }
+
   boolean has(String name) {
     return after.metrics().sum(name).isPresent();
   }

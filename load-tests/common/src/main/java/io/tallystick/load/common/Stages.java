@@ -19,6 +19,9 @@ public final class Stages {
   /** Begins the note about a node whose times are not in the means. */
   static final String LEFT_OUT = "Left out ";
 
+  /** The utilisation of each node whose own process saturated its cores, by URL. */
+  static final String SATURATED_NODES = "saturated_nodes";
+
   private static final double MS_PER_SECOND = 1_000;
 
   /** Four decimals keep a tenth of a microsecond. */
@@ -59,6 +62,11 @@ public final class Stages {
    */
   public ObjectNode json() {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
+    for (NodeInterval node : nodes) {
+      if (node.cpuUsed() >= RunVerdict.SATURATED) {
+        json.withObjectProperty(SATURATED_NODES).put(node.after().url(), rounded(node.cpuUsed()));
+      }
+    }
     List<String> notes = new ArrayList<>();
     String leftOut = nodes.isEmpty() ? "" : LEFT_OUT;
     urlsByProblem.forEach(

@@ -28,6 +28,8 @@ public record Launcher(List<String> prefix, Map<String, String> environment, Pat
   /** These options override the script's own. */
   public static final String JAVA_OPTIONS = "TALLYSTICK_JAVA_OPTS";
 
+  private static final String WARM_UP = "TALLYSTICK_WARM_UP";
+
   /** The script uses these options instead of a node's default heap. */
   private static final String CLUSTER_HEAP = "TALLYSTICK_CLUSTER_HEAP";
 
@@ -116,10 +118,17 @@ public record Launcher(List<String> prefix, Map<String, String> environment, Pat
     return new Launcher(prefix, more, folder);
   }
 
+  /** For nodes that start as in production, unless this process's environment decides otherwise. */
+  public Launcher withWarmUp() {
+    Map<String, String> more = new HashMap<>(environment);
+    more.put(WARM_UP, System.getenv().getOrDefault(WARM_UP, "9s"));
+    return new Launcher(prefix, more, folder);
+  }
+
   /** For temporary nodes, which must start quickly. Earlier releases ignore the variable. */
   Launcher withoutWarmUp() {
     Map<String, String> more = new HashMap<>(environment);
-    more.putIfAbsent("TALLYSTICK_WARM_UP", "off");
+    more.putIfAbsent(WARM_UP, "off");
     return new Launcher(prefix, more, folder);
   }
 
