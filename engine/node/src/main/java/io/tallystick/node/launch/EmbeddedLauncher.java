@@ -119,7 +119,7 @@ public final class EmbeddedLauncher implements NodeLauncher {
         new NodeFolder(options.data()), startsChild(options, configuration.settings().cassandra()));
     requirePort(options, configuration.settings().http());
     requireJavaForChild(options, configuration.settings().cassandra());
-    MeterBinder warmUp = WarmUp.run(configuration.settings(), progress);
+    MeterBinder warmUp = WarmUp.run(place, configuration, progress);
     if (!place.isAlone()) {
       return ReplicaNode.start(options, configuration, wallNanos, progress, warmUp);
     }
@@ -141,14 +141,16 @@ public final class EmbeddedLauncher implements NodeLauncher {
       requireUnsigned(settings.security());
       requirePeers(member);
       requireCa(settings);
-      return GatewayNode.start(options, configuration, progress, WarmUp.run(settings, progress));
+      return GatewayNode.start(
+          options, configuration, progress, WarmUp.run(options.place(), configuration, progress));
     }
     if (member) {
       throw NodeError.GATEWAY_PEERS_UNUSED.error(
           "a gateway with URLs of ledger nodes (--ledger, gateway.ledger-urls) is not part of"
               + " their cluster: omit either --peers or the URLs");
     }
-    return RelayNode.start(options, configuration, progress, WarmUp.run(settings, progress));
+    return RelayNode.start(
+        options, configuration, progress, WarmUp.run(options.place(), configuration, progress));
   }
 
   /**

@@ -151,7 +151,7 @@ public final class LocalNode implements RunningNode {
       teardown.add("cassandra", cassandra);
     }
     RestoredFolder.complete(folder, cassandra, progress);
-    ActorSystem<Void> system = NodeSystem.start(options.place(), configuration);
+    ActorSystem<Void> system = process.systems().start(options.place(), configuration);
     teardown.add("actor system", () -> NodeSystem.stop(system));
     NodeCluster cluster = options.place().isAlone() ? null : cluster(system, known);
     GroupIdentity identity = identity(cluster, known, cassandra, cause);

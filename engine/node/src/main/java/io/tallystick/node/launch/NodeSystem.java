@@ -30,6 +30,23 @@ public final class NodeSystem {
 
   private NodeSystem() {}
 
+  interface Factory {
+    ActorSystem<Void> start(NodeOptions.Place place, NodeConfiguration configuration);
+  }
+
+  /**
+   * Ignores system properties, which may name the real node's addresses and keys. Akka refuses
+   * messages between systems with different names.
+   */
+  static ActorSystem<Void> startForWarmUp(
+      NodeOptions.Place place, NodeConfiguration configuration) {
+    Config all =
+        own(configuration, remoting(place, configuration.settings()))
+            .withFallback(ConfigFactory.defaultReferenceUnresolved())
+            .resolve();
+    return ActorSystem.create(Behaviors.empty(), "warm-up", IdleResolver.enforce(all));
+  }
+
   /**
    * An actor system with the same name on every node, and with remoting if there are other nodes.
    *
@@ -78,6 +95,12 @@ public final class NodeSystem {
     }
   }
 
+  static boolean hasTls(NodeOptions.Place place, NodeConfiguration configuration) {
+    return settings(place, configuration)
+        .getString("akka.remote.artery.transport")
+        .equals("tls-tcp");
+  }
+
   /** Those with which {@link #start} would create the system. */
   static Config settings(NodeOptions.Place place, NodeConfiguration configuration) {
     return all(configuration, remoting(place, configuration.settings()));
@@ -96,6 +119,10 @@ public final class NodeSystem {
   }
 
   private static Config all(NodeConfiguration configuration, Config remoting) {
+    return IdleResolver.enforce(ConfigFactory.load(own(configuration, remoting)));
+  }
+
+  private static Config own(NodeConfiguration configuration, Config remoting) {
     Config own =
         ConfigFactory.parseString(
             """
@@ -118,8 +145,7 @@ public final class NodeSystem {
               scheduler.tick-duration = 20ms
             }
             """);
-    return IdleResolver.enforce(
-        ConfigFactory.load(configuration.libraries().withFallback(own).withFallback(remoting)));
+    return configuration.libraries().withFallback(own).withFallback(remoting);
   }
 
   private static Config remoting(NodeOptions.Place place, NodeSettings settings) {

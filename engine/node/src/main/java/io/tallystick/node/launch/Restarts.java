@@ -28,7 +28,7 @@ final class Restarts implements AutoCloseable {
   }
 
   ProcessParts process() {
-    return new ProcessParts(apiPort, healthPort, this::bind, NodeSecurity::gate);
+    return new ProcessParts(apiPort, healthPort, this::bind, NodeSecurity::gate, NodeSystem::start);
   }
 
   void count() {

@@ -98,7 +98,8 @@ public final class TemporaryNode implements AutoCloseable {
             wallNanos,
             step -> {},
             LocalNode.Cause.PROCESS_STARTED,
-            new ProcessParts(port, Listener::bind, registry -> {}, started::gate));
+            new ProcessParts(
+                port, Listener::bind, registry -> {}, started::gate, NodeSystem::start));
     try {
       Id key = FirstOperator.enrol(started.pipelines.intake(), started.operatorKey().publicKey());
       started.operator = started.pipelines.members().key(key).orElseThrow().submitter();

@@ -3,11 +3,12 @@ package io.tallystick.node.launch;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValueFactory;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.tallystick.base.TallystickException;
-import io.tallystick.config.CassandraChoice;
 import io.tallystick.config.NodeConfiguration;
 import io.tallystick.config.NodeOptions;
+import io.tallystick.config.NodeRole;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.error.NodeError;
 import io.tallystick.storage.lifecycle.StartProgress;
@@ -22,8 +23,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Gets the path of requests compiled before a node serves, by sending transfers to a temporary node
- * in the same process. That node has its own folder, loopback port, meters, keys and settings, and
- * is removed before the real one starts. A failed warm-up never fails the start.
+ * in the same process, or to a temporary cluster if the node is part of one. They have their own
+ * folder, loopback ports, meters, keys and settings, and are removed before the real one starts. A
+ * failed warm-up never fails the start.
  */
 final class WarmUp {
   private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
@@ -49,16 +51,33 @@ final class WarmUp {
         store.index-entries-max = 1048576
         store.recent-bytes = 16 MiB
         store.column-records = 16384
+        cluster.large-frames-pooled = 2
+      }
+      """;
+
+  /** Within the warm-up, all nodes must have joined the cluster and taken over their shards. */
+  private static final String CLUSTER =
+      """
+      akka.cluster {
+        gossip-interval = 100ms
+        leader-actions-interval = 100ms
+        periodic-tasks-initial-delay = 100ms
+        sharding.retry-interval = 100ms
+        sharding.rebalance-interval = 500ms
       }
       """;
 
   private final NodeSettings real;
+  private final int nodes;
+  private final boolean hasRemotingTls;
   private final CountDownLatch removed = new CountDownLatch(1);
   private volatile boolean stopping;
   private boolean completed;
 
-  private WarmUp(NodeSettings real) {
-    this.real = real;
+  private WarmUp(NodeOptions.Place place, NodeConfiguration real) {
+    this.real = real.settings();
+    this.nodes = place.role() == NodeRole.LEDGER && !place.isAlone() ? WarmUpNodes.OF_CLUSTER : 1;
+    this.hasRemotingTls = nodes > 1 && NodeSystem.hasTls(place, real);
   }
 
   /**
@@ -67,9 +86,9 @@ final class WarmUp {
    * @return the gauge that shows whether it did
    * @throws TallystickException {@code stopped_at_start} if the process is ending
    */
-  static MeterBinder run(NodeSettings real, StartProgress progress) {
-    WarmUp warmUp = new WarmUp(real);
-    if (real.start().warmUpMs() > 0
+  static MeterBinder run(NodeOptions.Place place, NodeConfiguration real, StartProgress progress) {
+    WarmUp warmUp = new WarmUp(place, real);
+    if (real.settings().start().warmUpMs() > 0
         && isUseful(Runtime.getRuntime().maxMemory(), highestCompilerTier())) {
       progress.step("warming up (TALLYSTICK_WARM_UP=off skips this; see start.warm-up)");
       warmUp.runUntilSignal(progress);
@@ -140,14 +159,11 @@ final class WarmUp {
 
   /** Describes the requests that it sent. */
   private String settle(Path folder) throws IOException {
-    WarmUpSecurity security = WarmUpSecurity.like(real, folder.resolve("tls"));
-    // From here, so that creating keys takes no time from the requests.
     long untilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(real.start().warmUpMs());
-    NodeOptions options =
-        NodeOptions.single(
-            folder.resolve("data"), NodeOptions.DEFAULT_HOST, 0, CassandraChoice.none(), false);
-    try (LocalNode node = LocalNode.start(options, configuration(security), step -> {});
-        WarmUpLoad load = new WarmUpLoad(node.url(), security)) {
+    WarmUpSecurity security = WarmUpSecurity.like(real, hasRemotingTls, folder.resolve("tls"));
+    try (WarmUpNodes temporary = new WarmUpNodes();
+        WarmUpLoad load =
+            new WarmUpLoad(temporary.start(folder, nodes, configuration(security)), security)) {
       if (!stopping) {
         load.openAccounts();
         do {
@@ -156,13 +172,21 @@ final class WarmUp {
       }
       return load.requests()
           + " requests"
-          + (node.url().getScheme().equals("https") ? " over TLS" : "");
+          + (security.tls().isPresent() ? " over TLS" : "")
+          + (nodes > 1 ? " to " + nodes + " nodes" : "");
     }
   }
 
   /** Ignores system properties, which may name the real node's archive, ports and keys. */
-  private static NodeConfiguration configuration(WarmUpSecurity security) {
+  private NodeConfiguration configuration(WarmUpSecurity security) {
     Config own = ConfigFactory.parseMap(security.settings()).atPath("tallystick");
-    return NodeConfiguration.ofOnly(own.withFallback(ConfigFactory.parseString(SETTINGS)));
+    Config all =
+        own.withValue(
+                "tallystick.accounts.sharding",
+                ConfigValueFactory.fromAnyRef(real.accounts().sharding()))
+            .withFallback(ConfigFactory.parseString(SETTINGS));
+    return new NodeConfiguration(
+        NodeConfiguration.ofOnly(all).settings(),
+        security.remoting().withFallback(ConfigFactory.parseString(CLUSTER)));
   }
 }

@@ -20,6 +20,8 @@ import javax.net.ssl.SSLSocket;
 final class WarmUpConnection implements AutoCloseable {
   private static final int TIMEOUT_MS = 30_000;
   private static final int BUFFER_BYTES = 8 << 10;
+  private static final String VERSION = "HTTP/1.1 ";
+  private static final int STATUS_DIGITS = 3;
   private static final String END_OF_HEAD = "\r\n\r\n";
   private static final String LENGTH = "\r\nContent-Length: ";
 
@@ -74,18 +76,14 @@ final class WarmUpConnection implements AutoCloseable {
     socket.getOutputStream().write(request.append(rest).toString().getBytes(ISO_8859_1));
   }
 
-  /**
-   * Reads a response and discards it.
-   *
-   * @throws IOException unless its status is 2xx
-   */
-  void receive() throws IOException {
+  /** Reads a response, and returns its status. */
+  int receive() throws IOException {
     String start = "";
     while (!start.contains(END_OF_HEAD)) {
       start += new String(buffer, 0, read(), ISO_8859_1);
     }
     int lengthAt = start.indexOf(LENGTH) + LENGTH.length();
-    if (!start.startsWith("HTTP/1.1 2") || lengthAt < LENGTH.length()) {
+    if (!start.startsWith(VERSION) || lengthAt < LENGTH.length()) {
       throw new IOException("unexpected response: " + start);
     }
     int bodyBytes = Integer.parseInt(start, lengthAt, start.indexOf('\r', lengthAt), 10);
@@ -93,6 +91,7 @@ final class WarmUpConnection implements AutoCloseable {
     while (missing > 0) {
       missing -= read();
     }
+    return Integer.parseInt(start, VERSION.length(), VERSION.length() + STATUS_DIGITS, 10);
   }
 
   private int read() throws IOException {

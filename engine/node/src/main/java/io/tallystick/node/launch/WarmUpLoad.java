@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * The requests of a warm-up: mostly single transfers, and a few of the other common kinds, since
@@ -17,12 +20,19 @@ final class WarmUpLoad implements AutoCloseable {
   /** A cold JVM takes seconds for all TLS handshakes, and only whole rounds can be stopped. */
   private static final int OPENED_PER_ROUND_MAX = 8;
 
+  private static final int OK = 200;
+
+  /** Nodes that share a cold process may lose their leader for a moment. */
+  private static final Set<Integer> EXPECTED = Set.of(OK, 503, 504);
+
   private static final int ACCOUNTS = 1_000;
   private static final int LIST_ROWS = 20;
   private static final int FIRST_ACCOUNT = 1_000_000_000;
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+  private static final int POLLS_MAX = 400;
   private static final String TRANSFERS = "/v1/transfers";
 
-  private final URI node;
+  private final List<URI> nodes;
   private final WarmUpSecurity security;
   private final List<WarmUpConnection> connections = new ArrayList<>();
   private final SplittableRandom random = new SplittableRandom(1);
@@ -32,8 +42,8 @@ final class WarmUpLoad implements AutoCloseable {
   /** The id of a hold that the next round posts; empty if there is none. */
   private String hold = "";
 
-  WarmUpLoad(URI node, WarmUpSecurity security) {
-    this.node = node;
+  WarmUpLoad(List<URI> nodes, WarmUpSecurity security) {
+    this.nodes = nodes;
     this.security = security;
   }
 
@@ -46,11 +56,25 @@ final class WarmUpLoad implements AutoCloseable {
     for (int i = 0; i < ACCOUNTS; i++) {
       rows.add("{\"id\":\"" + account(i) + "\",\"ledger\":\"EUR\",\"code\":1}");
     }
+    // At each node, which shows that it has a leader and knows the operator's key.
+    for (URI node : nodes) {
+      repeatUntilAccepted(node, "/v1/ledgers", "{\"code\":\"EUR\"}");
+    }
+    repeatUntilAccepted(nodes.get(0), "/v1/accounts", "[" + String.join(",", rows) + "]");
+  }
+
+  private void repeatUntilAccepted(URI node, String path, String json) throws IOException {
     try (WarmUpConnection connection = new WarmUpConnection(node, security)) {
-      connection.post("/v1/ledgers", "{\"code\":\"EUR\"}");
-      connection.receive();
-      connection.post("/v1/accounts", "[" + String.join(",", rows) + "]");
-      connection.receive();
+      int status = 0;
+      for (int poll = 0; poll < POLLS_MAX; poll++) {
+        connection.post(path, json);
+        status = connection.receive();
+        if (status == OK) {
+          return;
+        }
+        LockSupport.parkNanos(POLL_NANOS);
+      }
+      throw new IOException("POST " + path + " got HTTP " + status);
     }
   }
 
@@ -60,6 +84,7 @@ final class WarmUpLoad implements AutoCloseable {
       connections.remove(0).close();
     }
     for (int i = 0; i < OPENED_PER_ROUND_MAX && connections.size() < CONNECTIONS; i++) {
+      URI node = nodes.get((int) (opened % nodes.size()));
       boolean even = opened++ % 2 == 0;
       connections.add(
           new WarmUpConnection(node, even ? security.preferringCertificate() : security));
@@ -72,9 +97,12 @@ final class WarmUpLoad implements AutoCloseable {
       connections.get(i).post(TRANSFERS, random.nextInt(4) == 0 ? row : "[" + row + "]");
     }
     for (int i = 0; i < count; i++) {
-      connections.get(i).receive();
+      int status = connections.get(i).receive();
+      if (!EXPECTED.contains(status)) {
+        throw new IOException("a request got HTTP " + status);
+      }
+      requests += status == OK ? 1 : 0;
     }
-    requests += count;
   }
 
   private void sendOther(WarmUpConnection connection) throws IOException {

@@ -1,5 +1,7 @@
 package io.tallystick.node.launch;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.config.tls.ClientTls;
 import io.tallystick.config.tls.DevCertificates;
@@ -24,14 +26,19 @@ import javax.net.ssl.SSLContext;
  * @param settings of the temporary node, below {@code tallystick}
  * @param signer empty if requests are not signed
  * @param tls of the client; empty for plain HTTP
+ * @param remoting Akka's settings for TLS between the temporary nodes
  */
 record WarmUpSecurity(
-    Map<String, Object> settings, Optional<RequestSigner> signer, Optional<SSLContext> tls) {
+    Map<String, Object> settings,
+    Optional<RequestSigner> signer,
+    Optional<SSLContext> tls,
+    Config remoting) {
 
   /**
    * @param folder for the certificates, created if required
    */
-  static WarmUpSecurity like(NodeSettings real, Path folder) throws IOException {
+  static WarmUpSecurity like(NodeSettings real, boolean hasRemotingTls, Path folder)
+      throws IOException {
     Map<String, Object> settings = new HashMap<>();
     SigningKey key = SigningKey.generate();
     Optional<RequestSigner> signer = Optional.empty();
@@ -41,11 +48,15 @@ record WarmUpSecurity(
       settings.put("security.client-certificates", real.security().clientCertificates());
       signer = Optional.of(NativeCrypto.get().signer(key));
     }
-    if (real.http().tls().isEmpty()) {
-      return new WarmUpSecurity(settings, signer, Optional.empty());
+    if (real.http().tls().isEmpty() && !hasRemotingTls) {
+      return new WarmUpSecurity(settings, signer, Optional.empty(), ConfigFactory.empty());
     }
     DevCertificates certificates = new DevCertificates();
     Path node = certificates.make(folder, 1, List.of()).get(0);
+    Config remoting = hasRemotingTls ? remoting(node) : ConfigFactory.empty();
+    if (real.http().tls().isEmpty()) {
+      return new WarmUpSecurity(settings, signer, Optional.empty(), remoting);
+    }
     settings.put("http.tls.enabled", true);
     settings.put("http.tls.certificate", node.resolve("tls.crt").toString());
     settings.put("http.tls.key", node.resolve("tls.key").toString());
@@ -55,13 +66,18 @@ record WarmUpSecurity(
       certificates.issue(
           folder, PublicKeyInfo.of(key.publicKey()), "warm-up", folder.resolve("tls.crt"));
     }
-    return new WarmUpSecurity(settings, signer, Optional.of(ClientTls.of(folder)));
+    return new WarmUpSecurity(settings, signer, Optional.of(ClientTls.of(folder)), remoting);
+  }
+
+  private static Config remoting(Path certificates) {
+    return ConfigFactory.parseMap(Map.of("tallystick-tls.folder", certificates.toString()))
+        .withFallback(ConfigFactory.parseResources("tallystick-tls.conf"));
   }
 
   /** The same for a connection that signs only if its certificate does not suffice. */
   WarmUpSecurity preferringCertificate() {
     return Boolean.TRUE.equals(settings.get("security.client-certificates"))
-        ? new WarmUpSecurity(settings, Optional.empty(), tls)
+        ? new WarmUpSecurity(settings, Optional.empty(), tls, remoting)
         : this;
   }
 }
