@@ -29,7 +29,7 @@ final class NodeRun implements AutoCloseable {
    */
   static NodeRun start(
       NodeLauncher launcher, NodeOptions options, Console console, Consumer<Thread> atExit) {
-    RunningNode node = launcher.start(options, step -> console.tell("  " + step));
+    RunningNode node = launcher.start(options, new ConsoleProgress(console::tell));
     Thread onExit = new Thread(() -> stop(node, console), "stop-node");
     try {
       atExit.accept(onExit);

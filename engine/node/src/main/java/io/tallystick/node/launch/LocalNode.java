@@ -74,6 +74,7 @@ public final class LocalNode implements RunningNode {
   private final NodeEnd end;
   private final ProcessParts process;
   private URI url;
+  private volatile boolean stopsWithCluster;
 
   /** Why a node starts. */
   enum Cause {
@@ -360,7 +361,7 @@ public final class LocalNode implements RunningNode {
       teardown.add(
           "lead",
           () -> {
-            if (!end.hasOtherHistory()) {
+            if (!end.hasOtherHistory() && !stopsWithCluster) {
               cluster.resign();
             }
           });
@@ -375,6 +376,12 @@ public final class LocalNode implements RunningNode {
   @Override
   public int awaitStop() throws InterruptedException {
     return end.await();
+  }
+
+  /** Stops without handing over the lead, because all nodes of the cluster stop. */
+  void closeWithCluster() {
+    stopsWithCluster = true;
+    close();
   }
 
   @Override

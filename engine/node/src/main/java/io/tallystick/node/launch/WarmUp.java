@@ -55,9 +55,13 @@ final class WarmUp {
       }
       """;
 
-  /** Within the warm-up, all nodes must have joined the cluster and taken over their shards. */
+  /**
+   * Within the warm-up, all nodes must have joined the cluster and taken over their shards. None
+   * has to leave it.
+   */
   private static final String CLUSTER =
       """
+      akka.coordinated-shutdown.run-by-actor-system-terminate = off
       akka.cluster {
         gossip-interval = 100ms
         leader-actions-interval = 100ms
@@ -144,7 +148,7 @@ final class WarmUp {
   private void settleAndRemove(StartProgress progress) {
     Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
     try (TemporaryFolder folder = folderIn(temporary)) {
-      progress.step("warmed up with " + settle(folder.path()));
+      progress.step("warmed up with " + settleMuted(folder.path(), progress));
       completed = true;
     } catch (IOException | RuntimeException problem) {
       LOG.warn("the warm-up in {} failed; starting without it: {}", temporary, problem.toString());
@@ -155,6 +159,15 @@ final class WarmUp {
 
   static TemporaryFolder folderIn(Path parent) throws IOException {
     return TemporaryFolder.in(parent, "tallystick-warm-up-", ABANDONED_AFTER);
+  }
+
+  private String settleMuted(Path folder, StartProgress progress) throws IOException {
+    Runnable unmute = progress.muteLog();
+    try {
+      return settle(folder);
+    } finally {
+      unmute.run();
+    }
   }
 
   /** Describes the requests that it sent. */

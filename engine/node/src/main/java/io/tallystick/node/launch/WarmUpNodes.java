@@ -122,7 +122,7 @@ final class WarmUpNodes implements AutoCloseable {
   @Override
   public void close() {
     ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.numbered("warm-up"));
-    started.forEach(node -> threads.execute(node::close));
+    started.forEach(node -> threads.execute(node::closeWithCluster));
     threads.shutdown();
     await(threads);
   }

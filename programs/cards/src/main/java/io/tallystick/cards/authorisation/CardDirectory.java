@@ -67,6 +67,7 @@ public final class CardDirectory {
   private volatile Set<String> suspended = Set.of();
   private volatile List<Bins> routedEver = List.of();
   private volatile Instant refreshed;
+  private volatile boolean isOfSamples;
 
   private CardDirectory(Ledger ledger, InstantSource clock, Alarms alarms) {
     this.ledger = ledger;
@@ -89,11 +90,13 @@ public final class CardDirectory {
     return directory;
   }
 
-  /** A directory of samples, which is never refreshed. */
+  /** A directory of samples. It is never refreshed, and its router never reads what is owed. */
   public static CardDirectory of(
       Ledger ledger, InstantSource clock, Alarms alarms, Tables tables, KnownCards cards) {
     CardDirectory directory = new CardDirectory(ledger, clock, alarms);
     directory.tables = tables;
+    directory.routedEver = List.of(tables.bins());
+    directory.isOfSamples = true;
     directory.cards = cards;
     directory.refreshed = clock.instant();
     return directory;
@@ -189,7 +192,7 @@ public final class CardDirectory {
   }
 
   public boolean hasRouted() {
-    return !routedEver.isEmpty();
+    return !isOfSamples && !routedEver.isEmpty();
   }
 
   /**

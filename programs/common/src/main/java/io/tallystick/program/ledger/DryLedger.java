@@ -8,21 +8,24 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
  * The ledger of a warm-up. Nothing that is written reaches the real one: every row counts as
- * created, and shows only in the history of the account that it debits. Thread-safe.
+ * created, and shows only under its id and in the history of the account that it debits.
+ * Thread-safe.
  */
 public final class DryLedger extends ForwardingLedger {
   /** By account, newest first. */
   private final Map<String, Deque<Settled>> debits = new HashMap<>();
 
+  private final Map<PublicId, Settled> byId = new HashMap<>();
   private long newestNs;
 
-  /** All reads other than those of histories go to the real ledger. */
+  /** All reads other than those of histories and of stored ids go to the real ledger. */
   public DryLedger(Ledger real) {
     super(real);
     this.newestNs = real.newestNs();
@@ -45,9 +48,9 @@ public final class DryLedger extends ForwardingLedger {
   public synchronized CompletableFuture<List<RowResult>> submit(List<Posting> rows) {
     List<RowResult> results = new ArrayList<>(rows.size());
     for (Posting row : rows) {
-      debits
-          .computeIfAbsent(row.movement().debit(), account -> new ArrayDeque<>())
-          .push(Settled.of(row, publicId(row.id()), ++newestNs));
+      Settled settled = Settled.of(row, publicId(row.id()), ++newestNs);
+      byId.put(settled.id(), settled);
+      debits.computeIfAbsent(row.movement().debit(), account -> new ArrayDeque<>()).push(settled);
       results.add(new RowResult(RowResult.CREATED, newestNs, row.movement().amount(), ""));
     }
     return CompletableFuture.completedFuture(results);
@@ -60,6 +63,11 @@ public final class DryLedger extends ForwardingLedger {
         return;
       }
     }
+  }
+
+  @Override
+  public synchronized List<Optional<Settled>> findAllStored(List<PublicId> ids) {
+    return ids.stream().map(id -> Optional.ofNullable(byId.get(id))).toList();
   }
 
   @Override

@@ -121,7 +121,7 @@ final class AcceptorCommand extends LedgerCommand {
         counts::unmatchedReversals);
     AcceptorEvents events = events(log, counts);
     CardDirectory directory = CardDirectory.read(ledger, context.clock(), events);
-    WarmUp.run(context, log, new SampleLoad(ledger, context.clock())::round);
+    WarmUp.run(context, log, new SampleLoad(ledger, context.clock(), cardNumbers != null)::round);
     // A card may have been blocked meanwhile.
     directory.refresh();
     Acceptor acceptor = new Acceptor(ledger, directory, keys, settings, context.clock(), events);

@@ -65,6 +65,7 @@ public final class Acceptor implements AutoCloseable {
   private final EventLoopGroup threads;
   private final ChannelGroup links = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
   private final LinkLimits limits = new LinkLimits();
+  private final RequestLimit requests = new RequestLimit(System::nanoTime);
   private final Channel listener;
 
   /**
@@ -135,7 +136,7 @@ public final class Acceptor implements AutoCloseable {
     threads =
         new MultiThreadIoEventLoopGroup(
             count, new DaemonThreads("card-links"), NioIoHandler.newFactory());
-    calls = new BatchedCalls(ledger, threads);
+    calls = new BatchedCalls(ledger, threads, requests);
     deadlines =
         new Deadlines(
             new Authoriser(calls, directory, clock, events),
@@ -159,7 +160,14 @@ public final class Acceptor implements AutoCloseable {
                         channel,
                         settings,
                         new Link(
-                            directory, deadlines, routing.router(), limits, keys, clock, events));
+                            directory,
+                            deadlines,
+                            routing.router(),
+                            limits,
+                            requests,
+                            keys,
+                            clock,
+                            events));
                   }
                 })
             .bind(settings.address())

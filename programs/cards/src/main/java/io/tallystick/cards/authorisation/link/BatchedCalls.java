@@ -34,6 +34,7 @@ final class BatchedCalls implements RoutingCalls, AutoCloseable {
   static final int READERS = 64;
 
   private final Ledger ledger;
+  private final RequestLimit limit;
   private final Batcher<List<Posting>, List<RowResult>> chains;
   private final Batcher<HistoryRead, HistoryRead> histories;
   private final Batcher<RouteKey, RoutedAuthorisation> logs;
@@ -55,7 +56,8 @@ final class BatchedCalls implements RoutingCalls, AutoCloseable {
    *
    * @param links the links' threads, where the responses of a request are then written together
    */
-  BatchedCalls(Ledger ledger, Executor links) {
+  BatchedCalls(Ledger ledger, Executor links, RequestLimit limit) {
+    this.limit = limit;
     this.ledger = ledger;
     this.chains = new Batcher<>(PACE, this::submitAll, links);
     this.histories = new Batcher<>(PACE, this::readAll, Runnable::run);
@@ -71,7 +73,10 @@ final class BatchedCalls implements RoutingCalls, AutoCloseable {
 
   @Override
   public CompletableFuture<List<RowResult>> submit(List<Posting> chain) {
-    return chains.add(chain);
+    Runnable ended = limit.chainBegins();
+    CompletableFuture<List<RowResult>> result = chains.add(chain);
+    var unused = result.whenComplete((rows, failure) -> ended.run());
+    return result;
   }
 
   private CompletableFuture<List<List<RowResult>>> submitAll(List<List<Posting>> all) {

@@ -139,7 +139,7 @@ final class Deadlines implements AutoCloseable {
         : log.report(thrown);
   }
 
-  private synchronized void count(Overload cause) {
+  synchronized void count(Overload cause) {
     overloads.merge(cause, 1L, Long::sum);
   }
 

@@ -46,13 +46,16 @@ import javax.net.ssl.SSLSession;
 /** The connection of an acquirer, an issuer or both. Runs on its channel's thread. */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write or close ends in channelInactive.
 final class Link extends ChannelInboundHandlerAdapter {
+  /** Advices and reversals may take as many places again. */
   static final int IN_FLIGHT_MAX = 256;
+
   private static final int MISSED_ECHOES_MAX = 3;
 
   private final CardDirectory directory;
   private final Deadlines deadlines;
   private final Router router;
   private final LinkLimits limits;
+  private final RequestLimit requests;
   private final RequestReader reader;
   private final InstantSource clock;
   private final AcceptorEvents events;
@@ -92,6 +95,7 @@ final class Link extends ChannelInboundHandlerAdapter {
       Deadlines deadlines,
       Router router,
       LinkLimits limits,
+      RequestLimit requests,
       CardKeys keys,
       InstantSource clock,
       AcceptorEvents events) {
@@ -99,6 +103,7 @@ final class Link extends ChannelInboundHandlerAdapter {
     this.deadlines = deadlines;
     this.router = router;
     this.limits = limits;
+    this.requests = requests;
     this.reader = new RequestReader(keys);
     this.clock = clock;
     this.events = events;
@@ -285,11 +290,17 @@ final class Link extends ChannelInboundHandlerAdapter {
     }
     AtomicInteger unanswered =
         inFlight.computeIfAbsent(issuer.orElse(""), any -> new AtomicInteger());
-    if (unanswered.get() >= IN_FLIGHT_MAX) {
+    boolean isRequest = !request.type().isAdvice() && !request.type().isReversal();
+    if (unanswered.get() >= (isRequest ? IN_FLIGHT_MAX : 2 * IN_FLIGHT_MAX)) {
       respond(
           context,
           draft,
           CardResponse.of(isRouted ? ResponseCode.LEDGER_UNAVAILABLE : ResponseCode.SYSTEM_ERROR));
+      return;
+    }
+    if (isRequest && !requests.admit(request.acquirer())) {
+      deadlines.count(Overload.LEDGER_BUSY);
+      respond(context, draft, CardResponse.of(ResponseCode.SYSTEM_ERROR));
       return;
     }
     unanswered.incrementAndGet();
@@ -301,6 +312,9 @@ final class Link extends ChannelInboundHandlerAdapter {
                 : kept,
         response -> {
           unanswered.decrementAndGet();
+          if (isRequest) {
+            requests.answered(request.acquirer());
+          }
           respond(context, draft, response);
         });
   }

@@ -4,6 +4,8 @@ package io.tallystick.cards.authorisation.link;
 public enum Overload {
   DEADLINE(
       "got 91 because they still waited for the ledger, an issuer or their card's previous message at the deadline"),
+  LEDGER_BUSY(
+      "got 96 because more requests arrived than the acceptor and the ledger could decide in time"),
   TOO_MANY_UNFINISHED("got 96 because " + Deadlines.UNFINISHED_MAX + " others were unfinished");
 
   private final String text;

@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 class BatchedCallsTest {
   @Test
   void closingEndsTheReadsThatRunAndThoseThatWaitForAThread() {
-    BatchedCalls calls = new BatchedCalls(InMemoryLedger.signed(transfer -> false), Runnable::run);
+    BatchedCalls calls =
+        new BatchedCalls(
+            InMemoryLedger.signed(transfer -> false), Runnable::run, new RequestLimit(() -> 0));
     CompletableFuture<String> response = new CompletableFuture<>();
     List<CompletableFuture<String>> reads =
         Stream.generate(() -> calls.read(ledger -> response.join()))

@@ -36,6 +36,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Links that misbehave, and a ledger that is late. */
 @Tag("ci")
@@ -295,10 +297,12 @@ class LinkTest {
     issuing.play("card 9000 1088 0; r 0400 1080 of=a -> 00; card 9000 8 0");
   }
 
-  @Test
-  void aWarmUpGetsApprovalsAndWritesNothing() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aWarmUpGetsApprovalsAndWritesNothing(boolean routes) {
     int transfers = issuing.ledger.size();
-    DriveFigures figures = new SampleLoad(issuing.ledger, issuing.clock).round();
+    DriveFigures figures = new SampleLoad(issuing.ledger, issuing.clock, routes).round();
+
     // A slow machine may leave requests unanswered.
     assertThat(figures.json().path("response_codes").fieldNames())
         .toIterable()

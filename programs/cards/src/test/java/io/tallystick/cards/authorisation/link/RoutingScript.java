@@ -171,6 +171,7 @@ final class RoutingScript implements AcceptorEvents {
                             deadlines,
                             routing.router(),
                             new LinkLimits(),
+                            new RequestLimit(() -> 0),
                             Clearer.KEYS,
                             clock,
                             events)));

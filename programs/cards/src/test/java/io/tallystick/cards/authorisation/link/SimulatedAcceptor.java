@@ -53,6 +53,7 @@ public final class SimulatedAcceptor implements RoutingCalls, Timers {
                 deadlines,
                 routing.router(),
                 new LinkLimits(),
+                new RequestLimit(() -> 0),
                 site.keys(),
                 site.clock(),
                 site.events()));

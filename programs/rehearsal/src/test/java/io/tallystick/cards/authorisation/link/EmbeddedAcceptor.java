@@ -47,7 +47,14 @@ public final class EmbeddedAcceptor {
         new EmbeddedChannel(
             new FrameDecoder(),
             new Link(
-                directory, deadlines, routing.router(), new LinkLimits(), keys, clock, events));
+                directory,
+                deadlines,
+                routing.router(),
+                new LinkLimits(),
+                new RequestLimit(() -> 0),
+                keys,
+                clock,
+                events));
   }
 
   /** Returns the response to a message. Both begin with their length. */
