@@ -172,8 +172,9 @@ final class WarmUp {
 
   /** Describes the requests that it sent. */
   private String settle(Path folder) throws IOException {
-    long untilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(real.start().warmUpMs());
     WarmUpSecurity security = WarmUpSecurity.like(real, hasRemotingTls, folder.resolve("tls"));
+    // From here, so that creating keys takes no time from the requests.
+    long untilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(real.start().warmUpMs());
     try (WarmUpNodes temporary = new WarmUpNodes();
         WarmUpLoad load =
             new WarmUpLoad(temporary.start(folder, nodes, configuration(security)), security)) {
