@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigParseOptions;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.error.ConfigError;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -74,6 +75,17 @@ public record NodeConfiguration(NodeSettings settings, Config libraries) {
         libraries ->
             new NodeConfiguration(
                 NodeSettings.of(over.withFallback(ConfigFactory.load(libraries))), libraries));
+  }
+
+  /**
+   * What a start should warn of. It is no error, since a file may define values for others to refer
+   * to.
+   */
+  public List<String> ignoredSettings() {
+    return UnknownSettings.ofClassPath()
+        .withoutPrefix(
+            ConfigFactory.load(
+                libraries.withFallback(ConfigFactory.parseResources(NodeSettings.DEFAULTS_FILE))));
   }
 
   /** The values that {@link #of(Optional)} would check. They may be valid only with overrides. */

@@ -68,6 +68,20 @@ final class UnknownSettings {
     return lines;
   }
 
+  /** The settings that are written without their prefix, and whose value does not apply. */
+  List<String> withoutPrefix(Config all) {
+    Config own = all.getConfig(NodeSettings.ROOT);
+    return known.stream()
+        .filter(all::hasPath)
+        .filter(path -> !own.hasPath(path) || !own.getValue(path).equals(all.getValue(path)))
+        .map(
+            path ->
+                "%s is ignored: write %s.%s%s"
+                    .formatted(
+                        path, NodeSettings.ROOT, path, SettingsReader.origin(all.getValue(path))))
+        .toList();
+  }
+
   private boolean isKnown(String path) {
     // A list can be written with indices as names, as on the command line.
     String list = path.replaceFirst("\\.[0-9]{1,3}$", "");

@@ -106,6 +106,7 @@ public final class EmbeddedLauncher implements NodeLauncher {
           "--clean cannot delete the journal in an external Cassandra; delete that yourself, or"
               + " omit --clean");
     }
+    configuration.ignoredSettings().forEach(line -> progress.step("warning: " + line));
     requireCredentials(configuration.settings());
     NodeOptions.Place place = options.place();
     NodeSystem.requireTls(place, configuration);

@@ -83,7 +83,10 @@ final class ReleaseCommand extends BankCommand {
     if (outcome.isWaiting()) {
       print(WAITS);
     } else if (keys.isEmpty()) {
-      print(all ? "Nothing is left to release with --all." : "Nothing is left to release.");
+      print(
+          all
+              ? "Nothing is left to release with --all. A pay-out that awaits its approval is listed only after it."
+              : "Nothing is left to release.");
     } else {
       keys.forEach(key -> print(key + " is released"));
       print("serve makes the automatic and approved ones; repeat pay-out for the others.");
