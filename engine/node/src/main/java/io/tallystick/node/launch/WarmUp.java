@@ -36,6 +36,9 @@ final class WarmUp {
   private static final int OPTIMIZING_TIER = 4;
   private static final long STOP_S_MAX = 60;
 
+  /** By how much a cluster's warm-up may outlast that of a single node. */
+  private static final long FORMING_NANOS_MAX = TimeUnit.SECONDS.toNanos(9);
+
   /** Far longer than a warm-up can last. */
   private static final Duration ABANDONED_AFTER = Duration.ofMinutes(10);
 
@@ -174,12 +177,13 @@ final class WarmUp {
   private String settle(Path folder) throws IOException {
     WarmUpSecurity security = WarmUpSecurity.like(real, hasRemotingTls, folder.resolve("tls"));
     // From here, so that creating keys takes no time from the requests.
-    long untilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(real.start().warmUpMs());
+    long beganNanos = System.nanoTime();
     try (WarmUpNodes temporary = new WarmUpNodes();
         WarmUpLoad load =
             new WarmUpLoad(temporary.start(folder, nodes, configuration(security)), security)) {
       if (!stopping) {
         load.openAccounts();
+        long untilNanos = untilNanos(beganNanos, System.nanoTime());
         do {
           load.round();
         } while (!stopping && System.nanoTime() - untilNanos < 0);
@@ -189,6 +193,12 @@ final class WarmUp {
           + (security.tls().isPresent() ? " over TLS" : "")
           + (nodes > 1 ? " to " + nodes + " nodes" : "");
     }
+  }
+
+  /** Forming a cluster takes seconds, in which hardly any of a request's code runs. */
+  private long untilNanos(long beganNanos, long formedNanos) {
+    long formingNanos = nodes == 1 ? 0 : Math.min(formedNanos - beganNanos, FORMING_NANOS_MAX);
+    return beganNanos + formingNanos + TimeUnit.MILLISECONDS.toNanos(real.start().warmUpMs());
   }
 
   /** Ignores system properties, which may name the real node's archive, ports and keys. */
