@@ -43,6 +43,24 @@ final class SaturationTest {
   }
 
   @Test
+  void theBusiestSerialThreadBoundsTheRateOnMoreCores() {
+    Map<Long, ThreadUse> threads =
+        Map.of(
+            1L, new ThreadUse("merkle-1", 9 * SECOND),
+            2L, new ThreadUse("ring-apply", 4 * SECOND),
+            3L, new ThreadUse("ring-seal", SECOND));
+    ObjectNode figures =
+        figures(
+            new MachineUse(0, 0, 0, Map.of(), NO_THREADS),
+            new MachineUse(10 * SECOND, 0, 0, Map.of(), threads),
+            status(0, 0),
+            status(100, 100));
+    assertThat(figures.path("serial_thread").asText()).isEqualTo("ring-apply");
+    assertThat(figures.path("serial_thread_cpu_us_per_transfer").asDouble()).isEqualTo(4);
+    assertThat(figures.path("serial_thread_full_at_per_s").asLong()).isEqualTo(250_000);
+  }
+
+  @Test
   void whatOtherProcessesHadIsNamedWhereItShows() {
     MachineUse before = new MachineUse(0, 0, 0, Map.of(), NO_THREADS);
     // 20 s of CPU time in ten seconds, 13.5 of them by the server, Cassandra and the driver.
@@ -85,7 +103,8 @@ final class SaturationTest {
             List.of(new ProcessUse(1, 12 * SECOND, 0, 0)),
             new ProcessUse(1, SECOND, 0, 0));
     ObjectNode figures = new ObjectMapper().createObjectNode();
-    new Saturation(
+    Saturation saturation =
+        new Saturation(
             new Run.Measured(
                 Window.of(0, 0, 10),
                 List.of(),
@@ -100,8 +119,9 @@ final class SaturationTest {
                 first,
                 last,
                 0,
-                new Histogram(3)))
-        .addTo(figures);
+                new Histogram(3)));
+    saturation.addTo(figures);
+    saturation.addSerialThread(figures, 100_000);
     return figures;
   }
 }

@@ -130,6 +130,8 @@ final class MergeOptionsTest {
           a.json rows.json         | rows 2 instead of 1
           a.json once.json         | 1 runs instead of 3
           a.json damaged.json      | is damaged
+          a.json cut.json          | it is cut off
+          a.json search.json       | the same --rate instead
           a.json b.json --repeat 2 | --repeat cannot be combined
           """)
   void filesThatDoNotMergeAreRefused(String files, String reason) throws IOException {
@@ -142,6 +144,10 @@ final class MergeOptionsTest {
         folder.resolve("damaged.json"),
         Files.readString(folder.resolve("b.json")).replace("HISTF", "HISSS"));
 
+    String whole = Files.readString(folder.resolve("b.json"));
+    Files.writeString(folder.resolve("cut.json"), whole.substring(0, whole.length() / 2));
+    Files.writeString(
+        folder.resolve("search.json"), whole.replace("\"rows\"", "\"find-capacity\""));
     assertThat(run("--merge " + files)).isEqualTo(2);
     assertThat(output.toString()).contains(reason);
   }

@@ -2,6 +2,7 @@ package io.tallystick.node.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.base.process.Ports;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.config.tls.ClientTls;
@@ -37,12 +38,14 @@ class WarmUpTest {
     temporary = Files.createDirectory(folder.resolve("tmp"));
   }
 
-  private Running start(String duration, String javaOptions) {
+  private Running start(String duration, String javaOptions, Object... more) {
+    Stream<Object> words =
+        Stream.of("start", "--without-cassandra", "--port", 0, "--data", folder.resolve("data"));
     String options = " -XX:TieredStopAtLevel=4 -Djava.io.tmpdir=" + temporary + " " + javaOptions;
     return Launcher.in(folder)
         .with("TALLYSTICK_WARM_UP", duration)
         .with("TALLYSTICK_JAVA_OPTS", Launcher.JAVA_OPTIONS + options)
-        .start("start", "--without-cassandra", "--port", 0, "--data", folder.resolve("data"));
+        .start(Stream.concat(words, Stream.of(more)).toArray());
   }
 
   private String[] warmUpFolders() {
@@ -97,6 +100,27 @@ class WarmUpTest {
         // The first operator and its key are the only records.
         assertThat(operator.api().get("/v1/status").path("records").asInt()).isEqualTo(2);
       }
+    }
+  }
+
+  /** Three nodes could not bind the real node's port, which a system property names. */
+  @Test
+  void aClustersNodeWarmsUpWithAClusterThatSharesNothingWithIt() throws Exception {
+    Path own = DevCertificates.withShortKeys().make(folder.resolve("tls"), 1, List.of()).get(0);
+    Path config =
+        Files.writeString(
+            folder.resolve("node.conf"), "include classpath(\"tallystick-tls.conf\")");
+    int port = Ports.freeRange(0, 2);
+    String options =
+        "-Xmx512m -Dtallystick-tls.folder=%s -Dakka.remote.artery.bind.port=%s"
+            .formatted(own, port);
+    String peers = "1=127.0.0.1:%s,2=127.0.0.1:%s".formatted(port, port + 1);
+    try (Running node = start("1ms", options, "--config", config, "--node", 1, "--peers", peers)) {
+      node.awaitOutput("waiting for the nodes");
+      assertThat(node.err())
+          .containsPattern("warmed up with \\d+ requests over TLS to 3 nodes")
+          .doesNotContain("leads term");
+      assertThat(warmUpFolders()).isEmpty();
     }
   }
 

@@ -195,6 +195,25 @@ class LinkTest {
   }
 
   @Test
+  void aFullLinkStillTakesAnAdviceAndItsRefusalReleasesNoHold() throws IOException {
+    Switch link = signOn(start(late, Duration.ofHours(1), Duration.ofMinutes(1)));
+    Map<Integer, String> advice = Switch.purchase(300, 1_000);
+    advice.put(38, "A");
+    for (int number = 1; number <= 256; number++) {
+      link.write(link.frame("0100", Switch.purchase(number, 1)));
+    }
+    link.write(link.frame("0120", advice));
+    assertThat(link.send("0101", Switch.purchase(1, 1)))
+        .containsEntry(11, "000001")
+        .containsEntry(39, "96");
+    ledgerAnswers.complete(null);
+    for (int number = 1; number <= 257; number++) {
+      assertThat(link.read()).containsEntry(39, "00");
+    }
+    assertThat(issuing.card()).isEqualTo("9000 1256 0");
+  }
+
+  @Test
   void aRequestThatGot91IsWithdrawnButAnAdviceIsNot() throws IOException {
     issuing.play("a 0100 7 -> 00");
     Switch link = signOn(start(late, Duration.ofHours(1), Duration.ofMillis(30)));
