@@ -85,7 +85,7 @@ final class ReleaseCommand extends BankCommand {
     } else if (keys.isEmpty()) {
       print(
           all
-              ? "Nothing is left to release with --all. A pay-out that awaits its approval is listed only after it."
+              ? "Nothing is left to release with --all. A pay-out that awaits its approval is listed only once it is approved."
               : "Nothing is left to release.");
     } else {
       keys.forEach(key -> print(key + " is released"));
