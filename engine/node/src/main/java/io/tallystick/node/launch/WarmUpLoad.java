@@ -29,7 +29,7 @@ final class WarmUpLoad implements AutoCloseable {
   private static final int LIST_ROWS = 20;
   private static final int FIRST_ACCOUNT = 1_000_000_000;
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-  private static final int POLLS_MAX = 400;
+  private static final int POLLS_MAX = 160;
   private static final String TRANSFERS = "/v1/transfers";
 
   private final List<URI> nodes;
@@ -66,7 +66,8 @@ final class WarmUpLoad implements AutoCloseable {
   private void repeatUntilAccepted(URI node, String path, String json) throws IOException {
     try (WarmUpConnection connection = new WarmUpConnection(node, security)) {
       int status = 0;
-      for (int poll = 0; poll < POLLS_MAX; poll++) {
+      // A single node is ready when it has started, so its refusal is final.
+      for (int poll = nodes.size() == 1 ? 1 : POLLS_MAX; poll > 0; poll--) {
         connection.post(path, json);
         status = connection.receive();
         if (status == OK) {
