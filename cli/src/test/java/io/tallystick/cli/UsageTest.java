@@ -82,7 +82,7 @@ final class UsageTest {
     "batch delete 7, Invalid value for positional parameter at index 0 (HEIGHT): 'delete' is not a long. Note that batch has no command delete; choose from show",
     "ledger supply delete EUR, ledger supply has no command delete; choose from show",
     "batch show 7 8, batch show takes no argument 8",
-    "archive --data=d lst, 'Unknown options: ''--data=d'', ''lst''. A command is required; choose from create'",
+    "archive --data=d lst, 'Unknown options: ''--data=d'', ''lst''. A command is required; choose from create, mirror'",
     "help frobnicate, unknown command frobnicate",
     "--data=d verify, Unknown option: '--data=d'. Options follow the command."
   })
