@@ -6,6 +6,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tallystick.base.BuildVersion;
 import io.tallystick.config.tls.ClientTls;
 import io.tallystick.config.tls.DevCertificates;
+import io.tallystick.node.RunningMirror;
+import io.tallystick.node.launch.EmbeddedLauncher;
+import io.tallystick.recovery.options.MirrorOptions;
 import io.tallystick.system.FreePorts;
 import io.tallystick.system.Keyspace;
 import io.tallystick.system.Launcher;
@@ -16,13 +19,17 @@ import io.tallystick.system.TestNode;
 import io.tallystick.transparency.note.NoteKey;
 import io.tallystick.transparency.note.SignatureType;
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -35,7 +42,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The shipped alert rules and dashboard, against the metrics of a real node with every feature. */
+/**
+ * The shipped alert rules and dashboard, against the metrics of a real node with every feature, and
+ * its mirror.
+ */
 @Tag("cluster")
 class MonitoringFilesTest {
   /** Those of programs are checked in {@code CommandsOnNodeTest}. */
@@ -45,6 +55,7 @@ class MonitoringFilesTest {
   @TempDir static Path folder;
   private static String leader;
   private static String follower;
+  private static String mirror;
 
   @BeforeAll
   static void scrape() throws Exception {
@@ -87,6 +98,22 @@ class MonitoringFilesTest {
       leader = node.get("/metrics").body();
       follower = group.node(3 - leads).get("/metrics").body();
     }
+    mirror = scrapeMirror(folder.resolve("archive-1"));
+  }
+
+  private static String scrapeMirror(Path archive) throws Exception {
+    int port = FreePorts.next();
+    Path config =
+        Files.writeString(folder.resolve("mirror.conf"), "tallystick.http.health-port = " + port);
+    MirrorOptions options =
+        new MirrorOptions(
+            folder.resolve("mirror"), Optional.of(archive.toString()), Optional.of(config));
+    try (RunningMirror running = new EmbeddedLauncher().mirror(options, step -> {})) {
+      assertThat(running.archive()).isEqualTo(archive.toString());
+      HttpRequest request =
+          HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/metrics")).build();
+      return TestNode.HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body();
+    }
   }
 
   /** The copy's metric exists even while no store answers. */
@@ -105,7 +132,7 @@ class MonitoringFilesTest {
   @ParameterizedTest
   @ValueSource(strings = {"prometheus-alerts.yml", "grafana-dashboard.json"})
   void aShippedFileNamesOnlyMetricsThatExist(String file) throws IOException {
-    Set<String> exposed = names(leader.replaceAll("(?m)^#.*", ""));
+    Set<String> exposed = names((leader + mirror).replaceAll("(?m)^#.*", ""));
 
     assertThat(names(Files.readString(Launcher.PACKAGE.resolve("conf").resolve(file))))
         .isNotEmpty()
