@@ -120,8 +120,11 @@ final class TlsChannel {
 
   private void wrap(ByteBuffer plain) throws IOException {
     out.clear();
-    engine.wrap(plain, out);
+    SSLEngineResult result = engine.wrap(plain, out);
     out.flip();
+    if (result.getStatus() == Status.CLOSED && !out.hasRemaining()) {
+      throw new EOFException("the server has closed TLS");
+    }
   }
 
   private SSLEngineResult unwrap(ByteBuffer plain) throws IOException {

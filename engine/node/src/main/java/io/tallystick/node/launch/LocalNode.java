@@ -127,8 +127,9 @@ public final class LocalNode implements RunningNode {
     try {
       node.run(cause);
       return node;
-    } catch (RuntimeException | Error problem) {
-      // Even an interrupted thread must wait until everything started has stopped.
+    } catch (Throwable problem) {
+      // Even an interrupted thread must wait until everything started has stopped. Akka's waits
+      // throw InterruptedException without declaring it.
       boolean interrupted = Thread.interrupted();
       node.end.fenceIfEnded(problem);
       node.teardown.run();
