@@ -9,23 +9,20 @@ import io.tallystick.config.NodePeers;
 import io.tallystick.config.NodeRole;
 import io.tallystick.pipeline.WallClock;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionService;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -36,7 +33,11 @@ final class WarmUpNodes implements AutoCloseable {
   /** With three, a transfer's caller, actor and leader can each be on another node. */
   static final int OF_CLUSTER = 3;
 
-  private static final long START_S_MAX = 30;
+  /**
+   * An interrupt can leave a half-started actor system behind. So it is only for nodes that wait
+   * for one that has failed, and comes later than the slowest start.
+   */
+  private static final long START_S_MAX = 120;
 
   private final Queue<LocalNode> started = new ConcurrentLinkedQueue<>();
 
@@ -49,30 +50,17 @@ final class WarmUpNodes implements AutoCloseable {
     NodePeers peers = count == 1 ? NodePeers.NONE : peers(count);
     ExecutorService threads =
         Executors.newFixedThreadPool(count, DaemonThreads.numbered("warm-up"));
-    CompletionService<Boolean> starts = new ExecutorCompletionService<>(threads);
-    try {
-      for (int node = 1; node <= count; node++) {
-        NodeOptions options = options(folder, node, peers);
-        var unused = starts.submit(() -> started.add(start(options, configuration)));
-      }
-      for (int node = 1; node <= count; node++) {
-        Future<Boolean> next = starts.poll(START_S_MAX, TimeUnit.SECONDS);
-        if (next == null) {
-          throw new IOException("a temporary node did not start in " + START_S_MAX + " s");
-        }
-        next.get();
-      }
-      return started.stream().map(LocalNode::url).toList();
-    } catch (ExecutionException failed) {
-      throw new IOException(failed.getCause());
-    } catch (InterruptedException stop) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException();
-    } finally {
-      // An interrupted start stops what it has started.
-      threads.shutdownNow();
-      await(threads);
+    List<CompletableFuture<Void>> starts = new ArrayList<>();
+    for (int node = 1; node <= count; node++) {
+      NodeOptions options = options(folder, node, peers);
+      starts.add(
+          CompletableFuture.runAsync(() -> started.add(start(options, configuration)), threads));
     }
+    threads.shutdown();
+    await(threads);
+    threads.shutdownNow();
+    CompletableFuture.allOf(starts.toArray(CompletableFuture<?>[]::new)).join();
+    return started.stream().map(LocalNode::url).toList();
   }
 
   private static LocalNode start(NodeOptions options, NodeConfiguration configuration) {
