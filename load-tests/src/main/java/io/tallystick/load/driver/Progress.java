@@ -48,7 +48,7 @@ final class Progress {
   }
 
   private static String heights(StatusDocument status) {
-    if (!status.journalOff() && status.role().equals("follower")) {
+    if (!status.journalOff() && status.follows()) {
       return String.format(
           Locale.ROOT,
           "batches: %,d settled, the leader writes the journal",

@@ -241,7 +241,7 @@ final class RunReport {
         root.put("journal_lag_at_end", 0);
         return;
       }
-      if (after.role().equals("follower")) {
+      if (after.follows()) {
         // Only the leader knows the lag.
         return;
       }

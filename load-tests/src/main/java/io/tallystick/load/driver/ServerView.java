@@ -69,7 +69,7 @@ final class ServerView implements AutoCloseable {
         StatusDocument status =
             StatusDocument.of(clients.get(urls.get(asked)).api().get("/v1/status"));
         isFirstSilent &= asked != 0;
-        if (others == 0 || !status.role().equals("follower")) {
+        if (others == 0 || !status.follows()) {
           return status;
         }
         asked = (asked + 1) % urls.size();
@@ -114,7 +114,7 @@ final class ServerView implements AutoCloseable {
     long endNanos = start + TimeUnit.SECONDS.toNanos(seconds);
     do {
       StatusDocument now = status();
-      if (now != null && (now.journalOff() || now.role().equals("follower"))) {
+      if (now != null && (now.journalOff() || now.follows())) {
         return -1;
       }
       if (now != null && now.journalledHeight() >= now.settledHeight()) {

@@ -1,6 +1,10 @@
 package io.tallystick.base;
 
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Creates daemon threads, which do not keep the process alive. */
@@ -30,6 +34,20 @@ public final class DaemonThreads implements ThreadFactory {
   public static ThreadFactory numbered(String name) {
     AtomicInteger count = new AtomicInteger();
     return work -> new DaemonThreads(name + "-" + count.incrementAndGet()).newThread(work);
+  }
+
+  /** A pool whose threads end when idle. Its queue has no limit, so its callers must bound it. */
+  public static Executor pool(String name, int threads, long idleSeconds) {
+    ThreadPoolExecutor pool =
+        new ThreadPoolExecutor(
+            threads,
+            threads,
+            idleSeconds,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            numbered(name));
+    pool.allowCoreThreadTimeOut(true);
+    return pool;
   }
 
   @Override

@@ -140,7 +140,7 @@ public final class ComparisonOptions {
     return new ParameterException(spec.commandLine(), problem);
   }
 
-  /** What the baseline records of its server, once it is checked; empty without a baseline. */
+  /** The baseline's server details; empty without a baseline. Call {@link #check} first. */
   public Optional<Map<String, String>> baselineServer() {
     return earlier.map(SavedRuns::server);
   }

@@ -16,8 +16,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -67,16 +65,7 @@ public final class Connections extends ChannelInitializer<SocketChannel> {
    */
   private static Executor handshakeThreads() {
     int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-    ThreadPoolExecutor pool =
-        new ThreadPoolExecutor(
-            threads,
-            threads,
-            1,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            DaemonThreads.numbered("handshake"));
-    pool.allowCoreThreadTimeOut(true);
-    return pool;
+    return DaemonThreads.pool("handshake", threads, /* idleSeconds= */ 1);
   }
 
   private void handshake(SocketChannel channel, Runnable step) {

@@ -73,6 +73,10 @@ public record StatusDocument(
     return role.equals("leader");
   }
 
+  public boolean follows() {
+    return role.equals("follower");
+  }
+
   /** Whether the node runs without a journal. */
   public boolean journalOff() {
     return journal.equals("off");

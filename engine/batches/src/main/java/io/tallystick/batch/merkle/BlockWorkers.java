@@ -7,9 +7,6 @@ import io.tallystick.protocol.hash.Sha256;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -27,22 +24,9 @@ final class BlockWorkers {
   private static final long IDLE_S_MAX = 60;
 
   /** Each caller waits for its tasks, which bounds the queue. */
-  private static final Executor POOL = pool();
+  private static final Executor POOL = DaemonThreads.pool("merkle", WORKERS, IDLE_S_MAX);
 
   private BlockWorkers() {}
-
-  private static Executor pool() {
-    ThreadPoolExecutor pool =
-        new ThreadPoolExecutor(
-            WORKERS,
-            WORKERS,
-            IDLE_S_MAX,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            DaemonThreads.numbered("merkle"));
-    pool.allowCoreThreadTimeOut(true);
-    return pool;
-  }
 
   /** The roots of consecutive blocks of records, 32 bytes each. Ignores interrupts. */
   static byte[] roots(byte[] records, int offset, int blocks) {

@@ -290,7 +290,7 @@ final class Link extends ChannelInboundHandlerAdapter {
     }
     AtomicInteger unanswered =
         inFlight.computeIfAbsent(issuer.orElse(""), any -> new AtomicInteger());
-    boolean isRequest = !request.type().isAdvice() && !request.type().isReversal();
+    boolean isRequest = request.type().isRequest();
     if (unanswered.get() >= (isRequest ? IN_FLIGHT_MAX : 2 * IN_FLIGHT_MAX)) {
       respond(
           context,

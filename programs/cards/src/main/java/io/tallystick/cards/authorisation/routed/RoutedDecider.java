@@ -77,9 +77,7 @@ final class RoutedDecider implements Decider {
   /** Also a refund, which reserves nothing here but may show on the cardholder's account. */
   @Override
   public boolean isWithdrawnIfLate(CardRequest request) {
-    return isHandedOver
-        ? unrouted.isWithdrawnIfLate(request)
-        : !request.type().isAdvice() && !request.type().isReversal();
+    return isHandedOver ? unrouted.isWithdrawnIfLate(request) : request.type().isRequest();
   }
 
   @Override

@@ -101,6 +101,6 @@ final class WayCheck {
   }
 
   private boolean isRequest() {
-    return !message.type().isAdvice() && !message.type().isReversal();
+    return message.type().isRequest();
   }
 }

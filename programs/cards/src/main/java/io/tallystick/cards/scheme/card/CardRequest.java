@@ -73,7 +73,7 @@ public record CardRequest(
 
   /** Whether its hold has to end if it is not approved in time. Advices are repeated instead. */
   public boolean isWithdrawnIfLate() {
-    return !type.isAdvice() && !type.isReversal() && !holdsNothing();
+    return type.isRequest() && !holdsNothing();
   }
 
   /** This message with its response, before any effect on a hold. */

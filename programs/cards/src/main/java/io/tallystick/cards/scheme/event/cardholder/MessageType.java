@@ -21,6 +21,11 @@ public enum MessageType {
 
   static final WireNames<MessageType> NAMES = new WireNames<>(MessageType.class);
 
+  /** Whether it asks for a decision, unlike an advice or a reversal. */
+  public boolean isRequest() {
+    return !isAdvice() && !isReversal();
+  }
+
   public boolean isReversal() {
     return this == REVERSAL || this == REVERSAL_ADVICE;
   }
