@@ -1,4 +1,4 @@
-"""What docs/guides/kubernetes.md has the operator provide: Cassandra, S3, certificates and Secrets."""
+"""What docs/operate/kubernetes.md has the operator provide: Cassandra, S3, certificates and Secrets."""
 
 import json
 import os

@@ -1,5 +1,5 @@
 # A JSON patch, since a merge would replace the claim of the data. An existing StatefulSet cannot gain a claim: see
-# docs/guides/kubernetes.md.
+# docs/operate/kubernetes.md.
 - op: add
   path: /spec/volumeClaimTemplates/-
   value:
@@ -11,5 +11,5 @@
       accessModes: ["ReadWriteOnce"]
       resources:
         requests:
-          # Each pack takes an inode. With ext4's default of one for 16 KiB, 50Gi last a year; see docs/guides/sizing.md.
+          # Each pack takes an inode. With ext4's default of one for 16 KiB, 50Gi last a year; see docs/operate/sizing.md.
           storage: 250Gi

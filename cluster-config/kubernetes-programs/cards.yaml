@@ -140,7 +140,7 @@ spec:
           emptyDir:
             sizeLimit: 256Mi
 ---
-# docs/guides/standby.md says what its file system must provide.
+# docs/operate/standby.md says what its file system must provide.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

@@ -70,8 +70,8 @@ spec:
               --peers 1=tallystick-0.tallystick:25520,2=tallystick-1.tallystick:25520,3=tallystick-2.tallystick:25520
           env:
             - name: JAVA_OPTIONS
-              # Direct memory holds the id index (docs/guides/sizing.md). If you raise either size, raise the memory
-              # limit too (docs/guides/kubernetes.md).
+              # Direct memory holds the id index (docs/operate/sizing.md). If you raise either size, raise the memory
+              # limit too (docs/operate/kubernetes.md).
               value: -Xms3g -Xmx3g -XX:MaxDirectMemorySize=3g
             - name: TALLYSTICK_JAVA_OPTS
               value: $(JAVA_OPTIONS)

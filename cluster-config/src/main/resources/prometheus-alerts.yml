@@ -1,5 +1,5 @@
 # Alert rules for Prometheus: list this file under rule_files. They assume one job for each ledger group; gateways and
-# programs may share it. See docs/guides/monitoring.md.
+# programs may share it. See docs/operate/monitoring.md.
 groups:
   - name: tallystick
     rules:
@@ -102,7 +102,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: Nodes name different Cassandra data centres under a local level. See docs/guides/three-sites.md.
+          summary: Nodes name different Cassandra data centres under a local level. See docs/operate/three-sites.md.
       - alert: TallystickMixedVersions
         expr: count by (job) (count by (job, version, commit) (tallystick_build_info)) > 1
         for: 1h
@@ -120,7 +120,7 @@ groups:
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: At this rate the disk is full within three days. See docs/guides/sizing.md.
+          summary: At this rate the disk is full within three days. See docs/operate/sizing.md.
       - alert: TallystickDiskNearlyFull
         expr: tallystick_disk_free_bytes < 1.5 * tallystick_disk_free_min_bytes
         for: 1m
@@ -150,7 +150,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: No running node of the group has an archive. See docs/guides/backup.md.
+          summary: No running node of the group has an archive. See docs/operate/backup.md.
       - alert: TallystickArchiveBehind
         expr: tallystick_archive_age_seconds > 120 or tallystick_archive_copy_age_seconds > 600
         for: 2m
@@ -171,7 +171,7 @@ groups:
             unless tallystick_archive_copy_verified_age_seconds - tallystick_archive_copy_pass_seconds <= 30 * 86400)
         labels: {severity: warning}
         annotations:
-          summary: The archive or its copy has not been reread for 30 days. See docs/guides/backup.md.
+          summary: The archive or its copy has not been reread for 30 days. See docs/operate/backup.md.
       # Not increase(): a repair may precede the first scrape.
       - alert: TallystickArchiveRepaired
         expr: |
@@ -185,7 +185,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: The archive's file system is running out of inodes, and no pack may be deleted. See docs/guides/sizing.md.
+          summary: The archive's file system is running out of inodes, and no pack may be deleted. See docs/operate/sizing.md.
       # After a recovery, Cassandra and a new archive receive the recovered history first.
       - alert: TallystickNoSecondCopy
         expr: |
@@ -197,7 +197,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: New transfers are only on this node's disk. Start the other nodes. See docs/guides/disaster-recovery.md.
+          summary: New transfers are only on this node's disk. Start the other nodes. See docs/operate/disaster-recovery.md.
       # An idle ledger makes no batches, so a mirror that has reached its height is current.
       - alert: TallystickMirrorBehind
         expr: |
@@ -240,17 +240,17 @@ groups:
         expr: tallystick_program_certificate_expiry_time_seconds - time() < 14 * 86400
         labels: {severity: warning}
         annotations:
-          summary: A certificate of a program or of its peer expires within 14 days. See docs/guides/renewals.md.
+          summary: A certificate of a program or of its peer expires within 14 days. See docs/operate/security/renewals.md.
       - alert: TallystickClientCertificateExpires
         expr: min by (job) (tallystick_client_certificate_expiry_time_seconds) - time() < 14 * 86400
         labels: {severity: warning}
         annotations:
-          summary: A participant's client certificate expires within 14 days. See docs/guides/renewals.md.
+          summary: A participant's client certificate expires within 14 days. See docs/operate/security/renewals.md.
       - alert: TallystickKeyExpires
         expr: min by (job) (tallystick_key_expiry_time_seconds) - time() < 14 * 86400
         labels: {severity: warning}
         annotations:
-          summary: A participant's key expires within 14 days. See docs/guides/renewals.md.
+          summary: A participant's key expires within 14 days. See docs/operate/security/renewals.md.
       - alert: TallystickClockDrifts
         expr: abs(tallystick_clock_offset_seconds) >= 2 <= 5
         for: 5m
@@ -276,7 +276,7 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: The ledger's time is ahead of every clock, so no hold expires until they catch up. See docs/guides/monitoring.md#clocks.
+          summary: The ledger's time is ahead of every clock, so no hold expires until they catch up. See docs/operate/monitoring.md#clocks.
       # Not increase(): it misses the first error, with which the series begins.
       - alert: TallystickOutcomeUnknown
         expr: |
@@ -330,7 +330,7 @@ groups:
         expr: tallystick_public_log_forked == 1
         labels: {severity: critical}
         annotations:
-          summary: The public log signs nothing. See docs/reference/public-log.md, Forks.
+          summary: The public log signs nothing. See docs/build/public-log.md, Forks.
       - alert: TallystickWitnessFailing
         expr: tallystick_witness_failing == 1 or tallystick_witness_disputes == 1
         for: 5m
@@ -392,7 +392,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: An issuer is owed so much that its cards get 91. See docs/reference/routed-clearing.md, Owed messages.
+          summary: An issuer is owed so much that its cards get 91. See docs/cards/routed-clearing.md, Owed messages.
       - alert: TallystickPayOutsUndecided
         expr: max by (job, program) (tallystick_program_pay_outs_undecided) > 0
         for: 5m

@@ -270,7 +270,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: t, severity: critical}
             exp_annotations:
-              summary: Nodes name different Cassandra data centres under a local level. See docs/guides/three-sites.md.
+              summary: Nodes name different Cassandra data centres under a local level. See docs/operate/three-sites.md.
   - interval: 1m
     input_series:
       - series: 'tallystick_cassandra_info{job="t",instance="a",cassandra_datacenter="dc1",consistency="QUORUM",serial_consistency="SERIAL"}'
@@ -330,7 +330,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: t, instance: a, severity: warning}
             exp_annotations:
-              summary: At this rate the disk is full within three days. See docs/guides/sizing.md.
+              summary: At this rate the disk is full within three days. See docs/operate/sizing.md.
   - interval: 1m
     input_series:
       - {series: 'tallystick_disk_free_bytes{job="t",instance="a"}', values: 100000-1x90}
@@ -421,7 +421,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: t, severity: warning}
             exp_annotations:
-              summary: No running node of the group has an archive. See docs/guides/backup.md.
+              summary: No running node of the group has an archive. See docs/operate/backup.md.
   - interval: 1m
     input_series:
       - {series: 'tallystick_raft_voter{job="t",instance="a"}', values: 1x40}
@@ -476,10 +476,10 @@ tests:
         exp_alerts:
           - exp_labels: {job: t, instance: a, severity: warning}
             exp_annotations:
-              summary: The archive or its copy has not been reread for 30 days. See docs/guides/backup.md.
+              summary: The archive or its copy has not been reread for 30 days. See docs/operate/backup.md.
           - exp_labels: {job: t, instance: b, severity: warning}
             exp_annotations:
-              summary: The archive or its copy has not been reread for 30 days. See docs/guides/backup.md.
+              summary: The archive or its copy has not been reread for 30 days. See docs/operate/backup.md.
   - interval: 1m
     input_series:
       - {series: 'tallystick_archive_verified_age_seconds{job="t",instance="a"}', values: 2591000x40}
@@ -516,7 +516,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: t, instance: a, severity: warning}
             exp_annotations:
-              summary: The archive's file system is running out of inodes, and no pack may be deleted. See docs/guides/sizing.md.
+              summary: The archive's file system is running out of inodes, and no pack may be deleted. See docs/operate/sizing.md.
   - interval: 1m
     input_series:
       - {series: 'tallystick_archive_inodes_used_ratio{job="t",instance="a"}', values: 0.79x40}
@@ -536,7 +536,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: t, instance: a, severity: critical}
             exp_annotations:
-              summary: New transfers are only on this node's disk. Start the other nodes. See docs/guides/disaster-recovery.md.
+              summary: New transfers are only on this node's disk. Start the other nodes. See docs/operate/disaster-recovery.md.
   - interval: 1m
     input_series:
       - {series: 'tallystick_raft_voters{job="t",instance="a"}', values: 2x40}
@@ -670,7 +670,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: t, instance: a, program: fx, use: fix, severity: warning}
             exp_annotations:
-              summary: A certificate of a program or of its peer expires within 14 days. See docs/guides/renewals.md.
+              summary: A certificate of a program or of its peer expires within 14 days. See docs/operate/security/renewals.md.
   - interval: 1m
     input_series:
       - {series: 'tallystick_program_certificate_expiry_time_seconds{job="t",instance="a",program="fx",use="fix"}', values: 1296000x40}
@@ -687,7 +687,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: t, severity: warning}
             exp_annotations:
-              summary: A participant's client certificate expires within 14 days. See docs/guides/renewals.md.
+              summary: A participant's client certificate expires within 14 days. See docs/operate/security/renewals.md.
   - interval: 1m
     input_series:
       - {series: 'tallystick_client_certificate_expiry_time_seconds{job="t",instance="a"}', values: 1296000x40}
@@ -705,7 +705,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: t, severity: warning}
             exp_annotations:
-              summary: A participant's key expires within 14 days. See docs/guides/renewals.md.
+              summary: A participant's key expires within 14 days. See docs/operate/security/renewals.md.
   - interval: 1m
     input_series:
       - {series: 'tallystick_key_expiry_time_seconds{job="t",instance="a"}', values: 1296000x40}
@@ -782,7 +782,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: t, severity: critical}
             exp_annotations:
-              summary: The ledger's time is ahead of every clock, so no hold expires until they catch up. See docs/guides/monitoring.md#clocks.
+              summary: The ledger's time is ahead of every clock, so no hold expires until they catch up. See docs/operate/monitoring.md#clocks.
   - interval: 1m
     input_series:
       - {series: 'tallystick_clock_behind_seconds{job="t",instance="a"}', values: 28800x40}
@@ -924,7 +924,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: t, instance: a, severity: critical}
             exp_annotations:
-              summary: The public log signs nothing. See docs/reference/public-log.md, Forks.
+              summary: The public log signs nothing. See docs/build/public-log.md, Forks.
   - interval: 1m
     input_series:
       - {series: 'tallystick_public_log_forked{job="t",instance="a"}', values: 0x40}
@@ -1089,7 +1089,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: t, instance: a, program: acceptor, severity: critical}
             exp_annotations:
-              summary: An issuer is owed so much that its cards get 91. See docs/reference/routed-clearing.md, Owed messages.
+              summary: An issuer is owed so much that its cards get 91. See docs/cards/routed-clearing.md, Owed messages.
   - interval: 1m
     input_series:
       - {series: 'tallystick_program_issuers_limited{job="t",instance="a",program="acceptor"}', values: 1x20 0x20}

@@ -82,7 +82,7 @@ find_java() {
 # MiB is not a humongous object, which would keep the collector marking constantly. A heap that has grown keeps its
 # pages: allocating new ones costs more than it saves. Netty's leak detection is only on in tests. With less inlining, the
 # optimizing compiler finishes the path of requests within the warm-up; that costs bulk requests about 5 %, which huge
-# pages regain. The id index's filters are off the heap and grow with history (docs/guides/sizing.md), so their size
+# pages regain. The id index's filters are off the heap and grow with history (docs/operate/sizing.md), so their size
 # is only a limit; Java's default would be the size of the heap.
 server_options="-Xms512m -Xmx2g -XX:MaxDirectMemorySize=8g -XX:+UseG1GC -XX:G1HeapRegionSize=4m -XX:MaxHeapFreeRatio=100
   -XX:MaxInlineLevel=5 -XX:FreqInlineSize=120 -XX:InlineSmallCode=800

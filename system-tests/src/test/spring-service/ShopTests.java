@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.web.reactive.function.client.WebClient;
 
-// MavenRepositoryTest takes ServiceTest from docs/guides/testkit.md.
+// MavenRepositoryTest takes ServiceTest from docs/build/testkit.md.
 
 class HoldTest extends ServiceTest {
   @Autowired LedgerClient service;

@@ -75,7 +75,7 @@ class PagesTest {
 
   @Test
   void onlyTheUpgradeGuideAndTheChangelogNameTheCommitsOfReleases() throws IOException {
-    Path upgrade = DOCS.resolve("guides/upgrade.md");
+    Path upgrade = DOCS.resolve("operate/upgrade/README.md");
     List<Path> naming = new ArrayList<>();
     for (Path page : pages()) {
       if (RELEASE_COMMIT.matcher(Files.readString(page)).find()) {

@@ -79,7 +79,7 @@ final class SecurityClaimsTest {
   }
 
   private static List<String> claims() throws IOException {
-    String page = Files.readString(ROOT.resolve("docs/reference/security.md"));
+    String page = Files.readString(ROOT.resolve("docs/operate/security/access.md"));
     String section = SECTION.matcher(page).results().findFirst().orElseThrow().group(1);
     String plain =
         section.replace("\n  ", " ").replace("**", "").replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1");

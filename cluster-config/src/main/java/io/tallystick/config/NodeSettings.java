@@ -132,7 +132,7 @@ public record NodeSettings(
       Publication publication) {}
 
   /**
-   * The public log (docs/reference/public-log.md).
+   * The public log (docs/build/public-log.md).
    *
    * @param origin its name; if empty, a single node creates one
    * @param keys files of the keys that sign checkpoints

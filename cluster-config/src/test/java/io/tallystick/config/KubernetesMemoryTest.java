@@ -21,7 +21,7 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /**
  * Java must reach its own limits before the kernel reaches the pod's: Java reports which memory ran
- * out, and the kernel kills without a message. docs/guides/kubernetes.md has the rule.
+ * out, and the kernel kills without a message. docs/operate/kubernetes.md has the rule.
  */
 final class KubernetesMemoryTest {
   /** For classes, compiled code, threads and native libraries. */

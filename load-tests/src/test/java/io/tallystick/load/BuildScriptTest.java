@@ -197,7 +197,7 @@ final class BuildScriptTest {
   void theUpgradeTakesTheReleasesFromTheGuide() throws Exception {
     script("tallystick", "exit 0");
     Files.writeString(
-        Files.createDirectories(project.resolve("docs/guides")).resolve("upgrade.md"),
+        Files.createDirectories(project.resolve("docs/operate/upgrade")).resolve("README.md"),
         """
         | 0.1 | `00000001` | 1 |
         | 0.2.0 | `00000002` | 2 |

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The rows of the first table of docs/guides/recovery.md, in its order, on one ledger. A caller
+ * The rows of the first table of docs/operate/recovery.md, in its order, on one ledger. A caller
  * sends transfers throughout, and the servers of cards and the desk run.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

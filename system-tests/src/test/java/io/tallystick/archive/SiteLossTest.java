@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows docs/guides/disaster-recovery.md. The site is lost while both programs pay out: the
+ * Follows docs/operate/disaster-recovery.md. The site is lost while both programs pay out: the
  * mirror lacks each program's last two orders, and the bank has paid only the first of them. The
  * copy of the cards' folder is newer than the mirror, and that of the desk's is older than the
  * loss.

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Projects that follow the manual's poms, with only the package and Maven 3.8. */
 @Tag("packages")
 class MavenRepositoryTest {
-  private static final String CLIENT_GUIDE = "docs/guides/java-client.md";
-  private static final String KIT_GUIDE = "docs/guides/testkit.md";
+  private static final String CLIENT_GUIDE = "docs/build/java-client.md";
+  private static final String KIT_GUIDE = "docs/build/testkit.md";
   private static final Path SPRING_SERVICE = Path.of("src/test/spring-service");
 
   private static final String CLIENT_PROJECT =

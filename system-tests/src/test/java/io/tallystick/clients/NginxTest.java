@@ -128,7 +128,7 @@ class NginxTest {
   }
 
   private static String block(String language) throws IOException {
-    String guide = Files.readString(Launcher.ROOT.resolve("docs/guides/bank-network.md"));
+    String guide = Files.readString(Launcher.ROOT.resolve("docs/build/bank-network.md"));
     Matcher block = Pattern.compile("(?s)```" + language + "\n(.*?)```").matcher(guide);
     assertThat(block.find()).as("a block of %s in the guide", language).isTrue();
     return block.group(1);

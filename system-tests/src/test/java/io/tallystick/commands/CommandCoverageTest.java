@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 @Tag("verify")
 final class CommandCoverageTest {
   private static final Pattern CALL = Pattern.compile("\\./tallystick ([^|;)]*)");
+  private static final Pattern TUTORIAL = Pattern.compile("(-day|/first-transfer)\\.md#");
   private static final Pattern EXAMPLE =
       Pattern.compile("(\\w+=\\S+ )*(\\./tallystick|\\./mvnw|curl|load-tests/\\S+)( .*)?");
 
@@ -69,7 +70,7 @@ final class CommandCoverageTest {
         CodeBlock.ofAllPages().stream()
             .filter(CodeBlock::isRun)
             .map(CodeBlock::section)
-            .filter(section -> section.startsWith("docs/tutorial/"))
+            .filter(TUTORIAL.asPredicate())
             .distinct()
             .collect(Collectors.groupingBy(section -> section.replaceFirst("#.*", "")));
     List<List<String>> sessions =
@@ -82,7 +83,7 @@ final class CommandCoverageTest {
                         .toList())
             .toList();
 
-    assertThat(tutorials).hasSizeGreaterThanOrEqualTo(3);
+    assertThat(tutorials).hasSizeGreaterThanOrEqualTo(4);
     assertThat(tutorials.values())
         .filteredOn(
             sections ->

@@ -62,7 +62,7 @@ final class SecureClusterSession implements AutoCloseable {
   Outcome follow(String guide, UnaryOperator<String> localised) throws IOException {
     List<CodeBlock> blocks =
         CodeBlock.ofAllPages().stream()
-            .filter(block -> block.section().startsWith("docs/guides/" + guide + ".md"))
+            .filter(block -> block.section().startsWith("docs/operate/" + guide + ".md"))
             .map(one -> new CodeBlock(one.section(), one.language(), local(one.lines(), localised)))
             .toList();
     List<String> lines = Files.readAllLines(Transcript.FOLDER.resolve(guide + ".txt"));

@@ -36,8 +36,8 @@ final class ReleaseScriptTest {
           "cluster-config/kubernetes/kustomization.yaml",
           "cluster-config/kubernetes-programs/kustomization.yaml",
           "engine/api/src/main/resources/io/tallystick/api/openapi.yaml",
-          "docs/guides/java-client.md",
-          "docs/guides/testkit.md",
+          "docs/build/java-client.md",
+          "docs/build/testkit.md",
           "gatling/README.md");
 
   @TempDir Path project;
@@ -59,7 +59,7 @@ final class ReleaseScriptTest {
             ".ci/steps.sh",
             "dist/release",
             "dist/list-releases",
-            "docs/guides/upgrade.md",
+            "docs/operate/upgrade/README.md",
             ".gitignore"));
     for (String file : files) {
       Files.createDirectories(project.resolve(file).getParent());

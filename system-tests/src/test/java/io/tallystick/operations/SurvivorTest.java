@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Two of three disks are lost, and the remedy of docs/guides/recovery.md is applied to the third.
+ * Two of three disks are lost, and the remedy of docs/operate/recovery.md is applied to the third.
  */
 @Tag("recovery")
 class SurvivorTest {

@@ -29,7 +29,7 @@ public final class OutOfMemoryExit {
     this.message =
         ("ERROR out_of_memory: the JVM ran out of memory, with a heap of "
                 + (runtime.maxMemory() >> MIB_SHIFT)
-                + " MiB. Raise -Xmx in TALLYSTICK_JAVA_OPTS; see docs/guides/sizing.md.\n")
+                + " MiB. Raise -Xmx in TALLYSTICK_JAVA_OPTS; see docs/operate/sizing.md.\n")
             .getBytes(StandardCharsets.UTF_8);
   }
 

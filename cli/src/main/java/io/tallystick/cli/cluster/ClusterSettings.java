@@ -43,7 +43,7 @@ final class ClusterSettings {
       keys.add("tallystick/cluster-" + HexFormat.of().formatHex(name), random);
     }
     String include =
-        "\n# Origin and keys of the public log (docs/reference/public-log.md).\ninclude \"%s\"\n"
+        "\n# Origin and keys of the public log (docs/build/public-log.md).\ninclude \"%s\"\n"
             .formatted(folder.root().relativize(keys.settings()));
     Files.writeString(folder.settings(), include, StandardOpenOption.APPEND);
   }

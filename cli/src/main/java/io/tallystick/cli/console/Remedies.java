@@ -68,7 +68,7 @@ public final class Remedies {
               "Stop that process, or choose another folder with --archive.",
               StorageError.ARCHIVE_IN_USE),
           new Remedy(
-              "Change nothing in the archive: see docs/guides/backup.md.",
+              "Change nothing in the archive: see docs/operate/backup.md.",
               PersistenceError.ARCHIVE_DIFFERS,
               PersistenceError.ARCHIVE_DAMAGED,
               PersistenceError.ARCHIVE_UNAVAILABLE,
@@ -87,7 +87,7 @@ public final class Remedies {
                   + " copy exists, begin again with a new --witness-key and --data.",
               ToolkitError.WITNESS_STATE_DAMAGED),
           new Remedy(
-              "The operator must begin a new origin: see docs/reference/public-log.md.",
+              "The operator must begin a new origin: see docs/build/public-log.md.",
               ToolkitError.LOG_FORKED),
           new Remedy(USE_SERVICE_LOGIN, PersistenceError.CASSANDRA_LOGIN_REFUSED),
           new Remedy(MAY_BE_WAITING, ApiError.TRANSFER_NOT_FOUND),
@@ -172,7 +172,7 @@ public final class Remedies {
               : "Try again. ./tallystick status shows the server's state.";
       case DAMAGED ->
           "Delete nothing in the folder, and keep it. Run ./tallystick recover with the node's"
-              + " options: see Damage in docs/reference/data-folder.md.";
+              + " options: see Damage in docs/operate/data-folder.md.";
       default -> "";
     };
   }

@@ -1,2 +1,2 @@
-/** Verifies a server's history from outside (docs/guides/receipts.md). */
+/** Verifies a server's history from outside (docs/build/receipts.md). */
 package io.tallystick.cli.monitor;

@@ -39,7 +39,7 @@ public final class RestoreView {
         report.isWritten()
             ? "Next: start the node with an empty Cassandra, a new log origin and a new archive."
                 + " Programs pay nothing out until ./tallystick pay-out resume. See"
-                + " docs/guides/recovery.md."
+                + " docs/operate/recovery.md."
             : "Nothing was restored. To discard all this, repeat the command with"
                 + " --discard-later.");
   }

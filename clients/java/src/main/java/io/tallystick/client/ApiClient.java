@@ -277,7 +277,7 @@ public final class ApiClient {
     return postRecords(TRANSFERS_TYPE, records, length);
   }
 
-  /** The same for records followed by notes; docs/reference/http.md describes the format. */
+  /** The same for records followed by notes; docs/build/http.md describes the format. */
   public BinaryResults postAnnotatedRecords(byte[] body, int length) {
     return postRecords(ANNOTATED_TYPE, body, length);
   }

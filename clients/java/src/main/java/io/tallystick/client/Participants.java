@@ -9,7 +9,7 @@ import io.tallystick.protocol.member.Roles;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Adds keys, sets net debit caps and reads positions (docs/reference/security.md). */
+/** Adds keys, sets net debit caps and reads positions (docs/operate/security/access.md). */
 public final class Participants {
   private static final String PATH = "/v1/participants";
 

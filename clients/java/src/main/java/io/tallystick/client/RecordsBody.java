@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Transfers as records, followed by their names and notes if there are any (docs/reference/http.md,
+ * Transfers as records, followed by their names and notes if there are any (docs/build/http.md,
  * "Bulk").
  */
 final class RecordsBody {

@@ -27,7 +27,7 @@ public record TransferId(String name, Id number) {
   }
 
   /**
-   * Reads a text in any form that docs/reference/http.md names under "Ids". Digits and UUIDs are
+   * Reads a text in any form that docs/build/http.md names under "Ids". Digits and UUIDs are
    * numbers.
    *
    * @throws io.tallystick.base.TallystickException {@code id_malformed} (INVALID)

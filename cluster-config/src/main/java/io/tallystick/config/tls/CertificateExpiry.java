@@ -71,7 +71,7 @@ public final class CertificateExpiry {
     Optional<String> problem = problem(now);
     if (problem.isPresent()) {
       nextLog = now.plus(LOG_INTERVAL);
-      LOG.error("{}. Renew it: see docs/guides/tls.md", problem.get());
+      LOG.error("{}. Renew it: see docs/operate/security/tls.md", problem.get());
     }
   }
 

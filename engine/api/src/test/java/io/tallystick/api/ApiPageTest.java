@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares the ids in http.md and the results in errors.md with the code. */
 class ApiPageTest {
-  private static final Path PAGE = Path.of("..", "..", "docs", "reference", "http.md");
+  private static final Path PAGE = Path.of("..", "..", "docs", "build", "http.md");
   private static final Path ERRORS = Path.of("..", "..", "docs", "reference", "errors.md");
 
   /** A result's row: its name, its number, and whether it uses up the id. */

@@ -119,7 +119,7 @@ final class OpenApiTest {
 
   @Test
   void the_security_page_lists_exactly_the_paths_that_need_no_signature() throws IOException {
-    String page = Files.readString(Path.of("../../docs/reference/security.md"));
+    String page = Files.readString(Path.of("../../docs/operate/security/access.md"));
     String list = page.split("These paths need no signature:", -1)[1].split("\\.\\s", -1)[0];
     assertThat(Pattern.compile("`([^`]+)`").matcher(list).results().map(path -> path.group(1)))
         .containsExactlyInAnyOrderElementsOf(

@@ -1,4 +1,4 @@
-// Ids that follow from other facts: those of reversals (docs/reference/http.md), and those that programs derive from
+// Ids that follow from other facts: those of reversals (docs/build/http.md), and those that programs derive from
 // their keys.
 import { find, get, ifAllowed, post, scaled, segment } from './api.js';
 import { fromHex, sha256, toHex } from './keys.js';

@@ -17,7 +17,7 @@ import io.tallystick.protocol.Escrows;
 import io.tallystick.protocol.TransferResult;
 
 /**
- * Decides the terms of a new escrow, and who may end one (docs/guides/escrow.md). Null means that
+ * Decides the terms of a new escrow, and who may end one (docs/build/escrow.md). Null means that
  * no rule refuses.
  *
  * <ul>

@@ -12,7 +12,7 @@ import io.tallystick.protocol.AccountResult;
 
 /**
  * Decides who may open which account in an issued or a private ledger, and who owns it
- * (docs/guides/issued-assets.md). Null means that no rule refuses.
+ * (docs/build/issued-assets.md). Null means that no rule refuses.
  */
 final class OpeningRules {
   /** The request names a participant that does not exist. */

@@ -223,7 +223,7 @@ final class EpochPlan {
             + " Have callers resend every request that had no answer by "
             + Instant.ofEpochSecond(0, kept.timeNs())
             + ", and every later one. Repeat the revocations, policies and blocks made since.",
-        "For cards and fx: send no order file to a bank yet, and follow docs/guides/disaster-recovery.md#pay-again.",
+        "For cards and fx: send no order file to a bank yet, and follow docs/operate/disaster-recovery.md#pay-again.",
         "Only then run ./tallystick pay-out resume with a ledger operator's key, and let order files go to the banks again.");
   }
 }

@@ -139,7 +139,7 @@ async function hashedId(scope, name) {
   return BigInt(`0x${hex(hash.subarray(0, 16))}`);
 }
 
-/** The id that a name stands for (docs/reference/http.md); null if the text is none. */
+/** The id that a name stands for (docs/build/http.md); null if the text is none. */
 async function idOf(text) {
   const scoped = /^@([A-Za-z0-9-]{0,32})\/(.*)$/s.exec(text);
   const scope = scoped === null ? '' : scoped[1];

@@ -11,7 +11,7 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
-/** A member's wallet service. docs/guides/wallet.md explains it. */
+/** A member's wallet service. docs/build/wallet.md explains it. */
 @SpringBootApplication
 @EnableScheduling
 public class WalletApplication {

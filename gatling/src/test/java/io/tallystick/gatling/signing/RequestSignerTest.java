@@ -37,7 +37,7 @@ final class RequestSignerTest {
         .startsWith("(\"@method\" \"@path\" \"@query\" \"content-digest\");created=")
         .containsPattern(";created=[0-9]{10};nonce=\"[A-Za-z0-9_-]{22}\";keyid=")
         .endsWith(";keyid=\"" + KEY_ID + "\";alg=\"ed25519\"");
-    // The digest shown in docs/reference/security.md.
+    // The digest shown in docs/operate/security/access.md.
     String digest = "sha-256=:X48E9qOokqqrvdts8nOJRJN3OWDUoyWxBf7kbu9DBPE=:";
     assertThat(headers)
         .containsEntry("Content-Digest", digest)

@@ -16,9 +16,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Records have the layout in docs/reference/http.md, which this test reads. */
+/** Records have the layout in docs/build/http.md, which this test reads. */
 final class BinaryTransfersTest {
-  private static final Path PAGE = Path.of("..", "docs", "reference", "http.md");
+  private static final Path PAGE = Path.of("..", "docs", "build", "http.md");
   private static final Pattern FIELD = Pattern.compile("(\\d+)\\s+([a-z0-9_]+)\\s+u(16|32|64|128)");
   private static final TransferId ID = new TransferId(0x0102030405060708L, 0x1112131415161718L);
   private static final TransferId PENDING =

@@ -19,14 +19,14 @@ public enum PersistenceError implements ErrorCode {
   ARCHIVE_DIFFERS(
       DAMAGED,
       "The archive or its copy belongs to another history, or is not the one that this node had."
-          + " See [backup](../guides/backup.md)."),
+          + " See [backup](../operate/backup.md)."),
   ARCHIVE_REQUIRED(
       INVALID,
       "A setting requires an archive, or the node's old batches exist only in one that it was not"
-          + " given. See [backup](../guides/backup.md)."),
+          + " given. See [backup](../operate/backup.md)."),
   ARCHIVE_UNAVAILABLE(
       UNAVAILABLE,
-      "The [archive](../guides/backup.md) or its copy cannot be read or written, lacks packs,"
+      "The [archive](../operate/backup.md) or its copy cannot be read or written, lacks packs,"
           + " or is not configured. Check its disk or S3 access; to read old history, ask another"
           + " node."),
   BACKGROUND_NOT_ENDED(INTERNAL, "A background thread of the store did not stop in time."),
@@ -41,7 +41,7 @@ public enum PersistenceError implements ErrorCode {
   CASSANDRA_FOLDER_VERSION(
       UNAVAILABLE,
       "Another version of Cassandra wrote the folder: use the release that wrote it, and see"
-          + " [run a node](../guides/run-a-node.md). `--clean` would delete the node's whole"
+          + " [run a node](../operate/run-a-node.md). `--clean` would delete the node's whole"
           + " ledger."),
   CASSANDRA_JARS_MISSING(
       UNAVAILABLE,
@@ -49,14 +49,14 @@ public enum PersistenceError implements ErrorCode {
   CASSANDRA_LOGIN_REFUSED(
       UNAVAILABLE,
       "Cassandra rejected the credentials. Check the `TALLYSTICK_CASSANDRA_` variables. See [run"
-          + " a node](../guides/run-a-node.md)."),
+          + " a node](../operate/run-a-node.md)."),
   CASSANDRA_ORPHAN(
       UNAVAILABLE, "A Cassandra process left by an earlier node could not be stopped."),
   CASSANDRA_PORT_IN_USE(UNAVAILABLE, "Another process has taken a port of the Cassandra child."),
   CASSANDRA_START_FAILED(
       UNAVAILABLE,
       "The Cassandra child process did not start; its log has the reason. See [run a"
-          + " node](../guides/run-a-node.md)."),
+          + " node](../operate/run-a-node.md)."),
   CASSANDRA_UNREACHABLE(UNAVAILABLE, "Cassandra is down, or did not respond in time."),
   CHECKPOINT_DAMAGED(DAMAGED, "A checkpoint file in the data folder fails its integrity checks."),
   COLUMN_DAMAGED(DAMAGED, "A column file, which is derived from the stored batches, is damaged."),
@@ -81,15 +81,15 @@ public enum PersistenceError implements ErrorCode {
   HISTORY_NEWER_EPOCH(
       DAMAGED,
       "The group has continued in a later epoch. Keep this node's folder, which may have"
-          + " transfers that the later epoch lacks. See [recovery](../guides/recovery.md)."),
+          + " transfers that the later epoch lacks. See [recovery](../operate/recovery.md)."),
   HISTORY_OTHER_GROUP(
       DAMAGED,
       "Cassandra has the history of another group with the same name. Keep this node's"
-          + " folder, and check `--data` and the keyspace: see [recovery](../guides/recovery.md)."),
+          + " folder, and check `--data` and the keyspace: see [recovery](../operate/recovery.md)."),
   HISTORY_OTHER_RESTORE(
       DAMAGED,
       "Two recoveries began the same epoch, and only one can continue. Keep this node's folder."
-          + " See [recovery](../guides/recovery.md)."),
+          + " See [recovery](../operate/recovery.md)."),
   INDEX_FAILED(INTERNAL, "Background work on the id index failed unexpectedly."),
   INDEX_MANIFEST_DAMAGED(
       DAMAGED, "The id index's list of files is damaged, or has an unknown format."),
@@ -122,14 +122,14 @@ public enum PersistenceError implements ErrorCode {
       INTERNAL, "The id index has run out of direct memory. Raise `-XX:MaxDirectMemorySize`."),
   OUT_OF_MEMORY(
       INTERNAL,
-      "The node or its Cassandra child has too little memory. See [sizing](../guides/sizing.md)."),
+      "The node or its Cassandra child has too little memory. See [sizing](../operate/sizing.md)."),
   PACK_DAMAGED(DAMAGED, "A pack of the archive fails its integrity checks."),
   PACK_MISSING(DAMAGED, "There is a gap in the archive's sequence of packs."),
   PAYLOAD_TOO_LARGE(
       INTERNAL, "The content is above the size limit of a checksummed file. Report it."),
   POLICY_UNAVAILABLE(
       UNAVAILABLE,
-      "A guarded account [does not respond](policies.md#availability). On a cluster"
+      "A guarded account [does not respond](../operate/security/policies.md#availability). On a cluster"
           + " `--without-cassandra` no retry helps, because it cannot store policies."),
   READ_FAILED(
       INTERNAL, "An I/O error occurred while a stored file was being read. Check the disk."),
@@ -137,7 +137,7 @@ public enum PersistenceError implements ErrorCode {
   SEGMENT_DAMAGED(
       DAMAGED,
       "A stored batch fails its checks, or differs from the archive. See the process log and"
-          + " [recovery](../guides/recovery.md)."),
+          + " [recovery](../operate/recovery.md)."),
   SERIALIZED_OBJECT_DAMAGED(DAMAGED, "Bytes that Kryo wrote cannot be deserialised."),
   STORE_CLOSED(UNAVAILABLE, "A store was used after it was closed, as when the node is stopping."),
   STORE_FAILED(

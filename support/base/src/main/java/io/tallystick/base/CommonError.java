@@ -31,7 +31,7 @@ public enum CommonError implements ErrorCode {
       ErrorKind.OUTCOME_UNKNOWN,
       "The request may have taken effect: resend it with the same ids, or read the members"
           + " after a cluster change. Clients also use it after [a lost"
-          + " attempt](../concepts/idempotency.md#a-lost-attempt-can-arrive-late)."),
+          + " attempt](../start/idempotency.md#a-lost-attempt-can-arrive-late)."),
   PORT_IN_USE(
       UNAVAILABLE,
       "A port cannot be bound: another process has it, the host is not this machine's, or"

@@ -258,7 +258,7 @@ class JournalHazardsTest {
     };
   }
 
-  /** Follows docs/guides/recovery.md, for a unit below 100. */
+  /** Follows docs/operate/recovery.md, for a unit below 100. */
   private static void mend(TestJournal journal, HistoryRow history, long fromUnit) {
     String behind = " WHERE persistence_id = ? AND sequence_nr >= ?";
     String id = history.persistenceId();

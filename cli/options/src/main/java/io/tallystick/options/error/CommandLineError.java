@@ -22,7 +22,7 @@ public enum CommandLineError implements ErrorCode {
   PARTICIPANT_DIFFERS(
       UNPROCESSABLE,
       "The signing key belongs to a participant other than the one in `--participant`. See"
-          + " [security](security.md)."),
+          + " [security](../operate/security/access.md)."),
   UNEXPECTED(
       INTERNAL,
       "The command failed with an unexpected exception. Set `TALLYSTICK_TRACE=1` for the stack"

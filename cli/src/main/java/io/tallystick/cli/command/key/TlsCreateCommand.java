@@ -79,7 +79,7 @@ public final class TlsCreateCommand extends ResultCommand {
           .println(
               "They are valid for "
                   + DevCertificates.VALID.toDays()
-                  + " days. To use them, see docs/guides/tls.md.");
+                  + " days. To use them, see docs/operate/security/tls.md.");
     }
     return ExitCode.DONE;
   }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
     description = {
       "Let the programs pay out again after a restore. Requires an operator.",
       "First compare the ledger with the banks' statements, as Resume pay-outs in"
-          + " docs/guides/recovery.md describes: a bank may have executed orders that the ledger has"
+          + " docs/operate/recovery.md describes: a bank may have executed orders that the ledger has"
           + " forgotten. Pay-outs that were due earlier then wait for bank order release."
     },
     footer = {"", "Example:", "  ./tallystick pay-out resume"})

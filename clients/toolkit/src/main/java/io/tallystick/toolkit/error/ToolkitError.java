@@ -47,7 +47,7 @@ public enum ToolkitError implements ErrorCode {
   LOG_FORKED(
       UNPROCESSABLE,
       "The ledger's history conflicts with a signed checkpoint, so signing has stopped. Transfers"
-          + " settle, but get no receipts. See [public log](public-log.md)."),
+          + " settle, but get no receipts. See [public log](../build/public-log.md)."),
   LOG_UNSIGNED(
       UNPROCESSABLE,
       "The server is not signing checkpoints, so there are no receipts. See `status`."),
@@ -91,7 +91,7 @@ public enum ToolkitError implements ErrorCode {
   WITNESS_ALGORITHM_DIFFERS(
       INVALID,
       "The witness's existing key is not of the type in `--algorithm`. See [public"
-          + " log](public-log.md)."),
+          + " log](../build/public-log.md)."),
   WITNESS_NAME_MISSING(INVALID, "The witness has no key yet, and creating one requires `--name`."),
   WITNESS_STATE_DAMAGED(
       DAMAGED, "The file with the witness's last checkpoint of a log is damaged.");

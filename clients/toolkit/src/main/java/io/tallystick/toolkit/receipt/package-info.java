@@ -1,2 +1,2 @@
-/** Payment receipts that anyone can check offline (docs/guides/receipts.md). */
+/** Payment receipts that anyone can check offline (docs/build/receipts.md). */
 package io.tallystick.toolkit.receipt;

@@ -20,7 +20,7 @@ public enum AccountError implements ErrorCode {
   ACCOUNT_NOT_GUARDED(
       UNPROCESSABLE,
       "The account was created without the flag `guarded`, so it has no policy. See [guarded"
-          + " accounts](../guides/approvals.md)."),
+          + " accounts](../operate/security/approvals.md)."),
   ACCOUNTS_BUSY(
       TOO_MANY, "The node has reached its limit on requests to account actors. Slow down."),
   ALREADY_APPROVED(FORBIDDEN, "This person's approval already counts. No action is required."),
@@ -28,7 +28,7 @@ public enum AccountError implements ErrorCode {
       FORBIDDEN,
       "The request has expired: submit it again with the same ids, so it cannot settle twice."
           + " A program's `serve` logs this code and [waits for a"
-          + " person](../guides/approvals.md#request-a-programs-step-again)."),
+          + " person](../operate/security/approvals.md#request-a-programs-step-again)."),
   APPROVAL_NOT_FOUND(
       NOT_FOUND,
       "No request with this id awaits approval, or this key may not read it. It may have settled"
@@ -48,7 +48,7 @@ public enum AccountError implements ErrorCode {
   APPROVERS_GONE(
       UNPROCESSABLE,
       "Too few approvers have a valid key, not counting a transfer's submitter. Set a policy"
-          + " with other approvers: see [guarded accounts](../guides/approvals.md)."),
+          + " with other approvers: see [guarded accounts](../operate/security/approvals.md)."),
   CHAIN_NEEDS_APPROVALS(
       UNPROCESSABLE,
       "The policy of a guarded account requires approvals before the chain can settle."),
@@ -64,7 +64,7 @@ public enum AccountError implements ErrorCode {
   POLICY_LOST(
       UNPROCESSABLE,
       "The journal lacks the account's current policy, so an operator must set it again. See"
-          + " [guarded accounts](../guides/approvals.md)."),
+          + " [guarded accounts](../operate/security/approvals.md)."),
   POLICY_MISSING(
       UNPROCESSABLE, "A chain debits a guarded account whose policy was never set or is lost."),
   POLICY_SUPERSEDED(
@@ -72,7 +72,7 @@ public enum AccountError implements ErrorCode {
       "The account was claimed with another policy while its actor was starting. Try again."),
   REQUEST_DECLINED(
       UNPROCESSABLE,
-      "An approver declined the request: see [guarded accounts](../guides/approvals.md). A"
+      "An approver declined the request: see [guarded accounts](../operate/security/approvals.md). A"
           + " new one requires new ids or a different proposed policy; for a reversal, abandon this"
           + " attempt."),
   SENT_TO_ACTOR(
@@ -86,7 +86,7 @@ public enum AccountError implements ErrorCode {
   VERSION_CONFLICT(
       UNPROCESSABLE,
       "The policy or the cluster's membership has changed since the version in the request. Read"
-          + " it again; for policies, see [guarded accounts](../guides/approvals.md).");
+          + " it again; for policies, see [guarded accounts](../operate/security/approvals.md).");
 
   private final ErrorKind kind;
   private final String meaning;

@@ -46,7 +46,7 @@ public enum ApiError implements ErrorCode {
           + " connections."),
   CONSOLE_CLOSED(
       FORBIDDEN,
-      "Beyond loopback, the [console](../guides/console.md) requires `security.mode = signed`."),
+      "Beyond loopback, the [console](../operate/console.md) requires `security.mode = signed`."),
   CONTENT_ENCODING_UNSUPPORTED(
       UNSUPPORTED,
       "Compressed bodies are not accepted. Send the body uncompressed, without"
@@ -58,7 +58,7 @@ public enum ApiError implements ErrorCode {
   CURSOR_OF_OTHER_LEDGER(
       CONFLICT,
       "The cursor was issued by another ledger. Check the server's address, and see"
-          + " [changes](../guides/import-export.md)."),
+          + " [changes](../build/import-export.md)."),
   FIELD_MISSING(INVALID, "A required field is absent or empty."),
   FIELD_REPEATED(INVALID, "A field appears more than once in the same object."),
   FIELD_TYPE(INVALID, "A field has the wrong JSON type, or a value that its type does not allow."),
@@ -84,7 +84,7 @@ public enum ApiError implements ErrorCode {
   INTERNAL_ERROR(
       INTERNAL,
       "The server failed unexpectedly, and a submission may have settled: resend it only with"
-          + " the same ids. See the process log and [recovery](../guides/recovery.md)."),
+          + " the same ids. See the process log and [recovery](../operate/recovery.md)."),
   JSON_MALFORMED(INVALID, "The body or file is not valid UTF-8 JSON of the expected shape."),
   JSON_UNREADABLE(
       INTERNAL, "The server failed to read a JSON body that was already in memory. Report it."),

@@ -15,7 +15,7 @@ public enum BatchError implements ErrorCode {
   ENTRY_DAMAGED(
       DAMAGED,
       "An entry of the ordering log is damaged, or has an unknown format. See"
-          + " [recovery](../guides/recovery.md)."),
+          + " [recovery](../operate/recovery.md)."),
   SIDE_GRANT(DAMAGED, "A grant stored with a batch has an invalid length."),
   SIDE_SUBMITTER(DAMAGED, "The submitter stored with a batch has an invalid length."),
   SUBTREE_DIFFERS(

@@ -14,7 +14,7 @@ import io.tallystick.base.ErrorKind;
 public enum LedgerError implements ErrorCode {
   ALGORITHM_UNSUPPORTED(
       UNAUTHENTICATED,
-      "The signature's `alg` does not match the key's type. [Sign](security.md) this request and"
+      "The signature's `alg` does not match the key's type. [Sign](../operate/security/access.md) this request and"
           + " body, with a new nonce."),
   BALANCE_ENTRY_DAMAGED(
       DAMAGED, "The entries of an account's balance history are linked out of order."),
@@ -41,15 +41,15 @@ public enum LedgerError implements ErrorCode {
   CHECKPOINT_UNKNOWN(DAMAGED, "A ledger checkpoint has an unknown version or an invalid layout."),
   DIGEST_MALFORMED(
       UNAUTHENTICATED,
-      "`Content-Digest` is not in the form of RFC 9530. [Sign](security.md) this request and"
+      "`Content-Digest` is not in the form of RFC 9530. [Sign](../operate/security/access.md) this request and"
           + " body, with a new nonce."),
   DIGEST_MISMATCH(
       UNAUTHENTICATED,
-      "`Content-Digest` does not match the body. [Sign](security.md) this request and body, with"
+      "`Content-Digest` does not match the body. [Sign](../operate/security/access.md) this request and body, with"
           + " a new nonce."),
   DIGEST_MISSING(
       UNAUTHENTICATED,
-      "The request lacks a single `Content-Digest` header: [sign](security.md) this request"
+      "The request lacks a single `Content-Digest` header: [sign](../operate/security/access.md) this request"
           + " and body, with a new nonce."),
   KEY_EXPIRED(UNAUTHENTICATED, "The key's validity period has ended. Use a valid key."),
   KEY_NOT_YET_VALID(UNAUTHENTICATED, "The key's validity period has not begun. Use a valid key."),
@@ -59,7 +59,7 @@ public enum LedgerError implements ErrorCode {
       UNAUTHENTICATED, "The signature's `keyid` matches no participant's key. Use a valid key."),
   NONCE_REUSED(
       UNAUTHENTICATED,
-      "An earlier request used the same nonce. [Sign](security.md) this request and body, with a"
+      "An earlier request used the same nonce. [Sign](../operate/security/access.md) this request and body, with a"
           + " new nonce."),
   NONCES_FULL(
       TOO_MANY,
@@ -72,11 +72,11 @@ public enum LedgerError implements ErrorCode {
   RECORD_DAMAGED(DAMAGED, "A stored record is invalid, so the ledger cannot replay it."),
   SIGNATURE_COMPONENT_MISSING(
       UNAUTHENTICATED,
-      "The signature does not cover a required component. [Sign](security.md) this request and"
+      "The signature does not cover a required component. [Sign](../operate/security/access.md) this request and"
           + " body, with a new nonce."),
   SIGNATURE_COMPONENT_UNSUPPORTED(
       UNAUTHENTICATED,
-      "The signature covers a component that the server does not support. [Sign](security.md)"
+      "The signature covers a component that the server does not support. [Sign](../operate/security/access.md)"
           + " this request and body, with a new nonce."),
   SIGNATURE_FROM_THE_FUTURE(
       UNAUTHENTICATED,
@@ -84,15 +84,15 @@ public enum LedgerError implements ErrorCode {
           + " server's time."),
   SIGNATURE_INVALID(
       UNAUTHENTICATED,
-      "The signature does not match the request and the key. [Sign](security.md) this request and"
+      "The signature does not match the request and the key. [Sign](../operate/security/access.md) this request and"
           + " body, with a new nonce."),
   SIGNATURE_MALFORMED(
       UNAUTHENTICATED,
-      "`Signature` or `Signature-Input` is not in the required form. [Sign](security.md) this"
+      "`Signature` or `Signature-Input` is not in the required form. [Sign](../operate/security/access.md) this"
           + " request and body, with a new nonce."),
   SIGNATURE_MISSING(
       UNAUTHENTICATED,
-      "The server accepts only signed requests. [Sign](security.md) this request and body, with a"
+      "The server accepts only signed requests. [Sign](../operate/security/access.md) this request and body, with a"
           + " new nonce."),
   SIGNATURE_TOO_OLD(
       UNAUTHENTICATED,

@@ -52,16 +52,16 @@ public enum NodeError implements ErrorCode {
   NODE_RUNNING(
       UNPROCESSABLE,
       "The node appears to be running on another folder, so a recovery could end a running"
-          + " ledger. See [the rules](recovery-rules.md#when-an-epoch-is-refused)."),
+          + " ledger. See [the rules](../operate/recovery-rules.md#when-an-epoch-is-refused)."),
   NODE_SILENT(UNAVAILABLE, "Another node of the cluster did not respond in time."),
   NOT_A_CLUSTER(
       UNPROCESSABLE,
       "The request requires a cluster, but the node was started without `--peers`. See [the"
-          + " cluster](../guides/cluster.md)."),
+          + " cluster](../operate/cluster.md)."),
   OPERATOR_KEY_MISSING(
       INVALID,
       "Requests must be signed, but no operator has a key yet. Set `security.operator-key`. See"
-          + " [security](security.md)."),
+          + " [security](../operate/security/access.md)."),
   OPERATOR_NOT_MADE(
       UNAVAILABLE,
       "The request that creates the first operator failed or timed out. It may still settle;"
@@ -84,11 +84,11 @@ public enum NodeError implements ErrorCode {
   REMOTING_WITHOUT_TLS(
       INVALID,
       "Traffic between nodes would be open to other machines without TLS. See"
-          + " [security](security.md)."),
+          + " [security](../operate/security/access.md)."),
   SIGNATURES_REQUIRED(
       INVALID,
       "An operator has a key, so the node must start with `security.mode = signed`. See"
-          + " [security](security.md)."),
+          + " [security](../operate/security/access.md)."),
   STOPPED_AT_START(UNPROCESSABLE, "The node was asked to stop before it had finished starting.");
 
   private final ErrorKind kind;

@@ -16,7 +16,7 @@ public enum OrderingError implements ErrorCode {
   ADDRESS_IN_USE(
       UNPROCESSABLE,
       "Another member of the cluster already has this address. See [the"
-          + " cluster](../guides/cluster.md)."),
+          + " cluster](../operate/cluster.md)."),
   ENTRY_KIND_UNKNOWN(DAMAGED, "An entry of the ordering log is of an unknown kind."),
   ENTRY_NOT_SETTLED(
       UNAVAILABLE, "The requested log entry has not settled on this node, or is no longer stored."),
@@ -31,16 +31,16 @@ public enum OrderingError implements ErrorCode {
   MEMBERSHIP_NOT_POSSIBLE(
       UNPROCESSABLE,
       "The change does not fit the current members, or would leave no working majority. See [the"
-          + " cluster](../guides/cluster.md)."),
+          + " cluster](../operate/cluster.md)."),
   MEMBERSHIP_UNREADABLE(
       DAMAGED,
       "The stored list of the cluster's members cannot be decoded. See"
-          + " [recovery](../guides/recovery.md)."),
+          + " [recovery](../operate/recovery.md)."),
   MESSAGE_DAMAGED(DAMAGED, "A message from another node cannot be decoded."),
   NODE_ADDRESS_DIFFERS(
       UNPROCESSABLE,
       "The node is already a member, and responds at a different address. See [the"
-          + " cluster](../guides/cluster.md)."),
+          + " cluster](../operate/cluster.md)."),
   NODE_NOT_FOUND(NOT_FOUND, "No member of the cluster has this node number."),
   NOT_A_VOTER(UNPROCESSABLE, "Leadership can be handed over only to another voting node."),
   NOT_LEADER(

@@ -32,7 +32,7 @@ public enum ProtocolError implements ErrorCode {
   FLAG_UNKNOWN(INVALID, "A flag's name is not recognised. The error lists the valid names."),
   GROUPS_TOO_MANY(
       UNPROCESSABLE,
-      "The query yields too many groups. Narrow the [sums](../guides/reports.md), or group them"
+      "The query yields too many groups. Narrow the [sums](../build/reports.md), or group them"
           + " differently."),
   HASH_MALFORMED(INVALID, "A hash is not 64 hex digits."),
   HISTORY_NOT_KEPT(
@@ -47,7 +47,7 @@ public enum ProtocolError implements ErrorCode {
   KEY_FILE_EXPOSED(
       INVALID,
       "The private key's file permissions are too open. Run `chmod 600` on it. See"
-          + " [security](security.md)."),
+          + " [security](../operate/security/access.md)."),
   KEY_FILE_MALFORMED(INVALID, "The file is not an unencrypted Ed25519 private key in PKCS#8 PEM."),
   KEY_FILE_MISSING(INVALID, "There is no key file at the given path."),
   KEY_LIMITED(
@@ -83,7 +83,7 @@ public enum ProtocolError implements ErrorCode {
   POLICY_REFUSED(
       UNPROCESSABLE,
       "The policy of a guarded account forbids the transfer or chain, or an approver declined the"
-          + " chain. See [guarded accounts](../guides/approvals.md)."),
+          + " chain. See [guarded accounts](../operate/security/approvals.md)."),
   PUBLIC_KEY_MALFORMED(
       INVALID, "The value or file does not contain exactly one valid Ed25519 public key."),
   RESULT_UNKNOWN(DAMAGED, "A stored or received result has an unknown number."),
@@ -94,7 +94,7 @@ public enum ProtocolError implements ErrorCode {
   SEALED_BATCH_DAMAGED(DAMAGED, "The bytes fail the checks of a sealed batch."),
   UPGRADE_UNFINISHED(
       UNAVAILABLE,
-      "The request requires all nodes, but one is down or not [upgraded](../guides/upgrade.md)."
+      "The request requires all nodes, but one is down or not [upgraded](../operate/upgrade/README.md)."
           + " `status` lists it."),
   VALUE_INVALID(INVALID, "A value breaks the rule for its field. The error names both.");
 

@@ -15,11 +15,11 @@ public enum RecoveryError implements ErrorCode {
   ARCHIVE_REPLACED(
       UNPROCESSABLE,
       "A recovery has replaced this archive. Verify the new one, or this one with `--expect`. See"
-          + " [backup](../guides/backup.md)."),
+          + " [backup](../operate/backup.md)."),
   EPOCH_REFUSED(
       UNPROCESSABLE,
       "No new epoch was begun, because the recovery could end a running ledger. See [the"
-          + " rules](recovery-rules.md#when-an-epoch-is-refused)."),
+          + " rules](../operate/recovery-rules.md#when-an-epoch-is-refused)."),
   HISTORY_DAMAGED(
       DAMAGED,
       "The history to be recovered cannot be replayed to its end. Try again; going back with"

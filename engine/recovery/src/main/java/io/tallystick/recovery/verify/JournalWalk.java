@@ -145,7 +145,7 @@ final class JournalWalk {
             found.message()
                 + ". The local store has an intact batch at this height: see "
                 + section
-                + " in docs/guides/recovery.md");
+                + " in docs/operate/recovery.md");
   }
 
   /**

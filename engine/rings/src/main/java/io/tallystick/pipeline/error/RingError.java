@@ -15,7 +15,7 @@ public enum RingError implements ErrorCode {
   CLOCK_DIFFERS(
       UNAVAILABLE,
       "This node's clock is over 5 s from those of a majority. Use another node, and correct [the"
-          + " clock](../guides/cluster.md#clocks)."),
+          + " clock](../operate/cluster.md#clocks)."),
   CLOCK_JUMPED(
       UNAVAILABLE,
       "The clock of a single node, or of a majority, jumped forward. Correct it, or restart those"
@@ -24,7 +24,7 @@ public enum RingError implements ErrorCode {
   LEDGER_HEAP_FULL(
       UNAVAILABLE,
       "New accounts, or at a start the existing ones, do not fit in memory. Give all nodes [a"
-          + " larger heap](../guides/sizing.md#memory)."),
+          + " larger heap](../operate/sizing.md#memory)."),
   NODE_FAILED(
       UNAVAILABLE,
       "The node is stopping after a fatal error. See the last ERROR line and the [exit"

@@ -15,18 +15,18 @@ public enum StorageError implements ErrorCode {
   ARCHIVE_IN_USE(
       UNAVAILABLE,
       "The archive's folder is locked. Every node requires its own, apart from its data folder."
-          + " See [backup](../guides/backup.md)."),
+          + " See [backup](../operate/backup.md)."),
   ARCHIVE_MISSING(
       NOT_FOUND,
       "There is no archive at this location. Name the folder or prefix that contains `packs/`."),
   ARCHIVE_NOT_EMPTY(
       UNPROCESSABLE,
       "A new archive requires an empty folder, but this one already has an archive. See"
-          + " [backup](../guides/backup.md)."),
+          + " [backup](../operate/backup.md)."),
   CASSANDRA_REFUSED(
       INVALID,
       "Cassandra rejected the node's keyspace. The message has its reason. See [run a"
-          + " node](../guides/run-a-node.md)."),
+          + " node](../operate/run-a-node.md)."),
   CHECKPOINT_FILE(DAMAGED, "A file of the public log is damaged, or cannot be read or written."),
   CLEAN_FAILED(UNAVAILABLE, "A file could not be removed while the data folder was being cleaned."),
   DATA_FOLDER_NOT_EMPTY(
@@ -51,12 +51,12 @@ public enum StorageError implements ErrorCode {
           + " or run `recover`; another `group.name` starts a separate, empty ledger."),
   JOURNAL_BACKLOG_FULL(
       UNAVAILABLE,
-      "[Cassandra is too far behind](../guides/run-a-node.md). This ends once a tenth of the"
+      "[Cassandra is too far behind](../operate/run-a-node.md). This ends once a tenth of the"
           + " backlog is free."),
   JOURNAL_MOVED(
       DAMAGED,
       "The node's settings lack the keyspaces that a recovery chose. Copy the recovered node's"
-          + " [`epoch-N/`](data-folder.md#settings-of-an-epoch)."),
+          + " [`epoch-N/`](../operate/data-folder.md#settings-of-an-epoch)."),
   LOG_FOLDER_MISSING(
       DAMAGED,
       "The ordering log's folder is missing, and its repair is incomplete. Restore it, or run"
@@ -65,11 +65,11 @@ public enum StorageError implements ErrorCode {
       INVALID,
       "The public log's signing keys or folder cannot be read or created, or a key belongs to"
           + " another origin. Check `log.origin` and `log.keys`, and see [public"
-          + " log](public-log.md)."),
+          + " log](../build/public-log.md)."),
   MIRROR_FOLDER(
       UNPROCESSABLE,
       "The folder is a mirror. No node starts on it, and `recover` requires that the mirror is"
-          + " stopped. See [disaster recovery](../guides/disaster-recovery.md)."),
+          + " stopped. See [disaster recovery](../operate/disaster-recovery.md)."),
   NODE_NUMBER_DIFFERS(INVALID, "The data folder belongs to a node other than the one in `--node`."),
   PEER_CHAIN_DIFFERS(DAMAGED, "The batches from other nodes do not continue this node's history."),
   REBUILD_INTERRUPTED(
@@ -78,7 +78,7 @@ public enum StorageError implements ErrorCode {
   RESTORE_NEEDS_EMPTY_CASSANDRA(
       UNPROCESSABLE,
       "The folder was restored, but the keyspaces still have the group's earlier data. Use new"
-          + " keyspaces. See [recovery](../guides/recovery.md)."),
+          + " keyspaces. See [recovery](../operate/recovery.md)."),
   S3_SETTINGS_INVALID(
       INVALID, "The S3 address or a setting under `archive.s3` is missing or invalid."),
   SEGMENTS_BEHIND_CHECKPOINT(
@@ -97,7 +97,7 @@ public enum StorageError implements ErrorCode {
   WITNESS_DISPUTES(
       UNPROCESSABLE,
       "A witness claims a fork without proof. Signing continues; ask its operator for the"
-          + " checkpoint. See [public log](public-log.md)."),
+          + " checkpoint. See [public log](../build/public-log.md)."),
   WITNESSES_UNREADABLE(INVALID, "The file that lists the public log's witnesses cannot be read.");
 
   private final ErrorKind kind;

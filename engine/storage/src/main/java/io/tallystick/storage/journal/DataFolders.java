@@ -67,7 +67,7 @@ public final class DataFolders {
       throw StorageError.MIRROR_FOLDER.error(
           folder.root()
               + " is a mirror of another site's ledger. Only if that site is lost, promote it"
-              + " with recover: see docs/guides/disaster-recovery.md");
+              + " with recover: see docs/operate/disaster-recovery.md");
     }
   }
 

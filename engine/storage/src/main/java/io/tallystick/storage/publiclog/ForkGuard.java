@@ -111,7 +111,7 @@ final class ForkGuard {
   }
 
   private static void report(Fork found) {
-    LOG.error("{} (docs/reference/public-log.md)", found.state());
+    LOG.error("{} (docs/build/public-log.md)", found.state());
   }
 
   /** Discards the finding if the lost records are back. */

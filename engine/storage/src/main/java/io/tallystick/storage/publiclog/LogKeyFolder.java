@@ -29,7 +29,7 @@ public final class LogKeyFolder {
 
   private static final String HEADER =
       """
-      # Origin and keys of the public log (docs/reference/public-log.md). Include this file in the settings of every
+      # Origin and keys of the public log (docs/build/public-log.md). Include this file in the settings of every
       # ledger node. To retire a key, delete its line and restart the nodes.
       """;
 

@@ -58,7 +58,7 @@ final class WitnessRecord {
     }
     if (isDispute && !disputes) {
       LOG.error(
-          "{}: witness {} {} (docs/reference/public-log.md)",
+          "{}: witness {} {} (docs/build/public-log.md)",
           StorageError.WITNESS_DISPUTES.code(),
           witness.name(),
           why);

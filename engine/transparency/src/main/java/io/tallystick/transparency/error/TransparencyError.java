@@ -16,7 +16,7 @@ public enum TransparencyError implements ErrorCode {
   KEY_NAME_MALFORMED(
       INVALID,
       "A log's origin or a key's name is empty, too long, or has a space or plus sign. See"
-          + " [public log](public-log.md)."),
+          + " [public log](../build/public-log.md)."),
   LOG_NOT_TRUSTED(UNPROCESSABLE, "The checkpoint has no signature by a trusted key of the log."),
   NOT_SIGNED(INTERNAL, "Signing a checkpoint of the public log failed."),
   POLICY_MALFORMED(

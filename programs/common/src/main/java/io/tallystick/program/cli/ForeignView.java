@@ -71,7 +71,7 @@ public final class ForeignView {
                         amount(Turnover.creditRoom(one.balances()), one.ledger()),
                         amount(Turnover.debitRoom(one.balances()), one.ledger()),
                         "Quarantine cannot undo that; move its business to a new account",
-                        "docs/reference/card-accounts.md#full-accounts"))
+                        "docs/cards/accounts.md#full-accounts"))
         .toList();
   }
 

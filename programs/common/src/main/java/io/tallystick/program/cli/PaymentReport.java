@@ -20,7 +20,7 @@ public record PaymentReport(
     Optional<String> remark) {
 
   private static final String ONLY_ADVICE =
-      "no bank accepts an advice as an order, so instruct the bank yourself if you have not yet. To get orders, add the currency to the table nostros: see docs/guides/payment-orders.md";
+      "no bank accepts an advice as an order, so instruct the bank yourself if you have not yet. To get orders, add the currency to the table nostros: see docs/banks/payment-orders.md";
 
   public static PaymentReport of(PaymentOutcome outcome) {
     return new PaymentReport(

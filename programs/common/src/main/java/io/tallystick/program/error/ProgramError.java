@@ -50,7 +50,7 @@ public enum ProgramError implements ErrorCode {
           + " currency on that day."),
   CANNOT_TAKE_OVER(
       UNAVAILABLE,
-      "This [standby](leases.md#faults) is not ready, because it could not take the lease."
+      "This [standby](../operate/leases.md#faults) is not ready, because it could not take the lease."
           + " Its log has the reason."),
   CONSOLE_EXPOSED(
       INVALID, "The console would be reachable from other machines without TLS or signatures."),
@@ -63,7 +63,7 @@ public enum ProgramError implements ErrorCode {
   CONTROL_POLICY_UNSAFE(
       UNPROCESSABLE,
       "The policy of `control` would let a step pass without its approvers: [correct"
-          + " it](../guides/approvals.md#approve-the-steps-of-cards-and-fx)."),
+          + " it](../operate/security/approvals.md#approve-the-steps-of-cards-and-fx)."),
   CURRENCY_UNKNOWN(
       UNPROCESSABLE, "The currency is not in the tables, or not among the member's currencies."),
   DEMO_REFUSED(UNPROCESSABLE, "A demonstration does not run on a ledger with import approval."),
@@ -82,7 +82,7 @@ public enum ProgramError implements ErrorCode {
       "**Transfers are booked**, but the result files could not be written: see [exit code"
           + " 10](exit-codes.md#commands)."),
   FOLDER_DIFFERS(
-      CONFLICT, "A [standby](leases.md#faults) does not see the folder of the active server."),
+      CONFLICT, "A [standby](../operate/leases.md#faults) does not see the folder of the active server."),
   FUNDS_MISSING(UNPROCESSABLE, "The pay-out is more than the member may take out."),
   HOST_REFUSED(FORBIDDEN, "The console was opened under a host name that it does not serve."),
   INTERNAL_ERROR(
@@ -91,11 +91,11 @@ public enum ProgramError implements ErrorCode {
       INVALID, "A scenario file, or a request to the console, is not the expected JSON."),
   LEASE_LOST(
       UNAVAILABLE,
-      "A [standby](../guides/standby.md) has taken over, and repeats the work. No action is"
+      "A [standby](../operate/standby.md) has taken over, and repeats the work. No action is"
           + " required."),
   LEDGER_RESTORED(
       CONFLICT,
-      "The ledger was [recovered](../guides/payment-orders.md#after-a-recovery) while the program"
+      "The ledger was [recovered](../banks/payment-orders.md#after-a-recovery) while the program"
           + " was running."),
   LEDGER_UNAVAILABLE(
       UNAVAILABLE,
@@ -125,11 +125,11 @@ public enum ProgramError implements ErrorCode {
   PATH_UNKNOWN(NOT_FOUND, "The console has no such page or record."),
   PAY_OUT_UNDECIDED(
       UNPROCESSABLE,
-      "After [a recovery](../guides/payment-orders.md#after-a-recovery), a person must first"
+      "After [a recovery](../banks/payment-orders.md#after-a-recovery), a person must first"
           + " decide whether the bank has made a payment."),
   PAY_OUTS_HELD(
       CONFLICT,
-      "Pay-outs are stopped since [a recovery](../guides/payment-orders.md#after-a-recovery) of"
+      "Pay-outs are stopped since [a recovery](../banks/payment-orders.md#after-a-recovery) of"
           + " the ledger."),
   READ_TIMED_OUT(UNAVAILABLE, "A console page could not be read from the ledger in time."),
   REFERENCE_USED(CONFLICT, "The reference already belongs to a payment with other values."),
@@ -155,7 +155,7 @@ public enum ProgramError implements ErrorCode {
   UPGRADE_UNFINISHED(
       UNSUPPORTED,
       "A step for two people requires that all nodes and gateways are"
-          + " [upgraded](../guides/upgrade-programs.md)."),
+          + " [upgraded](../operate/upgrade/programs.md)."),
   VALUE_INVALID(
       INVALID,
       "A field of a trade has an invalid value. The message names the field and the rule.");

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The banks' messages in the manual are read with the amounts that their pages state. */
 class BankSamplesTest {
-  private static final Path REFERENCE = Path.of("..", "..", "docs", "reference");
+  private static final Path PAGES = Path.of("..", "..", "docs", "banks");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```\\w+\\n(.*?)^```");
   private static final String ORDER = "W0JT5B1Y6Z0FYYQA";
 
@@ -24,7 +24,7 @@ class BankSamplesTest {
   private Taken read(String page, String mark) throws IOException {
     List<String> samples =
         BLOCK
-            .matcher(Files.readString(REFERENCE.resolve(page)))
+            .matcher(Files.readString(PAGES.resolve(page)))
             .results()
             .map(block -> block.group(1))
             .filter(block -> block.contains(mark))
@@ -49,7 +49,7 @@ class BankSamplesTest {
       """)
   void statementsAndNotices(String mark, Long opening, Long closing, String entries)
       throws IOException {
-    Taken taken = read("bank-messages.md", mark);
+    Taken taken = read("statements.md", mark);
 
     assertThat(taken.heads)
         .extracting(ReportHead::account)
@@ -71,14 +71,14 @@ class BankSamplesTest {
 
   @Test
   void theStatusAcceptsTheOrder() throws IOException {
-    assertThat(read("bank-orders.md", "pacs.002").statuses)
+    assertThat(read("order-messages.md", "pacs.002").statuses)
         .map(one -> one.original().instruction() + ' ' + one.status())
         .containsExactly(ORDER + " ACSP");
   }
 
   @Test
   void theReturnBringsBackTheOrderLessCharges() throws IOException {
-    assertThat(read("bank-orders.md", "pacs.004").returns)
+    assertThat(read("order-messages.md", "pacs.004").returns)
         .map(one -> one.original().instruction() + ' ' + one.amount() + ' ' + one.currency())
         .containsExactly(ORDER + " 38500 EUR");
   }

@@ -44,7 +44,7 @@ public final class NodeReads {
                                  "ledger":"EUR","code":1}, ...]
       GET  /v1/batches/stream  settled batches as server-sent events
 
-      docs/reference/http.md says what each answer means.
+      docs/build/http.md says what each answer means.
       """;
 
   private final NodeState node;

@@ -63,11 +63,11 @@ public enum CardError implements ErrorCode {
   CARD_UNKNOWN(INVALID, "The card number is in no range of the table `bins`."),
   COLLATERAL_NEEDED(
       UNPROCESSABLE,
-      "The collateral [still secures something](../guides/card-settlement.md#return-collateral),"
+      "The collateral [still secures something](../cards/settlement.md#return-collateral),"
           + " so not all of it can be returned."),
   COLLATERAL_NOT_DRAWN(
       UNPROCESSABLE,
-      "The member's collateral must [repay its debt](../guides/card-settlement.md#end-a-debt)"
+      "The member's collateral must [repay its debt](../cards/settlement.md#end-a-debt)"
           + " before a write-off."),
   CREDIT_NOT_FOUND(
       NOT_FOUND, "The id is not that of a credit which `cards posting check` lists as unbacked."),
@@ -82,7 +82,7 @@ public enum CardError implements ErrorCode {
   FOREIGN_MONEY(
       UNPROCESSABLE,
       "Alarm: a program's account has [an unauthorised"
-          + " posting](../guides/unauthorised-postings.md)."),
+          + " posting](../operate/security/unauthorised-postings.md)."),
   HOLD_BUSY(UNAVAILABLE, "Other messages kept changing the hold that a message refers to."),
   HOLD_CHANGED(UNPROCESSABLE, "The hold changed while the command ran."),
   HOLD_ENDED(UNPROCESSABLE, "The authorisation no longer holds any money."),
@@ -103,7 +103,7 @@ public enum CardError implements ErrorCode {
   MEMBER_OVERDUE(
       UNPROCESSABLE,
       "The member is late with a pay-in, and [is paid"
-          + " nothing](../guides/card-settlement.md#pay-outs) until it has paid."),
+          + " nothing](../cards/settlement.md#pay-outs) until it has paid."),
   MEMBER_SUSPENDED(UNPROCESSABLE, "The member is suspended."),
   NETWORK_ID_AMBIGUOUS(UNPROCESSABLE, "Authorisations of several cards have this network id."),
   NOTHING_TO_ADMIT(
@@ -115,7 +115,7 @@ public enum CardError implements ErrorCode {
   PAY_OUT_WITHHELD(
       UNPROCESSABLE,
       "Alarm: all or a part of an automatic pay-out is [kept"
-          + " back](../guides/card-settlement.md#pay-outs)."),
+          + " back](../cards/settlement.md#pay-outs)."),
   RANGE_HAS_CARDS(INVALID, "The table `bins` marks a range as routed that has imported cards."),
   RESULT_FILE_MISSING(
       UNPROCESSABLE,

@@ -27,7 +27,7 @@ public enum ClearingError implements ErrorCode {
       CONFLICT,
       "Another record was already cleared under this ARN, or the original was already reversed."),
   ARN_MALFORMED(INVALID, "The ARN is not 23 digits."),
-  ARN_NOT_YOURS(UNPROCESSABLE, "The ARN lacks [the sender's digits](card-tables.md#members)."),
+  ARN_NOT_YOURS(UNPROCESSABLE, "The ARN lacks [the sender's digits](../cards/tables.md#members)."),
   CARD_CHECK_DIGIT(INVALID, "The last digit of the card number is wrong."),
   CARD_MALFORMED(INVALID, "The field is neither a card number nor a token."),
   CARD_NUMBER_REPEATED(

@@ -8,7 +8,7 @@ import java.util.Optional;
  * totals, reversals, statements and fees all read this table.
  *
  * <p>A new kind requires an unused code in {@code Codes}, a constant here, and a row each in {@code
- * FileClearingTest} and docs/reference/card-files.md.
+ * FileClearingTest} and docs/cards/specification/files.md.
  */
 public enum Kind {
   SALE(Codes.CARD_PRINCIPAL, Payer.ISSUER, Payer.ACQUIRER),

@@ -15,7 +15,7 @@ import java.util.function.Function;
  *
  * <p>To add one, give it a constant with its weight, and append its column to {@code INTERCHANGE}
  * there; stored tables without it remain valid. Extend {@code FeesTest}, {@code TablesTest} and
- * docs/reference/card-tables.md.
+ * docs/cards/tables.md.
  */
 public enum FeeAttribute {
   CURRENCY(1, row -> row.currency("currency"), (record, card) -> record.currency()),

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The rules of docs/reference/forwarding.md, as scripts of {@link RoutingScript}. */
+/** The rules of docs/cards/specification/forwarding.md, as scripts of {@link RoutingScript}. */
 class ForwardingRulesTest {
   private static final String RULES =
       """

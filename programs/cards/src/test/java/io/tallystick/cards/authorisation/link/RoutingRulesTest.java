@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The rules of docs/reference/routing.md, as scripts of {@link RoutingScript}. */
+/** The rules of docs/cards/specification/issuers.md, as scripts of {@link RoutingScript}. */
 class RoutingRulesTest {
   private static final String REQUESTS =
       """

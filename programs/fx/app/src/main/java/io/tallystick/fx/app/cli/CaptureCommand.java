@@ -33,7 +33,7 @@ final class CaptureCommand extends DeskCommand {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int CHANGES_SHOWN = 20;
 
-  @Parameters(paramLabel = "FILE", description = "docs/reference/fx-files.md lists the columns.")
+  @Parameters(paramLabel = "FILE", description = "docs/fx/files.md lists the columns.")
   Path file;
 
   @Mixin final ReadingOption form = new ReadingOption();

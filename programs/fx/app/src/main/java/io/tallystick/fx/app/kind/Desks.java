@@ -51,6 +51,6 @@ public final class Desks {
       return own;
     }
     throw DeskError.DESK_IS_CLUB.error(
-        "this desk is a club, since the table own-bank names no bank: see docs/guides/bilateral-settlement.md");
+        "this desk is a club, since the table own-bank names no bank: see docs/fx/desk/settlement.md");
   }
 }

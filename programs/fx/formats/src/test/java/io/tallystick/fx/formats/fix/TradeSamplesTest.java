@@ -122,7 +122,7 @@ class TradeSamplesTest {
   }
 
   private static List<String> samples(String page) throws IOException {
-    String text = Files.readString(ROOT.resolve("docs/reference").resolve(page));
+    String text = Files.readString(ROOT.resolve("docs/fx").resolve(page));
     return BLOCK.matcher(text).results().map(block -> block.group(1)).toList();
   }
 }

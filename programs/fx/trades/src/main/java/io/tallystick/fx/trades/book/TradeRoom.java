@@ -14,7 +14,7 @@ import java.util.function.Function;
  */
 public final class TradeRoom {
   /**
-   * For each 256 MiB of heap. A place takes 1,300 bytes in {@code fx serve}; docs/guides/sizing.md
+   * For each 256 MiB of heap. A place takes 1,300 bytes in {@code fx serve}; docs/operate/sizing.md
    * has the calculation.
    */
   private static final int PLACES_OF_STEP = 125_000;
