@@ -11,6 +11,7 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: No Tallystick node is scraped.
+              runbook_url: docs/operate/troubleshooting.md#nothing-settles
   - interval: 1m
     input_series:
       - {series: 'tallystick_ready{job="t",instance="a"}', values: 1x40}
@@ -28,6 +29,7 @@ tests:
           - exp_labels: {job: t, instance: a, severity: warning}
             exp_annotations:
               summary: The node does not respond.
+              runbook_url: docs/operate/troubleshooting.md#a-node-is-down-or-not-ready
   - interval: 1m
     input_series:
       - {series: 'up{job="t",instance="a"}', values: 0x40}
@@ -46,6 +48,7 @@ tests:
           - exp_labels: {job: t, severity: critical}
             exp_annotations:
               summary: No ledger node of the group responds, so nothing settles. Start them.
+              runbook_url: docs/operate/troubleshooting.md#nothing-settles
   - interval: 1m
     input_series:
       - {series: 'tallystick_raft_voter{job="t",instance="a"}', values: 1x5 stale}
@@ -66,6 +69,7 @@ tests:
           - exp_labels: {job: t, severity: critical}
             exp_annotations:
               summary: No gateway reaches a ready ledger node.
+              runbook_url: docs/operate/troubleshooting.md#nothing-settles
   - interval: 1m
     input_series:
       - {series: 'tallystick_ready{job="t",instance="g"}', values: 0x40}
@@ -86,6 +90,7 @@ tests:
           - exp_labels: {job: t, severity: critical}
             exp_annotations:
               summary: The group has no leader, so nothing settles. Start the missing nodes.
+              runbook_url: docs/operate/troubleshooting.md#nothing-settles
   - interval: 1m
     input_series:
       - {series: 'tallystick_role{job="t",instance="a",role="leader"}', values: 0x40}
@@ -106,6 +111,7 @@ tests:
           - exp_labels: {job: t, instance: a, severity: warning}
             exp_annotations:
               summary: The node is not ready; /health/ready gives the reason.
+              runbook_url: docs/operate/troubleshooting.md#a-node-is-down-or-not-ready
   - interval: 1m
     input_series:
       - {series: 'tallystick_ready{job="t",instance="a"}', values: 1x27 0x13}
@@ -124,6 +130,7 @@ tests:
           - exp_labels: {job: t, severity: warning}
             exp_annotations:
               summary: A voting node is down or behind. Do not stop another one.
+              runbook_url: docs/operate/troubleshooting.md#a-node-is-down-or-not-ready
   - interval: 1m
     input_series:
       - {series: 'tallystick_ready{job="t",instance="a"}', values: 1x40}
@@ -144,6 +151,7 @@ tests:
           - exp_labels: {job: t, severity: critical}
             exp_annotations:
               summary: Listed nodes have no vote, so fewer disks have each transfer. Start them, or take them out of --peers.
+              runbook_url: docs/operate/troubleshooting.md#too-few-copies-of-new-transfers
       - {alertname: TallystickTooFewVoters, eval_time: 48h10m, exp_alerts: []}
 
   - interval: 1m
@@ -156,6 +164,7 @@ tests:
           - exp_labels: {job: t, severity: warning}
             exp_annotations:
               summary: Leaders keep changing. Check disks, network and pauses of the JVM.
+              runbook_url: docs/operate/troubleshooting.md#the-network-between-nodes-is-faulty
   - interval: 1m
     input_series:
       - {series: 'tallystick_raft_term{job="t",instance="a"}', values: 1x20 2 3 4x18}
@@ -176,9 +185,11 @@ tests:
           - exp_labels: {job: t, instance: a, severity: warning}
             exp_annotations:
               summary: A node is missing from the cluster of account actors. Do not stop another one.
+              runbook_url: docs/operate/troubleshooting.md#a-node-is-down-or-not-ready
           - exp_labels: {job: t, instance: b, severity: warning}
             exp_annotations:
               summary: A node is missing from the cluster of account actors. Do not stop another one.
+              runbook_url: docs/operate/troubleshooting.md#a-node-is-down-or-not-ready
   - interval: 1m
     input_series:
       - {series: 'tallystick_cluster_members{job="t",instance="a"}', values: 3x27 2x10}
@@ -196,6 +207,7 @@ tests:
           - exp_labels: {job: t, severity: warning}
             exp_annotations:
               summary: Two nodes cannot reach each other. The cluster keeps settling; repair the network.
+              runbook_url: docs/operate/troubleshooting.md#the-network-between-nodes-is-faulty
   - interval: 1m
     input_series:
       - {series: 'tallystick_cluster_unreachable{job="t",instance="a"}', values: 0x29 1 0x9}
@@ -212,6 +224,7 @@ tests:
           - exp_labels: {job: t, instance: a, peer: "2", lane: large, severity: warning}
             exp_annotations:
               summary: The peer does not respond on this lane. Check that node, and the firewalls between the two.
+              runbook_url: docs/operate/troubleshooting.md#the-network-between-nodes-is-faulty
   - interval: 1m
     input_series:
       - {series: 'tallystick_cluster_lane_up{job="t",instance="a",peer="2",lane="large"}', values: 1x29 0 1x9}
@@ -228,6 +241,7 @@ tests:
           - exp_labels: {job: t, instance: a, severity: warning}
             exp_annotations:
               summary: Connections between nodes keep dying. Check the firewalls between them.
+              runbook_url: docs/operate/troubleshooting.md#the-network-between-nodes-is-faulty
   - interval: 1m
     input_series:
       - {series: 'tallystick_cluster_lane_reconnects_total{job="t",instance="a"}', values: 0x38 3 6 9x40}
@@ -246,9 +260,11 @@ tests:
           - exp_labels: {job: t, instance: a, severity: warning}
             exp_annotations:
               summary: The node has restarted three times in half an hour; its log gives the reasons.
+              runbook_url: docs/operate/troubleshooting.md#a-node-exits-or-keeps-restarting
           - exp_labels: {job: t, instance: b, severity: warning}
             exp_annotations:
               summary: The node has restarted three times in half an hour; its log gives the reasons.
+              runbook_url: docs/operate/troubleshooting.md#a-node-exits-or-keeps-restarting
   - interval: 1m
     input_series:
       - {series: 'tallystick_restarts_total{job="t",instance="a"}', values: 7x10 8x5 9x25}
@@ -270,7 +286,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: t, severity: critical}
             exp_annotations:
-              summary: Nodes name different Cassandra data centres under a local level. See docs/operate/three-sites.md.
+              summary: Nodes name different Cassandra data centres under a local level.
+              runbook_url: docs/operate/troubleshooting.md#the-nodes-differ
   - interval: 1m
     input_series:
       - series: 'tallystick_cassandra_info{job="t",instance="a",cassandra_datacenter="dc1",consistency="QUORUM",serial_consistency="SERIAL"}'
@@ -295,6 +312,7 @@ tests:
           - exp_labels: {job: t, severity: warning}
             exp_annotations:
               summary: The nodes run different builds. Finish the upgrade.
+              runbook_url: docs/operate/troubleshooting.md#the-nodes-differ
   - interval: 1m
     input_series:
       - {series: 'tallystick_build_info{job="t",instance="a",version="1",commit="a"}', values: 1x90}
@@ -313,6 +331,7 @@ tests:
           - exp_labels: {job: t, instance: a, severity: warning}
             exp_annotations:
               summary: No majority confirms the batches of this node.
+              runbook_url: docs/operate/troubleshooting.md#the-nodes-differ
   - interval: 1m
     input_series:
       - {series: 'tallystick_agreed_height{job="t",instance="a"}', values: 0+100x40}
@@ -330,7 +349,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: t, instance: a, severity: warning}
             exp_annotations:
-              summary: At this rate the disk is full within three days. See docs/operate/sizing.md.
+              summary: At this rate the disk is full within three days.
+              runbook_url: docs/operate/troubleshooting.md#the-disk-is-full
   - interval: 1m
     input_series:
       - {series: 'tallystick_disk_free_bytes{job="t",instance="a"}', values: 100000-1x90}
@@ -349,6 +369,7 @@ tests:
           - exp_labels: {job: t, instance: a, severity: critical}
             exp_annotations:
               summary: The node will soon refuse transfers. Free some space.
+              runbook_url: docs/operate/troubleshooting.md#the-disk-is-full
   - interval: 1m
     input_series:
       - {series: 'tallystick_disk_free_bytes{job="t",instance="a"}', values: 1600x40}
@@ -368,6 +389,7 @@ tests:
           - exp_labels: {job: t, instance: a, severity: warning}
             exp_annotations:
               summary: Every response waits for a slow disk. Give the log a disk of its own.
+              runbook_url: docs/operate/troubleshooting.md#transfers-are-slow
   - interval: 1m
     input_series:
       - {series: 'tallystick_log_fsync_seconds_bucket{job="t",instance="a",le="0.01"}', values: 0+100x40}
@@ -386,6 +408,7 @@ tests:
           - exp_labels: {job: t, instance: a, severity: warning}
             exp_annotations:
               summary: Nothing reaches Cassandra; status gives the reason.
+              runbook_url: docs/operate/troubleshooting.md#the-journal-in-cassandra-is-behind
   - interval: 1m
     input_series:
       - {series: 'tallystick_journal_lag_batches{job="t",instance="a"}', values: 5x40}
@@ -404,6 +427,7 @@ tests:
           - exp_labels: {job: t, instance: a, severity: critical}
             exp_annotations:
               summary: The backlog for Cassandra is half full; at its limit transfers are refused.
+              runbook_url: docs/operate/troubleshooting.md#the-journal-in-cassandra-is-behind
   - interval: 1m
     input_series:
       - {series: 'tallystick_journal_lag_bytes{job="t",instance="a"}', values: 49x40}
@@ -421,7 +445,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: t, severity: warning}
             exp_annotations:
-              summary: No running node of the group has an archive. See docs/operate/backup.md.
+              summary: No running node of the group has an archive.
+              runbook_url: docs/operate/troubleshooting.md#the-backup-is-missing-behind-or-damaged
   - interval: 1m
     input_series:
       - {series: 'tallystick_raft_voter{job="t",instance="a"}', values: 1x40}
@@ -441,6 +466,7 @@ tests:
           - exp_labels: {job: t, instance: a, severity: warning}
             exp_annotations:
               summary: Settled transfers are missing from the archive or its copy.
+              runbook_url: docs/operate/troubleshooting.md#the-backup-is-missing-behind-or-damaged
   - interval: 1m
     input_series:
       - {series: 'tallystick_archive_age_seconds{job="t",instance="a"}', values: 8x40}
@@ -458,6 +484,7 @@ tests:
           - exp_labels: {job: t, instance: a, severity: critical}
             exp_annotations:
               summary: The archive or its copy is missing, damaged or cannot be written; status gives the reason.
+              runbook_url: docs/operate/troubleshooting.md#the-backup-is-missing-behind-or-damaged
   - interval: 1m
     input_series:
       - {series: 'tallystick_archive_failing{job="t",instance="a"}', values: 0x40}
@@ -476,10 +503,12 @@ tests:
         exp_alerts:
           - exp_labels: {job: t, instance: a, severity: warning}
             exp_annotations:
-              summary: The archive or its copy has not been reread for 30 days. See docs/operate/backup.md.
+              summary: The archive or its copy has not been reread for 30 days.
+              runbook_url: docs/operate/troubleshooting.md#the-backup-is-missing-behind-or-damaged
           - exp_labels: {job: t, instance: b, severity: warning}
             exp_annotations:
-              summary: The archive or its copy has not been reread for 30 days. See docs/operate/backup.md.
+              summary: The archive or its copy has not been reread for 30 days.
+              runbook_url: docs/operate/troubleshooting.md#the-backup-is-missing-behind-or-damaged
   - interval: 1m
     input_series:
       - {series: 'tallystick_archive_verified_age_seconds{job="t",instance="a"}', values: 2591000x40}
@@ -500,6 +529,7 @@ tests:
           - exp_labels: {job: t, instance: b, severity: warning}
             exp_annotations:
               summary: Packs were lost or damaged, and have been repaired. Check the disk and the rules of the bucket.
+              runbook_url: docs/operate/troubleshooting.md#the-backup-is-missing-behind-or-damaged
   - interval: 1m
     input_series:
       - {series: 'tallystick_archive_repairs_total{job="t",instance="a"}', values: 2x90}
@@ -516,7 +546,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: t, instance: a, severity: warning}
             exp_annotations:
-              summary: The archive's file system is running out of inodes, and no pack may be deleted. See docs/operate/sizing.md.
+              summary: The archive's file system is running out of inodes, and no pack may be deleted.
+              runbook_url: docs/operate/troubleshooting.md#the-backup-is-missing-behind-or-damaged
   - interval: 1m
     input_series:
       - {series: 'tallystick_archive_inodes_used_ratio{job="t",instance="a"}', values: 0.79x40}
@@ -536,7 +567,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: t, instance: a, severity: critical}
             exp_annotations:
-              summary: New transfers are only on this node's disk. Start the other nodes. See docs/operate/disaster-recovery.md.
+              summary: New transfers are only on this node's disk. Start the other nodes.
+              runbook_url: docs/operate/troubleshooting.md#too-few-copies-of-new-transfers
   - interval: 1m
     input_series:
       - {series: 'tallystick_raft_voters{job="t",instance="a"}', values: 2x40}
@@ -568,6 +600,7 @@ tests:
           - exp_labels: {job: t, instance: a, severity: warning}
             exp_annotations:
               summary: The mirror's newest batch is old, so the loss of the site would lose more. Check the archive's upload.
+              runbook_url: docs/operate/troubleshooting.md#the-mirror-is-behind-or-down
   - interval: 1m
     input_series:
       - {series: 'tallystick_mirror_age_seconds{job="t",instance="a"}', values: 0+60x40}
@@ -588,6 +621,7 @@ tests:
           - exp_labels: {job: t, instance: a, severity: critical}
             exp_annotations:
               summary: The mirror cannot read its archive, or the next pack is missing or damaged; /health/ready gives the reason.
+              runbook_url: docs/operate/troubleshooting.md#the-mirror-is-behind-or-down
   - interval: 1m
     input_series:
       - {series: 'tallystick_mirror_failing{job="t",instance="a"}', values: 0x40}
@@ -605,6 +639,7 @@ tests:
           - exp_labels: {job: t, instance: a, severity: critical}
             exp_annotations:
               summary: The mirror has stopped; its log gives the reason. After a recovery, start it on an empty folder.
+              runbook_url: docs/operate/troubleshooting.md#the-mirror-is-behind-or-down
   - interval: 1m
     input_series:
       - {series: 'up{job="t",instance="a"}', values: 1x40}
@@ -623,6 +658,7 @@ tests:
           - exp_labels: {job: t, severity: critical}
             exp_annotations:
               summary: Guarded accounts have lost their policy and cannot be debited; status names them.
+              runbook_url: docs/operate/troubleshooting.md#a-guarded-account-has-lost-its-policy
   - interval: 1m
     input_series:
       - {series: 'tallystick_policies_lost{job="t",instance="a"}', values: 0x40}
@@ -639,6 +675,7 @@ tests:
           - exp_labels: {job: t, severity: critical}
             exp_annotations:
               summary: Pay-outs are held since a recovery. Reconcile with the banks, then run pay-out resume.
+              runbook_url: docs/operate/troubleshooting.md#pay-outs-are-held-after-a-recovery
   - interval: 1m
     input_series:
       - {series: 'tallystick_pay_outs_held{job="t",instance="a"}', values: 1x20 0x20}
@@ -655,6 +692,7 @@ tests:
           - exp_labels: {job: t, instance: a, use: http, severity: warning}
             exp_annotations:
               summary: A certificate or its CA expires within 14 days. Renew it.
+              runbook_url: docs/operate/troubleshooting.md#a-certificate-or-key-expires
   - interval: 1m
     input_series:
       - {series: 'tallystick_certificate_expiry_time_seconds{job="t",instance="a",use="http"}', values: 1296000x40}
@@ -670,7 +708,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: t, instance: a, program: fx, use: fix, severity: warning}
             exp_annotations:
-              summary: A certificate of a program or of its peer expires within 14 days. See docs/operate/security/renewals.md.
+              summary: A certificate of a program or of its peer expires within 14 days.
+              runbook_url: docs/operate/troubleshooting.md#a-certificate-or-key-expires
   - interval: 1m
     input_series:
       - {series: 'tallystick_program_certificate_expiry_time_seconds{job="t",instance="a",program="fx",use="fix"}', values: 1296000x40}
@@ -687,7 +726,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: t, severity: warning}
             exp_annotations:
-              summary: A participant's client certificate expires within 14 days. See docs/operate/security/renewals.md.
+              summary: A participant's client certificate expires within 14 days.
+              runbook_url: docs/operate/troubleshooting.md#a-certificate-or-key-expires
   - interval: 1m
     input_series:
       - {series: 'tallystick_client_certificate_expiry_time_seconds{job="t",instance="a"}', values: 1296000x40}
@@ -705,7 +745,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: t, severity: warning}
             exp_annotations:
-              summary: A participant's key expires within 14 days. See docs/operate/security/renewals.md.
+              summary: A participant's key expires within 14 days.
+              runbook_url: docs/operate/troubleshooting.md#a-certificate-or-key-expires
   - interval: 1m
     input_series:
       - {series: 'tallystick_key_expiry_time_seconds{job="t",instance="a"}', values: 1296000x40}
@@ -724,9 +765,11 @@ tests:
           - exp_labels: {job: t, instance: a, severity: warning}
             exp_annotations:
               summary: The node's clock is 2 s or more from the majority's. Check its time service; beyond 5 s it stops serving.
+              runbook_url: docs/operate/troubleshooting.md#a-clock-is-wrong
           - exp_labels: {job: t, instance: b, severity: warning}
             exp_annotations:
               summary: The node's clock is 2 s or more from the majority's. Check its time service; beyond 5 s it stops serving.
+              runbook_url: docs/operate/troubleshooting.md#a-clock-is-wrong
   - interval: 1m
     input_series:
       - {series: 'tallystick_clock_offset_seconds{job="t",instance="a"}', values: 1.9x40}
@@ -745,9 +788,11 @@ tests:
           - exp_labels: {job: t, instance: a, severity: critical}
             exp_annotations:
               summary: The node's clock is over 5 s from the majority's, so it answers 503. Correct its clock.
+              runbook_url: docs/operate/troubleshooting.md#a-clock-is-wrong
           - exp_labels: {job: t, instance: b, severity: critical}
             exp_annotations:
               summary: The node's clock is over 5 s from the majority's, so it answers 503. Correct its clock.
+              runbook_url: docs/operate/troubleshooting.md#a-clock-is-wrong
   - interval: 1m
     input_series:
       - {series: 'tallystick_clock_offset_seconds{job="t",instance="a"}', values: 5x40}
@@ -766,6 +811,7 @@ tests:
           - exp_labels: {job: t, severity: critical}
             exp_annotations:
               summary: No majority of the voters' clocks agrees, so the ledger's time continues from the last agreed time. Correct the clocks.
+              runbook_url: docs/operate/troubleshooting.md#a-clock-is-wrong
   - interval: 1m
     input_series:
       - {series: 'tallystick_clock_agreed{job="t",instance="a"}', values: 1x40}
@@ -782,7 +828,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: t, severity: critical}
             exp_annotations:
-              summary: The ledger's time is ahead of every clock, so no hold expires until they catch up. See docs/operate/monitoring.md#clocks.
+              summary: The ledger's time is ahead of every clock, so no hold expires until they catch up.
+              runbook_url: docs/operate/troubleshooting.md#a-clock-is-wrong
   - interval: 1m
     input_series:
       - {series: 'tallystick_clock_behind_seconds{job="t",instance="a"}', values: 28800x40}
@@ -800,6 +847,7 @@ tests:
           - exp_labels: {job: t, instance: a, code: outcome_unknown, severity: warning}
             exp_annotations:
               summary: Callers did not learn whether their transfers settled, and must resend them.
+              runbook_url: docs/operate/troubleshooting.md#timeout-504-or-unknown-outcome
   - interval: 1m
     input_series:
       - {series: 'tallystick_http_problems_total{job="t",instance="a",code="outcome_unknown"}', values: 3x40}
@@ -816,6 +864,7 @@ tests:
           - exp_labels: {job: t, instance: a, code: queue_full, severity: warning}
             exp_annotations:
               summary: The node keeps refusing requests because its queue is full.
+              runbook_url: docs/operate/troubleshooting.md#requests-get-429-or-503
   - interval: 1m
     input_series:
       - {series: 'tallystick_http_problems_total{job="t",instance="a",code="queue_full"}', values: 0x25 9x15}
@@ -836,9 +885,11 @@ tests:
           - exp_labels: {job: t, instance: a, severity: warning}
             exp_annotations:
               summary: Open holds are near ledger.pendings-max, or near the half of it that one participant can use.
+              runbook_url: docs/operate/troubleshooting.md#new-accounts-or-holds-are-refused
           - exp_labels: {job: t, instance: earlier, severity: warning}
             exp_annotations:
               summary: Open holds are near ledger.pendings-max, or near the half of it that one participant can use.
+              runbook_url: docs/operate/troubleshooting.md#new-accounts-or-holds-are-refused
   - interval: 1m
     input_series:
       - {series: 'tallystick_pending_transfers{job="t",instance="a"}', values: 79x40}
@@ -859,6 +910,7 @@ tests:
           - exp_labels: {job: t, severity: warning}
             exp_annotations:
               summary: A participant's open holds are near its share; status shows which.
+              runbook_url: docs/operate/troubleshooting.md#new-accounts-or-holds-are-refused
   - interval: 1m
     input_series:
       - {series: 'tallystick_pending_share_used_ratio{job="t",instance="a"}', values: 0.79x40}
@@ -875,6 +927,7 @@ tests:
           - exp_labels: {job: t, severity: critical}
             exp_annotations:
               summary: A participant's new holds are refused; status shows which. Raise ledger.pendings-max.
+              runbook_url: docs/operate/troubleshooting.md#new-accounts-or-holds-are-refused
   - interval: 1m
     input_series:
       - {series: 'tallystick_pending_share_used_ratio{job="t",instance="a"}', values: 0.99x40}
@@ -891,6 +944,7 @@ tests:
           - exp_labels: {job: t, severity: warning}
             exp_annotations:
               summary: A participant has paid out half of the default net debit cap; the console's Positions show which.
+              runbook_url: docs/operate/troubleshooting.md#a-participant-nears-the-default-net-debit-cap
   - interval: 1m
     input_series:
       - {series: 'tallystick_net_debit_alarms{job="t",instance="a"}', values: 0x40}
@@ -908,6 +962,7 @@ tests:
           - exp_labels: {job: t, instance: a, severity: warning}
             exp_annotations:
               summary: Accounts and holds nearly fill the heap. Give all ledger nodes a larger one.
+              runbook_url: docs/operate/troubleshooting.md#new-accounts-or-holds-are-refused
   - interval: 1m
     input_series:
       - {series: 'tallystick_ledger_heap_bytes{job="t",instance="a"}', values: 84x40}
@@ -924,7 +979,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: t, instance: a, severity: critical}
             exp_annotations:
-              summary: The public log signs nothing. See docs/build/public-log.md, Forks.
+              summary: The public log has forked, and signs nothing.
+              runbook_url: docs/operate/troubleshooting.md#the-public-log-or-a-witness-does-not-sign
   - interval: 1m
     input_series:
       - {series: 'tallystick_public_log_forked{job="t",instance="a"}', values: 0x40}
@@ -942,6 +998,7 @@ tests:
           - exp_labels: {job: t, instance: a, witness: w, severity: warning}
             exp_annotations:
               summary: A witness does not sign; status gives the reason.
+              runbook_url: docs/operate/troubleshooting.md#the-public-log-or-a-witness-does-not-sign
   - interval: 1m
     input_series:
       - {series: 'tallystick_witness_failing{job="t",instance="a",witness="w"}', values: 0x40}
@@ -960,6 +1017,7 @@ tests:
           - exp_labels: {job: t, program: fx, severity: critical}
             exp_annotations:
               summary: No instance of the program is ready.
+              runbook_url: docs/operate/troubleshooting.md#a-program-is-down-or-failing
   - interval: 1m
     input_series:
       - {series: 'tallystick_program_ready{job="t",instance="a",program="fx"}', values: 1x5 stale}
@@ -979,6 +1037,7 @@ tests:
           - exp_labels: {job: t, program: fx, severity: critical}
             exp_annotations:
               summary: No server of the program holds the lease, so nothing is cleared, settled or paid out.
+              runbook_url: docs/operate/troubleshooting.md#a-program-is-down-or-failing
   - interval: 1m
     input_series:
       - {series: 'tallystick_program_active{job="t",instance="a",program="fx"}', values: 1x5 stale}
@@ -998,9 +1057,11 @@ tests:
           - exp_labels: {job: t, instance: a, program: fx, severity: warning}
             exp_annotations:
               summary: An instance of a program is down or not ready; /health/ready gives the reason.
+              runbook_url: docs/operate/troubleshooting.md#a-program-is-down-or-failing
           - exp_labels: {job: t, instance: b, severity: warning}
             exp_annotations:
               summary: An instance of a program is down or not ready; /health/ready gives the reason.
+              runbook_url: docs/operate/troubleshooting.md#a-program-is-down-or-failing
   - interval: 1m
     input_series:
       - {series: 'tallystick_program_ready{job="t",instance="a",program="fx"}', values: 1x27 0x13}
@@ -1019,9 +1080,11 @@ tests:
           - exp_labels: {job: t, instance: a, program: fx, severity: warning}
             exp_annotations:
               summary: A program's work keeps failing; its log gives the reason.
+              runbook_url: docs/operate/troubleshooting.md#a-program-is-down-or-failing
           - exp_labels: {job: t, instance: b, program: fx, severity: warning}
             exp_annotations:
               summary: A program's work keeps failing; its log gives the reason.
+              runbook_url: docs/operate/troubleshooting.md#a-program-is-down-or-failing
   - interval: 1m
     input_series:
       - {series: 'tallystick_program_tasks_failing{job="t",instance="a",program="fx"}', values: 0x24 1 0x15}
@@ -1041,6 +1104,7 @@ tests:
           - exp_labels: {job: t, instance: a, severity: critical}
             exp_annotations:
               summary: An acceptor answers over 1 % of its messages with 91 or 96. Check its log, the ledger's latency, its limit on holds, and routed issuers' time-outs.
+              runbook_url: docs/operate/troubleshooting.md#cards-are-declined-with-91-or-96
   - interval: 1m
     input_series:
       - {series: 'tallystick_program_responses_total{job="t",instance="a",program="acceptor",code="00"}', values: 0+995x40}
@@ -1058,6 +1122,7 @@ tests:
           - exp_labels: {job: t, instance: a, program: acceptor, severity: critical}
             exp_annotations:
               summary: A routed issuer has no link to this acceptor, so its cards get 91. The page Authorisations has its links.
+              runbook_url: docs/operate/troubleshooting.md#cards-are-declined-with-91-or-96
   - interval: 1m
     input_series:
       - {series: 'tallystick_program_issuers_unlinked{job="t",instance="a",program="acceptor"}', values: 1x20 0x20}
@@ -1074,6 +1139,7 @@ tests:
           - exp_labels: {job: t, instance: a, program: acceptor, severity: warning}
             exp_annotations:
               summary: An issuer has not acknowledged an advice or a reversal for five minutes; cards owed-message list shows which.
+              runbook_url: docs/operate/troubleshooting.md#an-issuer-does-not-acknowledge-advices-or-reversals
   - interval: 1m
     input_series:
       - {series: 'tallystick_program_owed_oldest_seconds{job="t",instance="a",program="acceptor"}', values: 600x20 60x20}
@@ -1089,7 +1155,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: t, instance: a, program: acceptor, severity: critical}
             exp_annotations:
-              summary: An issuer is owed so much that its cards get 91. See docs/cards/routed-clearing.md, Owed messages.
+              summary: An issuer is owed so much that its cards get 91.
+              runbook_url: docs/operate/troubleshooting.md#an-issuer-does-not-acknowledge-advices-or-reversals
   - interval: 1m
     input_series:
       - {series: 'tallystick_program_issuers_limited{job="t",instance="a",program="acceptor"}', values: 1x20 0x20}
@@ -1106,6 +1173,7 @@ tests:
           - exp_labels: {job: t, program: fx, severity: warning}
             exp_annotations:
               summary: Pay-outs wait for a person after a recovery; bank reconcile lists them.
+              runbook_url: docs/operate/troubleshooting.md#pay-outs-are-held-after-a-recovery
   - interval: 1m
     input_series:
       - {series: 'tallystick_program_pay_outs_undecided{job="t",instance="a",program="fx"}', values: 2x20 0x20}
@@ -1122,6 +1190,7 @@ tests:
           - exp_labels: {job: t, instance: a, program: fx, code: bank_short, severity: critical}
             exp_annotations:
               summary: Settlement, pay-outs or authorisations need an operator now. See the alarm in the program's log.
+              runbook_url: docs/operate/troubleshooting.md#a-program-has-raised-an-alarm
   - interval: 1m
     input_series:
       - {series: 'tallystick_program_alarm_time_seconds{job="t",instance="a",program="fx",code="bank_short"}', values: 600x90}
@@ -1139,6 +1208,7 @@ tests:
           - exp_labels: {job: t, instance: a, program: fx, code: instalment_late, severity: warning}
             exp_annotations:
               summary: A program has raised an alarm. See its log.
+              runbook_url: docs/operate/troubleshooting.md#a-program-has-raised-an-alarm
   - interval: 1m
     input_series:
       - {series: 'tallystick_program_alarm_time_seconds{job="t",instance="a",program="fx",code="instalment_late"}', values: 600x90}
