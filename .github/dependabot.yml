@@ -24,6 +24,14 @@ updates:
     schedule:
       interval: weekly
 
+  - package-ecosystem: npm
+    directory: /dist/site
+    schedule:
+      interval: weekly
+    ignore:
+      # Must be the version that VitePress uses.
+      - dependency-name: shiki
+
   - package-ecosystem: pip
     directory: /clients/python
     schedule:

@@ -1,0 +1,71 @@
+import { slug } from 'github-slugger';
+import { bundledLanguages } from 'shiki';
+import { defineConfig } from 'vitepress';
+import { nav, sidebar } from '../navigation.mjs';
+import { ROOT, STAGED } from '../paths.mjs';
+
+// VitePress sends these functions to the browser as text, so they cannot use anything outside themselves.
+const miniSearch = {
+  options: {
+    /** @param {string} text indexed by its words, and also by whole names such as exceeds_credits and --dry-run */
+    tokenize: (text) => [...(text.match(/[\p{L}\p{N}]+/gu) ?? []), ...(text.match(/--[\w-]+|\w+[_-][\w-]+/g) ?? [])],
+    /** @param {string} term */
+    processTerm: (term) =>
+      /^(a|an|and|are|can|do|does|how|i|in|is|my|of|the|to|what)$/i.test(term) ? null : term.toLowerCase(),
+  },
+  searchOptions: {
+    /** @param {string} query a code or option must match as a whole, but "four-eyes" also finds "four eyes" */
+    tokenize: (query) =>
+      (query.match(/[\p{L}\p{N}_-]+/gu) ?? []).flatMap((term) =>
+        /^--|_/.test(term) ? [term] : [...new Set([term, ...term.split('-')])],
+      ),
+    /** @param {string} term short ones match exactly, or "SSI" would find "SSL" */
+    fuzzy: (term) => (/^[a-z]{6,}$/.test(term) ? 0.2 : false),
+    /**
+     * Ranks a code's definition above its uses, and the manual above the changelog and the internals.
+     * @param {string} id
+     * @param {string} term
+     */
+    boostDocument: (id, term) => {
+      if (id.includes('/reference/') && /^--|_/.test(term)) return 3;
+      return /\/(project|internals)\//.test(id) ? 0.5 : 1;
+    },
+  },
+};
+
+export default defineConfig({
+  title: 'Tallystick',
+  description: 'The manual of the Tallystick settlement engine',
+  base: `/${process.env.SITE_BASE ?? ''}/`.replace(/\/+/g, '/'),
+  srcDir: STAGED,
+  outDir: `${ROOT}/target/site`,
+  cacheDir: `${ROOT}/target/site-cache`,
+  // Without an icon, browsers request /favicon.ico.
+  head: [['link', { rel: 'icon', href: 'data:,' }]],
+  metaChunk: true,
+  ignoreDeadLinks: 'localhostLinks',
+  markdown: {
+    anchor: { slugify: (heading) => slug(heading) },
+    // It would remove the {id} at the end of a path.
+    attrs: { disable: true },
+    config(markdown) {
+      markdown.disable('emoji');
+      const { highlight } = markdown.options;
+      markdown.options.highlight = (code, language, attributes) =>
+        highlight?.(code, language in bundledLanguages ? language : 'text', attributes) ?? '';
+      // Vue would evaluate {{ }} in code.
+      markdown.renderer.rules.code_inline = (tokens, index) =>
+        `<code v-pre>${markdown.utils.escapeHtml(tokens[index].content)}</code>`;
+    },
+  },
+  themeConfig: {
+    nav,
+    sidebar,
+    outline: [2, 3],
+    search: { provider: 'local', options: { detailedView: true, miniSearch } },
+  },
+  vite: {
+    // The search index and the HTTP viewer are large, but load only on demand.
+    build: { chunkSizeWarningLimit: 4000 },
+  },
+});
