@@ -1,2 +1,2 @@
-/** Verifies a server's history from outside (docs/build/receipts.md). */
+/** Verifies a server's history from outside (docs/build/public-log.md). */
 package io.tallystick.cli.monitor;

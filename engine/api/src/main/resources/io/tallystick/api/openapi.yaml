@@ -267,7 +267,7 @@ paths:
       summary: Adds, rotates, revokes or recovers keys.
       description: |
         For administrators of the participant and for operators. A recovery requires the signatures of as many officers
-        as the participant's `recovery_quorum`; docs/operate/security/participants.md describes what they sign.
+        as the participant's `recovery_quorum`; docs/operate/security/signed-requests.md describes what they sign.
       parameters:
         - $ref: '#/components/parameters/ParticipantCode'
         - $ref: '#/components/parameters/RequestTimeout'
@@ -630,7 +630,7 @@ paths:
       summary: Sets a guarded account's policy, or proposes it (202) if the change requires approvals.
       description: |
         `version` is required: the version to replace, 0 for the first policy. Other omitted fields mean no limit.
-        docs/operate/security/policies.md describes them.
+        docs/operate/security/approvals.md describes them.
       parameters:
         - $ref: '#/components/parameters/AccountId'
         - $ref: '#/components/parameters/IdInQuery'
@@ -1063,7 +1063,7 @@ paths:
       description: |
         A request with a single linked chain may debit several guarded accounts. Each account's policy must allow it;
         otherwise the response names the refused row (422 policy_refused). A single transfer from a guarded account, or
-        such a chain, may return 202: it is waiting for approvals (docs/operate/security/policies.md). JSON responses contain
+        such a chain, may return 202: it is waiting for approvals (docs/operate/security/approvals.md). JSON responses contain
         every row, in order. The binary form accepts the 128-byte records of docs/build/http.md, with or without
         notes, and only returns rows with a result other than `created`. With `Accept:
         application/vnd.tallystick.detailed-results`, it also returns every row's timestamp and the amounts of posts and
@@ -2782,7 +2782,7 @@ components:
     Policy:
       type: object
       additionalProperties: true
-      description: Limits and approvers for debits of a guarded account (docs/operate/security/policies.md).
+      description: Limits and approvers for debits of a guarded account (docs/operate/security/approvals.md).
       required: [frozen, windows, counterparties, approvers, approvals, approvals_above, approval_seconds, change_approvals]
       properties:
         frozen: {type: boolean}
@@ -2913,7 +2913,7 @@ components:
         expires_at: {type: string}
         statement:
           type: string
-          description: The bytes that approvers sign, in base64; docs/operate/security/policies.md describes the layout.
+          description: The bytes that approvers sign, in base64; docs/operate/security/approvals.md describes the layout.
         approved:
           type: array
           items:

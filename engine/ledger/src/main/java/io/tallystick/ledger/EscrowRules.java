@@ -17,8 +17,8 @@ import io.tallystick.protocol.Escrows;
 import io.tallystick.protocol.TransferResult;
 
 /**
- * Decides the terms of a new escrow, and who may end one (docs/build/escrow.md). Null means that
- * no rule refuses.
+ * Decides the terms of a new escrow, and who may end one (docs/build/escrow.md). Null means that no
+ * rule refuses.
  *
  * <ul>
  *   <li>The payee and operators may void.

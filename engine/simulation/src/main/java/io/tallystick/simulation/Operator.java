@@ -47,9 +47,9 @@ final class Operator {
   }
 
   /**
-   * The step that docs/operate/upgrade/earlier.md requires in a group that still runs release
-   * 0.1. That release deletes its record of a removal with its log, and a replica without entries
-   * does not know that it was a member. No later release can then tell it from a new node.
+   * The step that docs/operate/upgrade/earlier.md requires in a group that still runs release 0.1.
+   * That release deletes its record of a removal with its log, and a replica without entries does
+   * not know that it was a member. No later release can then tell it from a new node.
    */
   void retireForgotten() {
     members

@@ -129,7 +129,7 @@ public enum PersistenceError implements ErrorCode {
       INTERNAL, "The content is above the size limit of a checksummed file. Report it."),
   POLICY_UNAVAILABLE(
       UNAVAILABLE,
-      "A guarded account [does not respond](../operate/security/policies.md#availability). On a cluster"
+      "A guarded account [does not respond](../operate/security/approvals.md#availability). On a cluster"
           + " `--without-cassandra` no retry helps, because it cannot store policies."),
   READ_FAILED(
       INTERNAL, "An I/O error occurred while a stored file was being read. Check the disk."),

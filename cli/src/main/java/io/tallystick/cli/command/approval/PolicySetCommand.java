@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     description = {
       "Set a guarded account's policy.",
-      "Policies are JSON; docs/operate/security/policies.md describes the fields. --approvers, --names"
+      "Policies are JSON; docs/operate/security/approvals.md describes the fields. --approvers, --names"
           + " and --no-approvals change the current policy, and require no file."
     },
     footer = {

@@ -1,2 +1,2 @@
-/** Payment receipts that anyone can check offline (docs/build/receipts.md). */
+/** Payment receipts that anyone can check offline (docs/build/public-log.md). */
 package io.tallystick.toolkit.receipt;

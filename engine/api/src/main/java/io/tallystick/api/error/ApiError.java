@@ -19,11 +19,11 @@ public enum ApiError implements ErrorCode {
   ACTION_UNKNOWN(INVALID, "The action on a key is not `add`, `rotate`, `revoke` or `recover`."),
   ANSWERS_UNREAD(
       UNAVAILABLE,
-      "The memory [limit](http.md#limits) for responses that clients have not read is reached."
+      "The memory [limit](../build/http.md#limits) for responses that clients have not read is reached."
           + " Use fewer clients, and reuse connections."),
   BODIES_IN_FLIGHT(
       UNAVAILABLE,
-      "The memory [limit](http.md#limits) for request bodies is reached. Use fewer clients, and"
+      "The memory [limit](../build/http.md#limits) for request bodies is reached. Use fewer clients, and"
           + " reuse connections."),
   BODY_EMPTY(INVALID, "The body must contain at least one row."),
   BODY_INCOMPLETE(
@@ -42,7 +42,7 @@ public enum ApiError implements ErrorCode {
       NOT_FOUND, "The public log has no signed checkpoint to serve. The message gives its state."),
   CONNECTIONS_IN_USE(
       UNAVAILABLE,
-      "The [limit](http.md#limits) on connections is reached. Use fewer clients, and reuse"
+      "The [limit](../build/http.md#limits) on connections is reached. Use fewer clients, and reuse"
           + " connections."),
   CONSOLE_CLOSED(
       FORBIDDEN,
@@ -73,7 +73,7 @@ public enum ApiError implements ErrorCode {
   HEIGHT_MALFORMED(INVALID, "The value is not a valid batch height."),
   HEIGHT_NOT_SETTLED(
       CONFLICT,
-      "The ledger lacks [batches that the reader has seen](http.md#the-stream-of-batches): it"
+      "The ledger lacks [batches that the reader has seen](../build/http.md#the-stream-of-batches): it"
           + " ends below that height. It may have been restored from an older copy."),
   HOST_REFUSED(
       FORBIDDEN,
@@ -140,11 +140,11 @@ public enum ApiError implements ErrorCode {
   REVERSAL_ATTEMPT_INVALID(
       CONFLICT,
       "An earlier attempt number is still free and must be used first. See"
-          + " [reversals](http.md#reversals)."),
+          + " [reversals](../build/http.md#reversals)."),
   REVERSAL_NOT_POSSIBLE(
       UNPROCESSABLE,
       "The original moved no money: it was refused, or is a hold or a void. See"
-          + " [reversals](http.md#reversals)."),
+          + " [reversals](../build/http.md#reversals)."),
   ROLE_MISSING(
       FORBIDDEN,
       "The key lacks the role that the request requires. Nothing took effect; use a key that may"
@@ -163,7 +163,7 @@ public enum ApiError implements ErrorCode {
           + " raise [the limit](settings.md)."),
   STREAMS_IN_USE(
       UNAVAILABLE,
-      "The [limit](http.md#limits) on open streams is reached. Use fewer clients, and reuse"
+      "The [limit](../build/http.md#limits) on open streams is reached. Use fewer clients, and reuse"
           + " connections."),
   SUBMITTER_UNKNOWN(
       UNPROCESSABLE,

@@ -23,7 +23,7 @@ public enum ClusterError implements ErrorCode {
           + " down, or raise [the limit](settings.md)."),
   HISTORY_DIFFERS(
       CONFLICT,
-      "The ledger lacks [batches that the reader has seen](http.md#the-stream-of-batches), as"
+      "The ledger lacks [batches that the reader has seen](../build/http.md#the-stream-of-batches), as"
           + " after a restore, or a lookup reached a replica with another history."),
   LOOKUP_FAILED(INTERNAL, "A ledger node failed unexpectedly while it served a gateway's lookup."),
   LOOKUP_TIMED_OUT(

@@ -52,7 +52,7 @@ public enum NodeError implements ErrorCode {
   NODE_RUNNING(
       UNPROCESSABLE,
       "The node appears to be running on another folder, so a recovery could end a running"
-          + " ledger. See [the rules](../operate/recovery-rules.md#when-an-epoch-is-refused)."),
+          + " ledger. See [the rules](../operate/recovery.md#when-an-epoch-is-refused)."),
   NODE_SILENT(UNAVAILABLE, "Another node of the cluster did not respond in time."),
   NOT_A_CLUSTER(
       UNPROCESSABLE,

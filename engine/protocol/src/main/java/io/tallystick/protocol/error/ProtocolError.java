@@ -75,7 +75,7 @@ public enum ProtocolError implements ErrorCode {
       INVALID, "A participant code must have 1 to 32 letters, digits or hyphens."),
   PATH_AMBIGUOUS(
       CONFLICT,
-      "A name with a slash gives the path two meanings: [pass the name in the query](http.md)."),
+      "A name with a slash gives the path two meanings: [pass the name in the query](../build/http.md)."),
   PATH_UNKNOWN(NOT_FOUND, "The server has no such path. `GET /` lists the paths."),
   POLICY_DAMAGED(DAMAGED, "A stored event or snapshot of a guarded account is damaged."),
   POLICY_INVALID(

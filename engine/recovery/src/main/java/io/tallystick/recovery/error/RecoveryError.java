@@ -19,7 +19,7 @@ public enum RecoveryError implements ErrorCode {
   EPOCH_REFUSED(
       UNPROCESSABLE,
       "No new epoch was begun, because the recovery could end a running ledger. See [the"
-          + " rules](../operate/recovery-rules.md#when-an-epoch-is-refused)."),
+          + " rules](../operate/recovery.md#when-an-epoch-is-refused)."),
   HISTORY_DAMAGED(
       DAMAGED,
       "The history to be recovered cannot be replayed to its end. Try again; going back with"

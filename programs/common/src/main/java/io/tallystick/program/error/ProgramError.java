@@ -50,7 +50,7 @@ public enum ProgramError implements ErrorCode {
           + " currency on that day."),
   CANNOT_TAKE_OVER(
       UNAVAILABLE,
-      "This [standby](../operate/leases.md#faults) is not ready, because it could not take the lease."
+      "This [standby](../operate/standby.md#faults) is not ready, because it could not take the lease."
           + " Its log has the reason."),
   CONSOLE_EXPOSED(
       INVALID, "The console would be reachable from other machines without TLS or signatures."),
@@ -63,7 +63,7 @@ public enum ProgramError implements ErrorCode {
   CONTROL_POLICY_UNSAFE(
       UNPROCESSABLE,
       "The policy of `control` would let a step pass without its approvers: [correct"
-          + " it](../operate/security/approvals.md#approve-the-steps-of-cards-and-fx)."),
+          + " it](../operate/security/approvals.md#set-up-approval-for-cards-fx-and-the-queue)."),
   CURRENCY_UNKNOWN(
       UNPROCESSABLE, "The currency is not in the tables, or not among the member's currencies."),
   DEMO_REFUSED(UNPROCESSABLE, "A demonstration does not run on a ledger with import approval."),
@@ -82,7 +82,8 @@ public enum ProgramError implements ErrorCode {
       "**Transfers are booked**, but the result files could not be written: see [exit code"
           + " 10](exit-codes.md#commands)."),
   FOLDER_DIFFERS(
-      CONFLICT, "A [standby](../operate/leases.md#faults) does not see the folder of the active server."),
+      CONFLICT,
+      "A [standby](../operate/standby.md#faults) does not see the folder of the active server."),
   FUNDS_MISSING(UNPROCESSABLE, "The pay-out is more than the member may take out."),
   HOST_REFUSED(FORBIDDEN, "The console was opened under a host name that it does not serve."),
   INTERNAL_ERROR(
@@ -155,7 +156,7 @@ public enum ProgramError implements ErrorCode {
   UPGRADE_UNFINISHED(
       UNSUPPORTED,
       "A step for two people requires that all nodes and gateways are"
-          + " [upgraded](../operate/upgrade/programs.md)."),
+          + " [upgraded](../operate/upgrade/from-0.5.md)."),
   VALUE_INVALID(
       INVALID,
       "A field of a trade has an invalid value. The message names the field and the rule.");

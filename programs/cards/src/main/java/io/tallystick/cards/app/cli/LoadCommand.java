@@ -97,7 +97,7 @@ final class LoadCommand extends LedgerCommand {
               "next, unless already done: set a policy for the approval of pay-ins and"
                   + " corrections. ./tallystick policy set control --no-approvals requires no"
                   + " approvals; for approval by a second person, see"
-                  + " docs/cards/settlement.md#require-a-second-person.");
+                  + " docs/operate/security/approvals.md#set-up-approval-for-cards-fx-and-the-queue.");
     }
     return DONE;
   }

@@ -66,7 +66,7 @@ import java.util.stream.IntStream;
  * </pre>
  */
 final class RoutingScript implements AcceptorEvents {
-  /** The example of docs/cards/routed-clearing.md. */
+  /** The example of docs/cards/routing.md. */
   private static final String TOKEN_OF_B = "tok:41111111:3acce036e24fa90a0b060b5655621b33:1111";
 
   private static final Duration TICK = Duration.ofMillis(500);

@@ -74,7 +74,7 @@ public enum DeskError implements ErrorCode {
   FIXING_OFFSET(
       UNPROCESSABLE,
       "A payable waits, because a receivable of the same gross trade has [the opposite"
-          + " amount](../fx/desk/rules.md#opposite-amounts)."),
+          + " amount](../fx/desk/confirmations.md#a-gross-trade-cancelled-after-payment)."),
   FIXING_UNAGREED(
       UNPROCESSABLE, "A net waits, because the counterparty's advice is missing or differs."),
   FIXING_VOID(UNPROCESSABLE, "The net, payable or receivable is void."),

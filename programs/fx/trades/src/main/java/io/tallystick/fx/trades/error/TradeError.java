@@ -13,7 +13,7 @@ import io.tallystick.base.ErrorKind;
 public enum TradeError implements ErrorCode {
   ADMISSION_CLOSED(
       UNPROCESSABLE,
-      "No recovery is under way, so [late trades](../fx/files.md#trades-after-a-recovery) cannot be"
+      "No recovery is under way, so [late trades](../fx/club/recovery.md#a-club-after-a-recovery) cannot be"
           + " admitted."),
   ADMISSION_PENDING(
       UNPROCESSABLE, "A value date cannot close while its resent trades await admission."),
@@ -57,7 +57,7 @@ public enum TradeError implements ErrorCode {
   OPEN_TRADES_LIMIT(
       UNPROCESSABLE,
       "The bank has used its share of [the limit on open"
-          + " trades](../fx/files.md#the-limit-on-open-trades)."),
+          + " trades](../fx/trades.md#the-limit-on-open-trades)."),
   PARTY_DIFFERS(INVALID, "A trade names another bank as its party than the one that sent it."),
   PRICE_UNSUPPORTED(INVALID, "The price in a FIX report is not the trade's full exchange rate."),
   PRODUCT_UNSUPPORTED(INVALID, "The trade is not a spot or forward that is delivered in full."),
@@ -73,7 +73,7 @@ public enum TradeError implements ErrorCode {
   REFERENCES_LIMIT(
       UNPROCESSABLE,
       "The bank has sent too many messages that add a reference but state no new terms: see [the"
-          + " limit on open trades](../fx/files.md#the-limit-on-open-trades)."),
+          + " limit on open trades](../fx/trades.md#the-limit-on-open-trades)."),
   REFUSAL_NOT_FOUND(
       NOT_FOUND, "No open task of a refused drop copy has this id. It may have ended already."),
   REPEAT_AMBIGUOUS(
