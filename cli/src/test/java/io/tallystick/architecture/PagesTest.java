@@ -3,6 +3,7 @@ package io.tallystick.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,7 +25,9 @@ class PagesTest {
       Pattern.compile("`((?:engine|programs|support)/(?:fx/)?[a-z-]+|[A-Z]\\w+Test)`");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
 
+  private static final Pattern MENTION = Pattern.compile("\\b(docs/[\\w./-]+\\.md)#?([\\w-]*)");
   private static final Path DOCS = ROOT.resolve("docs");
+  private static final String INDEX = "README.md";
 
   private static final Pattern RELEASE_COMMIT =
       Pattern.compile("\\b(e23e52d|6c003f9|b8628f6|77c28c7)");
@@ -41,6 +44,19 @@ class PagesTest {
       docs.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
     }
     return pages;
+  }
+
+  /** The code and the resources of the product. */
+  private static List<Path> sources() throws IOException {
+    List<Path> sources = new ArrayList<>();
+    for (Path module : modules()) {
+      if (Files.isDirectory(module.resolve("src/main"))) {
+        try (Stream<Path> files = Files.walk(module.resolve("src/main"))) {
+          files.filter(Files::isRegularFile).forEach(sources::add);
+        }
+      }
+    }
+    return sources;
   }
 
   @Test
@@ -61,16 +77,49 @@ class PagesTest {
   }
 
   @Test
-  void everyPageIsInTheIndex() throws IOException {
-    Path index = DOCS.resolve("README.md");
-    List<Path> linked =
-        LINK.matcher(text(index)).results().map(link -> DOCS.resolve(link.group(1))).toList();
-    assertThat(pages())
-        .filteredOn(page -> page.startsWith(DOCS) && !page.equals(index))
-        .hasSizeGreaterThan(30)
-        .filteredOn(page -> !linked.contains(page))
-        .as("link these pages in %s", index)
-        .isEmpty();
+  void everyPageThatAMessageAnAlertOrACommentNamesExists() throws IOException {
+    List<String> broken = new ArrayList<>();
+    int mentions = 0;
+    for (Path source : sources()) {
+      Matcher mention = MENTION.matcher(Files.readString(source, StandardCharsets.ISO_8859_1));
+      while (mention.find()) {
+        mentions++;
+        if (!leads(DOCS, mention.group(1), mention.group(2))) {
+          broken.add(ROOT.relativize(source) + ": " + mention.group());
+        }
+      }
+    }
+    assertThat(broken).isEmpty();
+    assertThat(mentions).isGreaterThan(100);
+  }
+
+  @Test
+  void everyAlertLinksToItsEntry() throws IOException {
+    String entries = Files.readString(DOCS.resolve("operate/troubleshooting.md"));
+    Path rules = ROOT.resolve("cluster-config/src/main/resources/prometheus-alerts.yml");
+    assertThat(Stream.of(Files.readString(rules).split("- alert: ")).skip(1))
+        .hasSizeGreaterThan(50)
+        .allSatisfy(
+            alert -> {
+              assertThat(alert).contains("runbook_url: docs/operate/troubleshooting.md#");
+              assertThat(entries).contains("`" + alert.lines().findFirst().orElseThrow() + "`");
+            });
+  }
+
+  /** The site's navigation follows these links. */
+  @Test
+  void everyPageIsInTheIndexOfItsFolder() throws IOException {
+    List<Path> unlisted = new ArrayList<>();
+    for (Path page : pages()) {
+      Path folder = (page.endsWith(INDEX) ? page.getParent() : page).getParent();
+      if (folder != null && folder.startsWith(DOCS)) {
+        String link = "](" + folder.relativize(page).toString().replace('\\', '/');
+        if (!text(folder.resolve(INDEX)).contains(link)) {
+          unlisted.add(page);
+        }
+      }
+    }
+    assertThat(unlisted).as("link these pages in their folder's %s", INDEX).isEmpty();
   }
 
   @Test
@@ -120,7 +169,7 @@ class PagesTest {
   }
 
   private static boolean leads(Path page, String file, String heading) throws IOException {
-    if (file.startsWith("http")) {
+    if (file.matches("https?:.*")) {
       return true;
     }
     Path target = file.isEmpty() ? page : page.resolveSibling(file);

@@ -172,7 +172,7 @@ public final class Remedies {
               : "Try again. ./tallystick status shows the server's state.";
       case DAMAGED ->
           "Delete nothing in the folder, and keep it. Run ./tallystick recover with the node's"
-              + " options: see Damage in docs/operate/data-folder.md.";
+              + " options: see docs/operate/data-folder.md#damage.";
       default -> "";
     };
   }

@@ -7,7 +7,7 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads the response that adds timestamps and amounts (docs/build/http.md, "Bulk"). */
+/** Reads the response that adds timestamps and amounts (docs/build/http.md#bulk). */
 final class DetailedResults {
   static final String CONTENT_TYPE = "application/vnd.tallystick.detailed-results";
 

@@ -14,8 +14,8 @@ import java.util.UUID;
 
 /**
  * The header of a sealed batch: {@value #BYTES} bytes, little-endian
- * (docs/reference/record-layouts.md, "Header"). Its SHA-256 is the batch's hash, which the next
- * header contains.
+ * (docs/reference/record-layouts.md#header). Its SHA-256 is the batch's hash, which the next header
+ * contains.
  *
  * @param formatVersion see {@link BatchFormat}; all versions have this layout
  * @param rulesVersion version of the ledger rules that produced the records, 1 … 65535, never

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * A sealed batch: header, its hash, stored records and side section, in this order
- * (docs/reference/record-layouts.md, "Sealed batch"). A view of the given bytes, which must not
+ * (docs/reference/record-layouts.md#sealed-batch). A view of the given bytes, which must not
  * change.
  */
 public final class SealedBatch {

@@ -1,6 +1,6 @@
 package io.tallystick.batch;
 
-/** Offsets of one side item (docs/reference/record-layouts.md, "Side section"). */
+/** Offsets of one side item (docs/reference/record-layouts.md#side-section). */
 final class SideLayout {
   static final int KIND = 0;
   static final int INDEX = 1;

@@ -8,8 +8,8 @@ import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.member.KeyLimit;
 
 /**
- * Decides whether a limited key may submit a transfer (docs/operate/security/access.md, "Limited
- * keys").
+ * Decides whether a limited key may submit a transfer
+ * (docs/operate/security/access.md#limited-keys).
  *
  * <p>If an account or a hold does not exist, or is not the submitter's to use, only the request's
  * kind and code are compared. Another rule then refuses it as for any key, so that limits reveal no

@@ -64,7 +64,7 @@ public final class Rebuild {
             + " that had not been journalled are not in Cassandra and may be missing; ids up to that"
             + " height remain used.");
     run.note(
-        "Programs pay nothing out until you confirm: docs/operate/recovery.md, Resume pay-outs.");
+        "Programs pay nothing out until you confirm: docs/operate/recovery.md#resume-pay-outs.");
     return run.report(head, epoch);
   }
 
@@ -164,7 +164,7 @@ public final class Rebuild {
             + " is missing, and its ids are free: callers must resend their transfers, and operators"
             + " repeat revocations of keys.");
     run.note(
-        "Programs pay nothing out until you confirm: docs/operate/recovery.md, Resume pay-outs.");
+        "Programs pay nothing out until you confirm: docs/operate/recovery.md#resume-pay-outs.");
     run.note(
         "This node is the only member now. Start it, and run recover --apply on each other node before you start that one.");
   }

@@ -77,14 +77,14 @@ final class Repair {
     if (rival.isPresent()) {
       obstacles.add(
           ("%s has %s, and may be the only copy of acknowledged transfers, so recover does not set it aside."
-                  + " See Two recoveries in docs/operate/recovery.md.")
+                  + " See docs/operate/recovery.md#two-recoveries.")
               .formatted(data.root(), rival.get()));
       return report();
     }
     if (own.isFenced() && own.epoch() == group.epoch()) {
       obstacles.add(
           ("%s is fenced, so a later epoch has begun, but the running nodes are still in epoch %d. They may be"
-                  + " settling a second history: see Two recoveries in docs/operate/recovery.md.")
+                  + " settling a second history: see docs/operate/recovery.md#two-recoveries.")
               .formatted(data.root(), group.epoch()));
       return report();
     }

@@ -17,8 +17,7 @@ import java.util.List;
 
 /**
  * The side items of transfers that stay with them while they wait for approvals: names, notes,
- * fulfilments, and the mark of an agent's decision (docs/reference/record-layouts.md, "Side
- * section").
+ * fulfilments, and the mark of an agent's decision (docs/reference/record-layouts.md#side-section).
  *
  * @param names by row, null for rows without one; empty if no row has one
  * @param values the other items, ascending by row and kind

@@ -159,7 +159,7 @@ public interface Queries extends Lookups {
    */
   CompletionStage<Optional<BatchRow>> settledBatch(long height);
 
-  /** The bytes of one batch (docs/reference/record-layouts.md, "Sealed batch"). */
+  /** The bytes of one batch (docs/reference/record-layouts.md#sealed-batch). */
   CompletionStage<Optional<byte[]>> sealedBatch(long height);
 
   /**

@@ -66,6 +66,6 @@ public enum HistoryVerdict {
     return PersistenceError.HISTORY_OTHER_RESTORE.error(
         proof
             + ": two recoveries began the same epoch, and only one can continue. Keep this node's"
-            + " folder, and see Two recoveries in docs/operate/recovery.md");
+            + " folder, and see docs/operate/recovery.md#two-recoveries");
   }
 }

@@ -19,7 +19,7 @@ import java.util.Arrays;
  *
  * <p>Rows have {@value #ROW_BYTES} bytes and follow the first {@value #PREAMBLE_BYTES} bytes of a
  * batch. The u32 at offset {@value #COUNT_AT} of the batch gives their number, limited to what fits
- * into the batch (docs/reference/record-layouts.md, "Sealed batch").
+ * into the batch (docs/reference/record-layouts.md#sealed-batch).
  */
 public final class RowColumns {
   public static final int ROW_BYTES = 176;

@@ -286,6 +286,6 @@ public final class WriterLease {
 
   private TallystickException refused(ErrorCode code, String what) {
     return code.error(
-        journal() + " " + what + " (docs/operate/recovery.md, Two nodes on one journal)");
+        journal() + " " + what + " (docs/operate/recovery.md#two-nodes-on-one-journal)");
   }
 }

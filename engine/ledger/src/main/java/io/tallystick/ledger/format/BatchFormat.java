@@ -7,7 +7,7 @@ import io.tallystick.protocol.LedgerRequest;
 import io.tallystick.protocol.member.KeyLimit;
 
 /**
- * Format versions of entries and sealed batches (docs/internals/batch-format.md, "Versions"). Each
+ * Format versions of entries and sealed batches (docs/internals/batch-format.md#versions). Each
  * version includes the earlier ones. An entry has the lowest version that its content requires, so
  * that earlier releases can read it, and it is always applied by the rules of that version.
  */

@@ -95,11 +95,11 @@ final class EpochWatch implements AutoCloseable {
               "node {} has another ledger: check its --data and the lists of peers", peer.from());
       case EARLIER ->
           LOG.warn(
-              "{}: that node must stop. Keep its folder, and see Old folders in docs/operate/recovery.md",
+              "{}: that node must stop. Keep its folder, and see docs/operate/recovery.md#old-folders",
               both(own, peer));
       case CONFLICT ->
           LOG.warn(
-              "{}: two recoveries began the same epoch; see Two recoveries in docs/operate/recovery.md",
+              "{}: two recoveries began the same epoch; see docs/operate/recovery.md#two-recoveries",
               both(own, peer));
       default -> {}
     }

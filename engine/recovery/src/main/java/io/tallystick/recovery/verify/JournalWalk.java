@@ -132,8 +132,8 @@ final class JournalWalk {
     VerifyReport.Damage found = OfflineVerify.damage(failure);
     String section =
         found.code().equals(PersistenceError.JOURNAL_DIFFERS.code())
-            ? "Two nodes on one journal"
-            : "Repair the journal";
+            ? "docs/operate/recovery.md#two-nodes-on-one-journal"
+            : "docs/operate/recovery.md#repair-the-journal";
     return failure.height() > localHeight
         ? found
         : new VerifyReport.Damage(
@@ -144,8 +144,7 @@ final class JournalWalk {
             found.code(),
             found.message()
                 + ". The local store has an intact batch at this height: see "
-                + section
-                + " in docs/operate/recovery.md");
+                + section);
   }
 
   /**

@@ -33,7 +33,7 @@ public interface LedgerRecoveries {
       throw ProgramError.PAY_OUTS_HELD.error(
           "the ledger was restored and may have forgotten payments that the bank has made, so"
               + " nothing is paid out until an operator runs ./tallystick pay-out resume: see"
-              + " Resume pay-outs in docs/operate/recovery.md");
+              + " docs/operate/recovery.md#resume-pay-outs");
     }
   }
 }

@@ -29,7 +29,7 @@ public final class Ops {
       "no approval policy is set for the account control. If no approval is required, run"
           + " ./tallystick policy set control --no-approvals; otherwise name the approvers with"
           + " --approvers NAME=KEY,NAME=KEY. Then repeat this command. If it had a policy, set that one again: see"
-          + " \"Policies of guarded accounts\" in docs/operate/recovery.md";
+          + " docs/operate/recovery.md#policies-of-guarded-accounts";
 
   private Ops() {}
 

@@ -21,7 +21,7 @@ public final class ControlPolicy {
   static final String LOST =
       "the approval policy of control is lost, so payment orders and changes of nostros wait. An"
           + " operator sets it again with ./tallystick policy set control --file FILE; then"
-          + " repeat the command. See \"Policies of guarded accounts\" in docs/operate/recovery.md";
+          + " repeat the command. See docs/operate/recovery.md#policies-of-guarded-accounts";
 
   private ControlPolicy() {}
 

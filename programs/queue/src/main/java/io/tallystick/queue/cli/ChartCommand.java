@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
     footer = {"", "Example:", "  ./tallystick queue chart queue.json --out delay.svg"})
 final class ChartCommand extends SolverCommand {
 
-  @Parameters(paramLabel = "FILE.json", description = "Scenarios: see docs/fx/files.md.")
+  @Parameters(paramLabel = "FILE.json", description = "Scenarios: see docs/banks/payment-queue.md.")
   Path file;
 
   @Option(

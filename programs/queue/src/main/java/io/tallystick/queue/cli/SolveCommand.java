@@ -34,7 +34,7 @@ final class SolveCommand extends SolverCommand {
   private static final int SECONDS_MAX = 3_600;
   private static final long SEED = 32;
 
-  @Parameters(paramLabel = "FILE.json", description = "Scenarios: see docs/fx/files.md.")
+  @Parameters(paramLabel = "FILE.json", description = "Scenarios: see docs/banks/payment-queue.md.")
   Path file;
 
   @Option(
