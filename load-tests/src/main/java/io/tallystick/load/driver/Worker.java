@@ -68,6 +68,10 @@ final class Worker {
     return node;
   }
 
+  PolledConnection connection() {
+    return connection;
+  }
+
   /** Prepares the first request; returns whether there is one. */
   boolean begin(PolledConnection over) {
     connection = over;

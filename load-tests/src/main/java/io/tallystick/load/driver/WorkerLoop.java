@@ -8,11 +8,14 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -38,6 +41,12 @@ final class WorkerLoop implements Runnable {
   /** How often it checks for the end of the run and for silent nodes. */
   private static final long LOOK_MS = 100;
 
+  /**
+   * A thousand TLS handshakes side by side would take this thread longer than a server waits for
+   * one, so that none would finish.
+   */
+  private static final int HANDSHAKES_MAX = 64;
+
   private static final int READ_BYTES = 256 * 1024;
 
   private final Routes routes;
@@ -49,6 +58,8 @@ final class WorkerLoop implements Runnable {
   private final PriorityQueue<Worker> waiting =
       new PriorityQueue<>(Comparator.comparingLong(Worker::wakeNanos));
   private final Set<Worker> active = new HashSet<>();
+  private final Queue<Worker> beforeHandshake = new ArrayDeque<>();
+  private final List<Worker> inHandshake = new ArrayList<>();
   private volatile RuntimeException failure;
 
   /**
@@ -114,9 +125,22 @@ final class WorkerLoop implements Runnable {
     long now = System.nanoTime();
     while (!waiting.isEmpty() && waiting.peek().wakeNanos() - now <= 0) {
       Worker worker = waiting.poll();
-      if (!worker.send(now)) {
-        waiting.add(worker);
+      if (worker.connection().needsHandshake()) {
+        beforeHandshake.add(worker);
+      } else {
+        send(worker, now);
       }
+    }
+    inHandshake.removeIf(worker -> !worker.connection().isOpening());
+    while (inHandshake.size() < HANDSHAKES_MAX && !beforeHandshake.isEmpty()) {
+      inHandshake.add(beforeHandshake.peek());
+      send(beforeHandshake.remove(), now);
+    }
+  }
+
+  private void send(Worker worker, long nowNanos) {
+    if (!worker.send(nowNanos)) {
+      waiting.add(worker);
     }
   }
 

@@ -68,6 +68,16 @@ public final class PolledConnection implements AutoCloseable {
     }
   }
 
+  /** Whether the next request begins with a TLS handshake. */
+  public boolean needsHandshake() {
+    return key == null && certificates != null;
+  }
+
+  /** Whether the request in flight is still connecting, or is not yet written over TLS. */
+  public boolean isOpening() {
+    return tls != null && (isWriting || key.interestOps() == SelectionKey.OP_CONNECT);
+  }
+
   /** Closes the socket and abandons its request; the next request goes to another server. */
   public void moveTo(URI other) {
     close();

@@ -171,7 +171,7 @@ public final class ApiRequest {
    * @throws io.tallystick.base.TallystickException as {@link ConnectionSlots#claim}
    */
   void admitted(Submitter by) {
-    slot.authenticated((by == null ? Submitter.NOBODY : by).participant());
+    slot.authenticated((by == null ? Submitter.NOBODY : by).participant(), System::nanoTime);
     times.admitted(System.nanoTime());
     submitter = by;
   }

@@ -2,6 +2,7 @@ package io.tallystick.api.http;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * What {@link ConnectionSlots} knows of one connection. Thread-safe; requests outside the reserve
@@ -65,11 +66,11 @@ final class ConnectionSlot {
    *
    * @throws io.tallystick.base.TallystickException as {@link ConnectionSlots#claim}
    */
-  void authenticated(int participant) {
+  void authenticated(int participant, LongSupplier nowNanos) {
     if (regular) {
       holder = participant;
     } else {
-      slots.claim(this, participant);
+      slots.claim(this, participant, nowNanos.getAsLong());
     }
   }
 

@@ -22,8 +22,9 @@ import java.util.stream.Stream;
  * all regular slots are taken, the connection is served from a reserve until one is free:
  *
  * <ol>
- *   <li>One other connection is asked to leave: an idle one, or else a busy one of the participant
- *       that has the most. It finishes its request first.
+ *   <li>Once it is authenticated, one other connection is asked to leave: an idle one, or else a
+ *       busy one of the participant that has the most. It finishes its request first. If every
+ *       arrival did this, a flood of them would end all connections that work.
  *   <li>A participant can use only a share of the reserve, since its requests may be slow.
  *   <li>If the reserve is full, its oldest unauthenticated connection is refused.
  * </ol>
@@ -54,13 +55,12 @@ final class ConnectionSlots {
    *     its work
    * @return empty if authenticated connections fill the reserve
    */
-  synchronized Optional<ConnectionSlot> admit(long nowNanos, Consumer<Eviction> evictions) {
+  synchronized Optional<ConnectionSlot> admit(Consumer<Eviction> evictions) {
     ConnectionSlot slot = new ConnectionSlot(this, evictions);
     if (regular.size() < regularMax) {
       addRegular(slot);
       return Optional.of(slot);
     }
-    nextToLeave(nowNanos).ifPresent(other -> other.evict(Eviction.WHEN_DONE));
     if (reserve.size() == reserveMax && !refuseOldestAnonymous()) {
       return Optional.empty();
     }
@@ -103,7 +103,7 @@ final class ConnectionSlots {
    * @throws TallystickException {@code connections_in_use} (UNAVAILABLE) if the participant has
    *     used up its share, or the connection has lost its slot
    */
-  synchronized void claim(ConnectionSlot slot, int participant) {
+  synchronized void claim(ConnectionSlot slot, int participant, long nowNanos) {
     boolean fits =
         regular.contains(slot)
             || (reserve.contains(slot)
@@ -112,6 +112,9 @@ final class ConnectionSlots {
       slot.evict(Eviction.WHEN_DONE);
       throw inUse();
     }
+    if (reserve.contains(slot) && slot.holder() == ANONYMOUS) {
+      nextToLeave(nowNanos).ifPresent(other -> other.evict(Eviction.WHEN_DONE));
+    }
     slot.heldBy(participant);
   }
 
@@ -119,11 +122,18 @@ final class ConnectionSlots {
     return reserve.stream().filter(slot -> slot.holder() == participant).count();
   }
 
-  /** Frees the slot of a closed connection. The oldest one in the reserve gets a regular slot. */
+  /**
+   * Frees the slot of a closed connection for the reserve's oldest, if possible an authenticated
+   * one.
+   */
   synchronized void release(ConnectionSlot slot) {
     reserve.remove(slot);
     if (regular.remove(slot) && !reserve.isEmpty()) {
-      ConnectionSlot oldest = reserve.iterator().next();
+      ConnectionSlot oldest =
+          reserve.stream()
+              .filter(one -> one.holder() != ANONYMOUS)
+              .findFirst()
+              .orElse(reserve.iterator().next());
       reserve.remove(oldest);
       addRegular(oldest);
     }

@@ -89,8 +89,7 @@ public final class Connections extends ChannelInitializer<SocketChannel> {
                     .addLast(
                         new SslHandler(engines.get(), false, step -> handshake(channel, step))));
     Optional<ConnectionSlot> slot =
-        slots.admit(
-            System.nanoTime(), how -> channel.eventLoop().execute(() -> evict(channel, how)));
+        slots.admit(how -> channel.eventLoop().execute(() -> evict(channel, how)));
     if (slot.isEmpty()) {
       refuse(channel);
       return;

@@ -33,24 +33,37 @@ final class ConnectionSlotsTest {
           """)
   void whichConnectionsLeaveForNewOnes(String connections, String expected) {
     fill(connections);
-    open("?*");
+    open("m*");
     if (!expected.isEmpty()) {
-      open("?*");
+      open("n*");
     }
     assertThat(String.join(" ", evictions).replace(":WHEN_DONE", "")).isEqualTo(expected);
   }
 
   @Test
+  void arrivalsThatNeverAuthenticateEndNoWorkingConnection() {
+    List<ConnectionSlot> working = fill("a* a* a* a* a* a* a* a9");
+    fill("?* ?* ?* ?* ?*");
+    assertThat(working).noneMatch(ConnectionSlot::isLeaving);
+
+    open("b*");
+    assertThat(working).filteredOn(ConnectionSlot::isLeaving).containsExactly(working.get(7));
+    slots.release(working.get(7));
+    // b has the freed slot, so its share of the reserve is unused.
+    assertThat(open("b*").isLeaving()).isFalse();
+  }
+
+  @Test
   void aParticipantGetsOnlyItsShareOfTheReserve() {
     List<ConnectionSlot> regular = fill("a* a* a* a* a* a* a* a*");
-    open("a*").authenticated('a');
+    open("a*").authenticated('a', () -> NOW_NANOS);
     ConnectionSlot second = open("?*");
     assertRefused(second, 'a');
     assertThat(second.isLeaving()).isTrue();
     slots.release(second);
 
     open("b*");
-    assertThat(slots.admit(NOW_NANOS, how -> {})).as("both are authenticated").isEmpty();
+    assertThat(slots.admit(how -> {})).as("both are authenticated").isEmpty();
     slots.release(regular.get(0));
     open("a*");
     assertThat(slots.taken()).isEqualTo(10);
@@ -68,7 +81,7 @@ final class ConnectionSlotsTest {
   }
 
   private static void assertRefused(ConnectionSlot slot, int participant) {
-    assertThatThrownBy(() -> slot.authenticated(participant))
+    assertThatThrownBy(() -> slot.authenticated(participant, () -> NOW_NANOS))
         .isInstanceOfSatisfying(
             TallystickException.class,
             refusal -> assertThat(refusal.code()).isEqualTo("connections_in_use"));
@@ -79,10 +92,9 @@ final class ConnectionSlotsTest {
   }
 
   private ConnectionSlot open(String name) {
-    ConnectionSlot slot =
-        slots.admit(NOW_NANOS, how -> evictions.add(name + ":" + how)).orElseThrow();
+    ConnectionSlot slot = slots.admit(how -> evictions.add(name + ":" + how)).orElseThrow();
     if (name.charAt(0) != '?') {
-      slot.authenticated(name.charAt(0));
+      slot.authenticated(name.charAt(0), () -> NOW_NANOS);
     }
     if (name.charAt(1) != '*') {
       slot.quiet(NOW_NANOS - TimeUnit.SECONDS.toNanos(name.charAt(1) - '0'));
