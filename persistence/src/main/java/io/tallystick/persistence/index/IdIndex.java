@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class IdIndex implements IdTable, AutoCloseable {
   /** Number of ids for which parallel preloading pays off. */
-  public static final int TOUCH_GROUP = 32;
+  public static final int TOUCH_GROUP = 64;
 
   /** The table for inserts, and the full one being sealed, or null. */
   private record Tables(MutableTable current, MutableTable sealing) {}

@@ -37,7 +37,7 @@ final class Prefetch {
   void load(ByteBuffer[] from) {
     long sum = 0;
     for (int i = 0; i < count; i++) {
-      sum += (long) OffHeapBlocks.LONGS.getOpaque(from[blocks[i]], offsets[i]);
+      sum += from[blocks[i]].get(offsets[i]);
     }
     loaded += sum;
   }

@@ -23,6 +23,7 @@ public final class MerkleLog {
   public static final int FRONTIER_HASHES_MAX = 63;
 
   private static final int HASH = Sha256.BYTES;
+  private static final byte[] NO_ROOTS = {};
 
   private final MerkleHasher hasher = new MerkleHasher();
   private final SubtreeStore store;
@@ -55,15 +56,32 @@ public final class MerkleLog {
 
   /** Adds {@code count} records of {@link LeafSource#LEAF_BYTES} bytes each. */
   public void append(byte[] records, int offset, int count) {
-    int beforeBlock = (int) (-size & (SubtreePositions.BLOCK_LEAVES - 1));
+    append(records, offset, count, blockRoots(size, records, offset, count));
+  }
+
+  /**
+   * Hashes the whole blocks among records that will be appended at this size. Any thread may call
+   * it.
+   *
+   * @return no roots for a small batch
+   */
+  public static byte[] blockRoots(long size, byte[] records, int offset, int count) {
+    int beforeBlock = recordsBeforeBlock(size);
     int blocks = (count - beforeBlock) / SubtreePositions.BLOCK_LEAVES;
-    if (blocks < BlockWorkers.BLOCKS_MIN) {
-      appendEach(records, offset, count);
-      return;
-    }
+    return blocks < BlockWorkers.BLOCKS_MIN
+        ? NO_ROOTS
+        : BlockWorkers.roots(records, offset + beforeBlock * LeafSource.LEAF_BYTES, blocks);
+  }
+
+  private static int recordsBeforeBlock(long size) {
+    return (int) (-size & (SubtreePositions.BLOCK_LEAVES - 1));
+  }
+
+  /** Adds records whose {@link #blockRoots} were computed for the current size. */
+  public void append(byte[] records, int offset, int count, byte[] roots) {
+    int blocks = roots.length / HASH;
+    int beforeBlock = blocks == 0 ? 0 : recordsBeforeBlock(size);
     appendEach(records, offset, beforeBlock);
-    byte[] roots =
-        BlockWorkers.roots(records, offset + beforeBlock * LeafSource.LEAF_BYTES, blocks);
     for (int block = 0; block < blocks; block++) {
       System.arraycopy(roots, block * HASH, stack, depth * HASH, HASH);
       keep(depth * HASH);

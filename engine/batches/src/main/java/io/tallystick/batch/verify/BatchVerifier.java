@@ -30,7 +30,6 @@ import java.util.UUID;
 public final class BatchVerifier {
   private final VerifyPlan plan;
   private final SealedBatchSource source;
-  private final SealedBatchChecker checker = new SealedBatchChecker();
   private final Optional<KeptSubtrees> keptSubtrees;
   private final byte[] root = new byte[Hash.BYTES];
   // Set by the first batch if the plan does not specify the group.
@@ -54,11 +53,17 @@ public final class BatchVerifier {
 
   /** Verifies up to the end or the first failure. */
   public VerifyResult verify() {
+    try (CheckedBatches batches = new CheckedBatches(source, plan.readsAhead())) {
+      return verify(batches);
+    }
+  }
+
+  private VerifyResult verify(CheckedBatches batches) {
     Optional<BatchFailure> failure = startFailure();
     while (failure.isEmpty()) {
-      Optional<SourcedBatch> next;
+      Optional<CheckedBatches.Checked> next;
       try {
-        next = source.next();
+        next = batches.next();
       } catch (TallystickException e) {
         failure = Optional.of(unreadable(e));
         break;
@@ -67,10 +72,10 @@ public final class BatchVerifier {
         failure = endFault().map(fault -> here(dueHeight(), fault));
         break;
       }
-      SourcedBatch batch = next.get();
+      SourcedBatch batch = next.get().sourced();
       long due = dueHeight();
       failure =
-          checkBatch(batch)
+          checkBatch(next.get())
               .map(fault -> new BatchFailure(due, fault, batch.place(), batch.placeOffset()));
     }
     return new VerifyResult(heights, state(), failure);
@@ -109,8 +114,9 @@ public final class BatchVerifier {
                 .map(fault -> here(start.height(), fault)));
   }
 
-  private Optional<BatchFault> checkBatch(SourcedBatch sourced) {
-    Optional<BatchFault> fault = checker.check(sourced.bytes(), sourced.offset(), sourced.length());
+  private Optional<BatchFault> checkBatch(CheckedBatches.Checked checked) {
+    SourcedBatch sourced = checked.sourced();
+    Optional<BatchFault> fault = checked.fault();
     if (fault.isPresent()) {
       return fault;
     }
@@ -124,7 +130,7 @@ public final class BatchVerifier {
       fault = epochFault(before, header);
     }
     if (fault.isEmpty()) {
-      fault = merkleFault(batch);
+      fault = merkleFault(batch, checked.blockRoots());
     }
     if (fault.isEmpty()) {
       fault = expectedHashFault(header.height(), batch.hash());
@@ -154,10 +160,10 @@ public final class BatchVerifier {
         header.fieldFault("epoch", expected, header.epoch() + " behind height " + before.height()));
   }
 
-  private Optional<BatchFault> merkleFault(SealedBatch batch) {
+  private Optional<BatchFault> merkleFault(SealedBatch batch, byte[] blockRoots) {
     BatchHeader header = batch.header();
     try {
-      log.append(batch.bytes(), batch.recordOffset(0), header.recordCount());
+      log.append(batch.bytes(), batch.recordOffset(0), header.recordCount(), blockRoots);
     } catch (TallystickException e) {
       if (e.kind() != ErrorKind.DAMAGED) {
         throw e;

@@ -17,6 +17,7 @@ public final class VerifyPlan {
   private Optional<Map<Long, Long>> epochStarts = Optional.empty();
   private Optional<SubtreeStore> subtrees = Optional.empty();
   private long reachesHeight;
+  private boolean readsAhead;
   private RecordReplay replay = RecordReplay.NONE;
   private VerifyListener listener = VerifyListener.NONE;
 
@@ -110,5 +111,18 @@ public final class VerifyPlan {
 
   VerifyListener listener() {
     return listener;
+  }
+
+  /**
+   * Reads the next batch on another thread. The source must return new bytes for each batch, and
+   * reading must have no effect.
+   */
+  public VerifyPlan readAhead() {
+    readsAhead = true;
+    return this;
+  }
+
+  boolean readsAhead() {
+    return readsAhead;
   }
 }

@@ -42,6 +42,31 @@ class BatchVerifierTest {
     assertThat(result.state().head().hash()).isEqualTo(chain.hash(6));
   }
 
+  /** Each history has two damaged batches in a row, so the later one is read ahead. */
+  @Test
+  void readingAheadStillNamesTheFirstDamage() {
+    TestBatches large = TestBatches.random(new Random(3), 8, 6_000);
+    assertThat(large.batches()).filteredOn(batch -> batch.length > 300_000).hasSizeGreaterThan(3);
+    VerifyPlan intact = VerifyPlan.fromGenesis().readAhead();
+    assertThat(new BatchVerifier(intact, new ListSource(large.batches())).verify().state())
+        .isEqualTo(large.sealer().state());
+
+    for (int first = 0; first < 7; first++) {
+      List<byte[]> damaged = new ArrayList<>(large.batches());
+      byte[] changed = damaged.get(first).clone();
+      changed[changed.length / 2] ^= 1;
+      damaged.set(first, changed);
+      damaged.set(first + 1, new byte[3]);
+
+      VerifyResult ahead =
+          new BatchVerifier(VerifyPlan.fromGenesis().readAhead(), new ListSource(damaged)).verify();
+
+      assertThat(ahead.failure()).map(BatchFailure::height).contains(first + 1L);
+      assertThat(ahead)
+          .isEqualTo(new BatchVerifier(VerifyPlan.fromGenesis(), new ListSource(damaged)).verify());
+    }
+  }
+
   @Test
   void an_expected_hash_is_asked_for_at_its_height() {
     assertThat(verify(VerifyPlan.fromGenesis().expect(4, chain.hash(4))).right()).isTrue();

@@ -136,12 +136,18 @@ public final class IdMap {
       found[i] = (int) (entry & SLOT_MASK) - 1;
     }
     long touched = 0;
+    // Only loads, so that more of them fit into the processor's window.
+    for (int i = 0; i < count; i++) {
+      if (found[i] != ABSENT) {
+        long at = (long) found[i] << slotShift;
+        touched += slots.get(at) + slots.get(at + (1L << (slotShift - 1)));
+      }
+    }
     for (int i = 0; i < count; i++) {
       if (found[i] != ABSENT) {
         long at = (long) found[i] << slotShift;
         long different = (slots.get(at) ^ ids[2 * i + 1]) | (slots.get(at + 1) ^ ids[2 * i]);
         found[i] = different == 0 ? found[i] : ABSENT;
-        touched += slots.get(at + (1L << (slotShift - 1)));
       }
     }
     for (int i = 0; i < count; i++) {

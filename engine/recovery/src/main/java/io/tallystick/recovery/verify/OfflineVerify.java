@@ -124,6 +124,7 @@ public final class OfflineVerify {
         VerifyPlan.fromGenesis()
             .group(identity.id())
             .reaches(store.forcedHeight())
+            .readAhead()
             .subtrees(new SegmentSubtrees(store.extra(SegmentFamilies.ROOTS)))
             .replay(
                 new BalanceEntriesReplay(

@@ -34,7 +34,7 @@ public enum DeskError implements ErrorCode {
       "Task: your bank has amended or cancelled a confirmed trade, and the counterparty has not."),
   CLAIM_OPEN(
       UNPROCESSABLE,
-      "Task: a receipt fell short within the tolerance. The rest stays owed, and stops nothing."),
+      "Task: an incoming payment fell short within the tolerance. The rest stays owed, and stops nothing."),
   CLOSE_OVERDUE(UNPROCESSABLE, "Alarm: a value date is still open long after its closing time."),
   CONFIRMATION_DIFFERS(
       UNPROCESSABLE, "The counterparty's confirmation differs from the desk's terms of the trade."),
@@ -130,7 +130,8 @@ public enum DeskError implements ErrorCode {
   RECEIPT_UNAPPLIED(UNPROCESSABLE, "Task: a counterparty's entry settles nothing by itself."),
   REFERENCE_MALFORMED(UNPROCESSABLE, "A reference has an invalid character or length."),
   RELEASE_NEEDED(
-      UNPROCESSABLE, "Task: a net waits for a receipt that may not come before its cut-off."),
+      UNPROCESSABLE,
+      "Task: a net waits for an incoming payment that may not come before its cut-off."),
   REPORT_FAILED(INTERNAL, "Alarm: the report of a value date could not be written."),
   ROW_NEEDED(UNPROCESSABLE, "The new tables lack a member or currency that is still in use."),
   RUN_WAITING(
