@@ -35,7 +35,8 @@ public record RouterSettings(
 
   /** Leaves time for the ledger's calls before and after. */
   public static Duration defaultTimeOut(Duration deadline) {
-    return deadline.multipliedBy(3).dividedBy(5);
+    // Each request asks several times, and Duration's own arithmetic uses BigDecimal.
+    return Duration.ofNanos(deadline.toNanos() * 3 / 5);
   }
 
   public boolean hasLongerTimeOut() {
@@ -64,6 +65,6 @@ public record RouterSettings(
    * After this and a request's own extra time, no acceptor can still give the acquirer an answer.
    */
   Duration abandonedAfter() {
-    return deadline.multipliedBy(2);
+    return deadline.plus(deadline);
   }
 }
