@@ -20,7 +20,8 @@ SCENARIOS = {'node': 'json-single-signed', 'cluster': 'production-single'}
 STEP_SECONDS = 8
 # Each step starts new generators, which compile their code meanwhile. It is also the time allowed for a recovery.
 LEAD_IN_SECONDS = 5
-WARM_UP_SECONDS = 45
+# Three nodes on one core compile their code for much longer.
+WARM_UP_SECONDS = {'node': 45, 'acceptor': 15, 'cluster': 100}
 # Together they open more connections than a node admits. A single one would only queue its requests itself.
 GENERATORS = 2
 CONNECTIONS = 1000
@@ -108,7 +109,8 @@ def of_nodes(bench: Bench, target: str, seconds: int) -> Result:
             return Step(sum(run['transfers_per_s'] for run in runs), max(run['p99_ms'] or 0 for run in runs),
                         all(run['verdict']['passed'] and not run['http_problems'] for run in runs))
 
-        [closed] = generate(bench, f'{load} --connections 256 --warm-up {WARM_UP_SECONDS} --seconds {STEP_SECONDS}')
+        [closed] = generate(bench, f'{load} --connections 256 --warm-up {WARM_UP_SECONDS[target]}'
+                                   f' --seconds {STEP_SECONDS}')
         before = term(bench, server)
         result = steps(target, closed['transfers_per_s'], offer, seconds)
         elections = [] if term(bench, server) == before else ['an election took place']
@@ -136,7 +138,7 @@ def of_acceptor(bench: Bench, seconds: int) -> Result:
             network.load_cards(bench, CARDS)
             stack.enter_context(bench.serving('acceptor', f'cards acceptor --port {port}', str(port), warms_up=True))
         rate = 2_000.0
-        offer(rate, WARM_UP_SECONDS // 3, False)
+        offer(rate, WARM_UP_SECONDS['acceptor'], False)
         capacity = 0.0
         while (step := offer(rate, STEP_SECONDS // 2, False)).is_clean:
             capacity, rate = rate, rate * 1.4

@@ -143,6 +143,18 @@ final class ClusterRunTest {
     JsonNode merged = new ObjectMapper().readTree(both.toFile()).at("/recorded/0");
     assertThat(Recording.fromJson(merged).latenciesOf("all").getTotalCount())
         .isEqualTo(node.transfers.get());
+    assertThat(printed.toString().lines().filter(line -> line.startsWith("report: "))).hasSize(3);
+  }
+
+  @Test
+  void withJsonTheStandardOutputIsOneDocument() throws IOException {
+    StringWriter out = new StringWriter();
+    try (ScriptedServer server = new ScriptedServer(new Node())) {
+      assertThat(gatling("SteadyState -Dseconds=1 --json --url=" + server.url() + SHORT, out))
+          .isZero();
+    }
+    assertThat(new ObjectMapper().readTree(out.toString())).isEqualTo(json());
+    assertThat(json().at("/verdict/passed").asBoolean()).isTrue();
   }
 
   @ParameterizedTest
@@ -161,11 +173,15 @@ final class ClusterRunTest {
   }
 
   private int gatling(String line) {
+    return gatling(line, printed);
+  }
+
+  private int gatling(String line, StringWriter out) {
     forgetSettings();
     System.setProperty("tallystick.results", folder.resolve("results").toString());
     command = new GatlingCommand();
     return new CommandLine(command)
-        .setOut(new PrintWriter(printed, true))
+        .setOut(new PrintWriter(out, true))
         .setErr(new PrintWriter(printed, true))
         .execute(
             Stream.concat(Stream.of(line.split(" ", -1)), Stream.of("--quiet"))

@@ -11,14 +11,20 @@ import io.tallystick.base.ScriptedServer.Request;
 import io.tallystick.base.TallystickException;
 import io.tallystick.load.http.PolledConnection;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +90,29 @@ final class WorkerLoopTest {
     WorkerLoop loop = new WorkerLoop(state(server), null, workers, startNanos + graceNanos);
     loop.run();
     return loop;
+  }
+
+  @Test
+  void onlySomeTlsHandshakesRunAtOnce() throws Exception {
+    try (ServerSocketChannel silent = ServerSocketChannel.open()) {
+      silent.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 200);
+      URI url = URI.create("https://127.0.0.1:" + silent.socket().getLocalPort());
+      RunState state = RunState.of(List.of(url), new Interruption());
+      WorkerStats measured = new WorkerStats(window, true, new SecondLatency.Gathering());
+      for (int number = 0; number < 100; number++) {
+        workers.add(new Worker(() -> startNanos, new Numbered("a"), measured, state, number));
+      }
+
+      new WorkerLoop(state, SSLContext.getDefault(), workers, System.nanoTime() + SECOND).run();
+
+      silent.configureBlocking(false);
+      int opened = 0;
+      for (SocketChannel one = silent.accept(); one != null; one = silent.accept()) {
+        one.close();
+        opened++;
+      }
+      assertThat(opened).isEqualTo(64);
+    }
   }
 
   @Test

@@ -66,7 +66,7 @@ public record ServerBuild(String build, String java, String warmUp) {
           case "yes" -> "warmed up";
           case "no" -> "started without its warm-up";
           case UNKNOWN -> "warm-up unknown";
-          default -> "warm-up by node: " + warmUp;
+          default -> "not every node is known to have warmed up";
         };
     return "build " + build + ", Java " + java + ", " + warm;
   }
