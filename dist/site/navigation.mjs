@@ -77,6 +77,6 @@ export const sidebar = {
   '/': [
     { ...item('/index.md'), items: readers.map((reader) => ({ text: reader.sidebar[0].text, link: reader.link })) },
     { items: [httpApiSidebar[0]] },
-    { text: 'Project', items: ['/project/index.md', ...home.pages, ...project].map(item) },
+    { text: 'Project', items: [{ text: 'Overview', link: '/project/' }, ...[...home.pages, ...project].map(item)] },
   ],
 };

@@ -9,9 +9,11 @@ const miniSearch = {
   options: {
     /** @param {string} text indexed by its words, and also by whole names such as exceeds_credits and --dry-run */
     tokenize: (text) => [...(text.match(/[\p{L}\p{N}]+/gu) ?? []), ...(text.match(/--[\w-]+|\w+[_-][\w-]+/g) ?? [])],
-    /** @param {string} term */
-    processTerm: (term) =>
-      /^(a|an|and|are|can|do|does|how|i|in|is|my|of|the|to|what)$/i.test(term) ? null : term.toLowerCase(),
+    /** @param {string} term a code becomes upper case, or "value" would find every code that begins with value_ */
+    processTerm: (term) => {
+      if (/^(a|an|and|are|can|do|does|how|i|in|is|my|of|the|to|what)$/i.test(term)) return null;
+      return term.includes('_') ? term.toUpperCase() : term.toLowerCase();
+    },
   },
   searchOptions: {
     /** @param {string} query a code or option must match as a whole, but "four-eyes" also finds "four eyes" */
@@ -22,13 +24,14 @@ const miniSearch = {
     /** @param {string} term short ones match exactly, or "SSI" would find "SSL" */
     fuzzy: (term) => (/^[a-z]{6,}$/.test(term) ? 0.2 : false),
     /**
-     * Ranks a code's definition above its uses, and the manual above the changelog and the internals.
+     * Ranks a code's definition above its uses, and the manual above the generated lists, changelog and internals.
      * @param {string} id
      * @param {string} term
      */
     boostDocument: (id, term) => {
       if (id.includes('/reference/') && /^--|_/.test(term)) return 3;
-      return /\/(project|internals)\//.test(id) ? 0.5 : 1;
+      if (/\/reference\/(program-)?errors\.html(?!#overload)/.test(id)) return 0.15;
+      return /\/(project\/(?!gatling)|internals\/|reference\/commands)/.test(id) ? 0.5 : 1;
     },
   },
 };

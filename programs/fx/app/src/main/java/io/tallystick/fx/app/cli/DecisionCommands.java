@@ -59,7 +59,7 @@ final class DecisionCommands {
 
   @Command(
       description = {
-        "At a bank's own desk: state that the counterparty has confirmed our latest version of a trade by telephone.",
+        "At a bank's own desk, state that the counterparty has confirmed our latest version of a trade by telephone.",
         "That version may be an amendment or a cancellation. " + APPROVED
       },
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} A/17"})
@@ -83,7 +83,7 @@ final class DecisionCommands {
 
   @Command(
       description = {
-        "At a bank's own desk: accept that a confirmation's settlement terms differ from our tables, which still apply.",
+        "At a bank's own desk, accept that a confirmation's settlement terms differ from our tables, which still apply.",
         "This covers every trade of the counterparty with the same difference. " + APPROVED
       },
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} A/17"})
@@ -104,7 +104,7 @@ final class DecisionCommands {
 
   @Command(
       description = {
-        "At a bank's own desk: change where a trade without an order settles.",
+        "At a bank's own desk, change where a trade without an order settles.",
         APPROVED
       },
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} A/17 cls"})
