@@ -129,6 +129,20 @@ final class ClearedFiles implements ClearedRecords, AutoCloseable {
   }
 
   @Override
+  public void unbooked(DisputeStep step, RecordMatched note) throws IOException {
+    addRow(
+        new Key(Type.MATCHES, step.issuer()),
+        note.arn(),
+        step.stage().wireName(),
+        "",
+        Long.toString(note.amount()),
+        step.record().currency(),
+        WireNames.of(note.match()),
+        ",",
+        "");
+  }
+
+  @Override
   public void exempted(RecordTransfers sale, SaleExempted exemption) throws IOException {
     Presentment record = sale.presentment();
     for (String party : List.of(sale.issuer(), sale.acquirer())) {

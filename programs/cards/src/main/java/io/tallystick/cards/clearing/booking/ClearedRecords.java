@@ -34,6 +34,9 @@ public interface ClearedRecords {
    */
   void disputed(DisputeStep step, PublicId transfer, int window, long fees) throws IOException;
 
+  /** Follows {@link #disputed} if the sale's kept card is closed or full. */
+  default void unbooked(DisputeStep step, RecordMatched note) throws IOException {}
+
   /** Follows {@link #accepted} for a sale that a suspension would otherwise have stopped. */
   default void exempted(RecordTransfers sale, SaleExempted exemption) throws IOException {}
 

@@ -10,6 +10,7 @@ import io.tallystick.cards.clearing.refund.NamedSale;
 import io.tallystick.cards.clearing.refund.RefundTotals;
 import io.tallystick.cards.scheme.card.CardAccounts;
 import io.tallystick.cards.scheme.card.KeptCards;
+import io.tallystick.cards.scheme.event.cardholder.RecordMatched;
 import io.tallystick.cards.scheme.event.clearing.DisputeStep;
 import io.tallystick.cards.scheme.event.clearing.RecordRejected;
 import io.tallystick.cards.scheme.file.DisputeRecord;
@@ -72,6 +73,9 @@ final class DisputeBooking implements Pipeline.Group {
   /** By ARN, the kept card that its steps credit and charge. */
   private final Map<String, CardAccounts> cards = new HashMap<>();
 
+  /** ARNs whose cards are closed or full. */
+  private final Set<String> refusedCards = new HashSet<>();
+
   /** By ARN, minor units of the refunds that name a sale. */
   private final Map<String, Long> refunded = new HashMap<>();
 
@@ -86,8 +90,16 @@ final class DisputeBooking implements Pipeline.Group {
 
   private int roundsWithoutResult;
 
-  /** A step that is booked, and its sale. */
-  record Booked(CaseState state, Sale sale) implements Judged {
+  /**
+   * A step that is booked, and its sale.
+   *
+   * @param unbooked present if the issuer has to credit or charge its kept card itself
+   */
+  record Booked(CaseState state, Sale sale, Optional<RecordMatched> unbooked) implements Judged {
+    Booked(CaseState state, Sale sale) {
+      this(state, sale, Optional.empty());
+    }
+
     @Override
     public int line() {
       return state.step().line();
@@ -181,7 +193,12 @@ final class DisputeBooking implements Pipeline.Group {
         ((DisputeStep) verdict).withAttempt(attempts.getOrDefault(verdict.line(), 0));
     String arn = step.record().arn();
     List<Posting> chain =
-        chains.of(step, sales.get(arn), Optional.ofNullable(cards.get(arn)), file);
+        chains.of(
+            step,
+            sales.get(arn),
+            Optional.ofNullable(cards.get(arn)),
+            refusedCards.contains(arn),
+            file);
     return round.add(chain, own -> takeStep(step, chain, own));
   }
 
@@ -209,7 +226,7 @@ final class DisputeBooking implements Pipeline.Group {
       isRepeated = true;
     } else if (Codes.isOfCardholders(chain.get(ChainResult.of(own).row()).code())) {
       // A card never stops a step.
-      cards.remove(arn);
+      refusedCards.add(arn);
     } else {
       ChainOutcome.ofRefused(own)
           .byAccount(step.line(), arn, Field.ARN)
@@ -256,6 +273,17 @@ final class DisputeBooking implements Pipeline.Group {
 
   @Override
   public List<Judged> results() {
+    List<Booked> ofKeptCards =
+        Judged.only(Booked.class, List.copyOf(results.values())).stream()
+            .filter(booked -> cards.containsKey(booked.state().step().record().arn()))
+            .toList();
+    // From the ledger, so that a repeated file reports the same.
+    Lookups.settled(ledger, ofKeptCards, booked -> chains.unbookedId(booked.state().step()))
+        .forEach(
+            (booked, mark) ->
+                results.put(
+                    booked.line(),
+                    new Booked(booked.state(), booked.sale(), RecordMatched.read(mark))));
     return List.copyOf(results.values());
   }
 }

@@ -142,6 +142,9 @@ final class FileReport {
         ledger.publicId(chains.amountId(step)),
         windows.windowOf(settledNs(booked)),
         booked.sale().feesOfSender(step));
+    if (booked.unbooked().isPresent()) {
+      out.unbooked(step, booked.unbooked().get());
+    }
   }
 
   /** Passes on the remaining results, and returns the file's totals. */

@@ -2,6 +2,7 @@ package io.tallystick.cards.clearing.dispute;
 
 import io.tallystick.cards.scheme.card.CardAccounts;
 import io.tallystick.cards.scheme.card.RecordRows;
+import io.tallystick.cards.scheme.event.cardholder.RecordMatched;
 import io.tallystick.cards.scheme.event.clearing.DisputePayment;
 import io.tallystick.cards.scheme.event.clearing.DisputeStep;
 import io.tallystick.cards.scheme.event.clearing.RecordCleared;
@@ -43,6 +44,11 @@ public final class DisputeChains {
     return new DisputePayment(step.record()).id(step, ids);
   }
 
+  /** The id of the mark of a step that has left its kept card unchanged. */
+  public Id unbookedId(DisputeStep step) {
+    return ids.of(step.key() + "/card/unbooked");
+  }
+
   /** The id that either the step or the rejection of a line takes. */
   public Id lineId(TakenFile file, int line) {
     return RecordRejected.id(Code.DISPUTE_MARK, file.name(), line, ids);
@@ -52,10 +58,22 @@ public final class DisputeChains {
    * The chain of a member's step.
    *
    * @param card of the sale, if its balance is on the ledger
+   * @param isCardRefused whether the ledger has refused the card's rows, so that a mark replaces
+   *     them
    */
   public List<Posting> of(
-      DisputeStep step, Sale sale, Optional<CardAccounts> card, TakenFile file) {
-    List<Posting> rows = rows(step, sale, card, file.userData(step.record().line()));
+      DisputeStep step,
+      Sale sale,
+      Optional<CardAccounts> card,
+      boolean isCardRefused,
+      TakenFile file) {
+    UserData data = file.userData(step.record().line());
+    List<Posting> rows = rows(step, sale, isCardRefused ? Optional.empty() : card, data);
+    if (isCardRefused && toIssuer(step, sale) != 0) {
+      RecordMatched note =
+          RecordMatched.unbooked(step.record().arn(), Math.abs(toIssuer(step, sale)));
+      rows.add(Posting.of(unbookedId(step), Code.UNBOOKED, Accounts.none()).with(note.note()));
+    }
     rows.add(mark(lineId(file, step.record().line())));
     if (step.number() == 1 && !sale.isRefund()) {
       // Both legs, since a refusal of either has moved the reversal to its next attempt.
@@ -79,7 +97,7 @@ public final class DisputeChains {
   private List<Posting> rows(
       DisputeStep step, Sale sale, Optional<CardAccounts> card, UserData data) {
     Movement principal = sale.charge().principal().movement();
-    long toIssuer = step.withIssuer() - sale.withIssuer(step.record().reference());
+    long toIssuer = toIssuer(step, sale);
     List<Posting> rows = new ArrayList<>();
     rows.add(
         money(step, new DisputePayment(step.record()).code(), back(principal, toIssuer))
@@ -103,6 +121,10 @@ public final class DisputeChains {
       rows.addAll(RecordRows.ofDispute(step.key() + "/card", card.get(), toIssuer, ids));
     }
     return rows;
+  }
+
+  private static long toIssuer(DisputeStep step, Sale sale) {
+    return step.withIssuer() - sale.withIssuer(step.record().reference());
   }
 
   private Posting money(DisputeStep step, int code, Movement movement) {

@@ -3,15 +3,19 @@ package io.tallystick.cards.app.mailbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tallystick.cards.authorisation.link.Issuing;
 import io.tallystick.cards.clearing.booking.Clearer;
 import io.tallystick.cards.clearing.booking.FileClearing;
 import io.tallystick.cards.clearing.dispute.Disputes;
+import io.tallystick.cards.scheme.card.CardAccounts;
+import io.tallystick.cards.scheme.card.RecordRows;
 import io.tallystick.cards.scheme.file.Field;
 import io.tallystick.cards.scheme.file.FileSummary;
 import io.tallystick.cards.scheme.file.Kind;
 import io.tallystick.cards.scheme.file.RecordDraft;
 import io.tallystick.cards.scheme.file.Samples;
 import io.tallystick.cards.scheme.ledger.Code;
+import io.tallystick.cards.scheme.ledger.Ids;
 import io.tallystick.cards.scheme.table.TableName;
 import io.tallystick.cards.scheme.token.CardKeys;
 import io.tallystick.client.RowResult;
@@ -144,6 +148,34 @@ class ExchangeTest {
             .hasContent(
                 "arn,case,chargeback,refunded,currency\n" + Disputes.arn(1) + ",c,900,400,EUR");
         Files.delete(marks);
+      }
+    }
+  }
+
+  @Test
+  void theIssuerLearnsOfAChargebackThatItsFullCardCouldNotTake() throws IOException {
+    try (Issuing issuing = new Issuing()) {
+      Clearer.load(issuing.ledger, Map.of(TableName.REASONS, Disputes.REASONS));
+      issuing.play("present 1 1200 -> unmatched; present 2 1200 -> unmatched");
+      CardAccounts card = new CardAccounts(issuing.token, "B", "EUR");
+      // Leaves room for the first chargeback only.
+      long filling = Long.MAX_VALUE - 9_000 - 500;
+      issuing
+          .ledger
+          .submit(RecordRows.ofDispute("dispute/0/fill/card", card, filling, new Ids()))
+          .join();
+      List<String> records =
+          List.of(Disputes.record("1 c chargeback 400"), Disputes.record("2 d chargeback 700"));
+
+      for (int run = 1; run <= 2; run++) {
+        Files.createDirectories(folder.resolve("in/B"));
+        Files.write(folder.resolve("in/B/x"), Disputes.file("B", 1, "", records));
+        assertThat(clear(issuing.ledger)).extracting(ClearedFile::accepted).containsExactly(2L);
+
+        Path matches = folder.resolve("out/B/B-1.matches.csv");
+        assertThat(Files.readAllLines(matches).stream().skip(1))
+            .containsExactly(Disputes.arn(2) + ",chargeback,,700,EUR,unbooked,,,");
+        Files.delete(matches);
       }
     }
   }

@@ -65,8 +65,11 @@ public record RecordMatched(
 
   /** A record that has cleared without its rows on the card. */
   public static RecordMatched unbooked(Presentment record) {
-    return new RecordMatched(
-        Code.UNBOOKED, Match.UNBOOKED, record.arn(), record.amount(), 0, 0, false);
+    return unbooked(record.arn(), record.amount());
+  }
+
+  public static RecordMatched unbooked(String arn, long amount) {
+    return new RecordMatched(Code.UNBOOKED, Match.UNBOOKED, arn, amount, 0, 0, false);
   }
 
   public static Optional<RecordMatched> read(TransferRow row) {
