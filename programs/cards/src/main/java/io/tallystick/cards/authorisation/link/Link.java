@@ -56,6 +56,7 @@ final class Link extends ChannelInboundHandlerAdapter {
   private final Router router;
   private final LinkLimits limits;
   private final RequestLimit requests;
+  private final LinkReads reads = new LinkReads(System::nanoTime);
   private final RequestReader reader;
   private final InstantSource clock;
   private final AcceptorEvents events;
@@ -110,6 +111,11 @@ final class Link extends ChannelInboundHandlerAdapter {
   }
 
   @Override
+  public void handlerAdded(ChannelHandlerContext context) {
+    context.pipeline().addFirst(reads);
+  }
+
+  @Override
   public void channelActive(ChannelHandlerContext context) {
     peer = String.valueOf(context.channel().remoteAddress()).replaceFirst("^/", "");
     if (context.pipeline().get(SslHandler.class) == null) {
@@ -159,6 +165,12 @@ final class Link extends ChannelInboundHandlerAdapter {
   private void answer(ChannelHandlerContext context, ReceivedMessage message) {
     RequestRules.hideCardNumber(message);
     ResponseDraft draft = new ResponseDraft(message);
+    if (isSignedOn
+        && reads.isBehind()
+        && RequestRules.type(message) == RequestRules.AUTHORISATION) {
+      refuseEarly(context, draft);
+      return;
+    }
     OptionalInt fault = RequestRules.fault(message, Way.REBUILT);
     boolean isManagement = RequestRules.type(message) == Management.REQUEST;
     if (!isManagement && !isSignedOn) {
@@ -225,6 +237,7 @@ final class Link extends ChannelInboundHandlerAdapter {
   }
 
   private void serve(IssuerLink link) {
+    reads.serveIssuer();
     router.issuers().signOn(link.issuer(), link);
     if (isNew(link)) {
       events.link(peer, "serves the issuer " + link.issuer());
@@ -292,6 +305,7 @@ final class Link extends ChannelInboundHandlerAdapter {
         inFlight.computeIfAbsent(issuer.orElse(""), any -> new AtomicInteger());
     boolean isRequest = request.type().isRequest();
     if (unanswered.get() >= (isRequest ? IN_FLIGHT_MAX : 2 * IN_FLIGHT_MAX)) {
+      deadlines.count(Overload.LINK_FULL);
       respond(
           context,
           draft,
@@ -299,8 +313,7 @@ final class Link extends ChannelInboundHandlerAdapter {
       return;
     }
     if (isRequest && !requests.admit(request.acquirer())) {
-      deadlines.count(Overload.LEDGER_BUSY);
-      respond(context, draft, CardResponse.of(ResponseCode.SYSTEM_ERROR));
+      refuseEarly(context, draft);
       return;
     }
     unanswered.incrementAndGet();
@@ -317,6 +330,11 @@ final class Link extends ChannelInboundHandlerAdapter {
           }
           respond(context, draft, response);
         });
+  }
+
+  private void refuseEarly(ChannelHandlerContext context, ResponseDraft draft) {
+    deadlines.count(Overload.LEDGER_BUSY);
+    respond(context, draft, CardResponse.of(ResponseCode.SYSTEM_ERROR));
   }
 
   private void refuseFormat(ChannelHandlerContext context, ResponseDraft draft, int element) {

@@ -21,6 +21,7 @@ final class RequestLimit {
   /** For so long, every chain must have missed the target before the limit falls. */
   private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
+  /** Each acquirer may have this many unanswered requests, whatever the others send. */
   static final int LIMIT_MIN = 64;
 
   /** Leaves the other places to advices and reversals. */
@@ -45,7 +46,7 @@ final class RequestLimit {
     int own = byAcquirer.getOrDefault(acquirer, 0);
     // One acquirer's flood must not decline the cards of the others.
     boolean hasShare = own >= limit / Math.max(1, byAcquirer.size());
-    if (unanswered >= LIMIT_MAX || (waitingChains >= limit && hasShare)) {
+    if (own >= LIMIT_MIN && (unanswered >= LIMIT_MAX || (waitingChains >= limit && hasShare))) {
       return false;
     }
     byAcquirer.put(acquirer, own + 1);

@@ -80,6 +80,14 @@ class RequestLimitTest {
   }
 
   @Test
+  void aFloodThatTakesAllPlacesAtOnceLeavesSomeToAnotherAcquirer() {
+    run(1, 0, Map.of("flood", 20_000));
+    assertThat(refused).containsEntry("flood", 20_000 - RequestLimit.LIMIT_MAX);
+    run(1, 0, Map.of("flood", 20_000, "usual", 100));
+    assertThat(refused).containsEntry("usual", 100 - RequestLimit.LIMIT_MIN);
+  }
+
+  @Test
   void aFailoverCausesNoRefusal() {
     run(4, 0, Map.of("A", 1_000));
     assertThat(refused).isEmpty();
