@@ -19,6 +19,8 @@ final class MergedPage {
   static Path write(Path results, Merged run, RunVerdict verdict) throws IOException {
     JsonNode json = run.all().toJson();
     StringBuilder page = new StringBuilder(verdict.html());
+    run.warning()
+        .ifPresent(text -> page.append("<p><b>").append(Html.text(text)).append("</b></p>\n"));
     page.append("<p>Merged by their histograms: ")
         .append(Html.text(run.kind().parameters().toString()))
         .append("</p>\n<dl>\n");

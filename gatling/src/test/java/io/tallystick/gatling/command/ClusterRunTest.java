@@ -144,6 +144,8 @@ final class ClusterRunTest {
     assertThat(Recording.fromJson(merged).latenciesOf("all").getTotalCount())
         .isEqualTo(node.transfers.get());
     assertThat(printed.toString().lines().filter(line -> line.startsWith("report: "))).hasSize(3);
+    String mergedPage = printed.toString().replaceFirst("(?s).*report: (\\S+).*", "$1");
+    assertThat(Path.of(mergedPage)).content().contains("the generators ran together for");
   }
 
   @Test

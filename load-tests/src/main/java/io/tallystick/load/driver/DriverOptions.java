@@ -74,7 +74,7 @@ public final class DriverOptions {
       names = "--connections",
       paramLabel = "N",
       description =
-          "Connections, each with one request in flight (default: 4 in bulk, else 64); with"
+          "Connections, each with one request in flight (default: 4 in bulk, else 64; at most 1,000); with"
               + " the Java client, calls in flight (1,024 if it combines them).")
   public Integer connections;
 
@@ -148,8 +148,8 @@ public final class DriverOptions {
       names = "--participant",
       paramLabel = "CODE",
       description =
-          "The participant that owns the key. Required for binary records, which contain that"
-              + " participant's account ids.")
+          "The participant that owns the key; omit it for an operator's key. Required for binary records,"
+              + " which contain that participant's account ids.")
   public String participant = "";
 
   @Option(

@@ -207,6 +207,10 @@ public final class ComparisonOptions {
       }
       Ended run = next.run();
       if (run.code() != DONE) {
+        if (save != null) {
+          out.println("not saved: only runs that have passed go into " + save);
+          out.flush();
+        }
         return run.code();
       }
       recorded.add(run.recording());

@@ -10,6 +10,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
@@ -43,7 +44,7 @@ public final class MergeOptions {
   CommandSpec spec;
 
   /** A merged run, and the generators' runs in the order of the files. */
-  public record Merged(Kind kind, Recording all, List<Recording> parts) {}
+  public record Merged(Kind kind, Recording all, List<Recording> parts, Optional<String> warning) {}
 
   private final List<Merged> merged = new ArrayList<>();
 
@@ -105,17 +106,19 @@ public final class MergeOptions {
 
   private ComparisonOptions.Ended merge(Kind kind, List<Recording> round, PrintWriter out) {
     Recording all = Recording.merge(round);
-    merged.add(new Merged(kind, all, round));
     out.println(summary(all));
     long longestMs = round.stream().mapToLong(one -> one.toMs - one.fromMs).max().orElse(0);
     double together = longestMs <= 0 ? PERCENT : (all.toMs - all.fromMs) * PERCENT / longestMs;
-    if (together < TOGETHER_PERCENT_MIN) {
-      out.printf(
-          Locale.ROOT,
-          "warning: by their clocks, the generators ran together for %.0f %% of this run, so the"
-              + " sum of their rates may be too high. Start them at the same time, or run longer%n",
-          together);
-    }
+    String overlap =
+        String.format(
+            Locale.ROOT,
+            "warning: by their clocks, the generators ran together for %.0f %% of this run, so the"
+                + " sum of their rates may be too high. Start them at the same time, or run longer",
+            together);
+    Optional<String> warning =
+        together < TOGETHER_PERCENT_MIN ? Optional.of(overlap) : Optional.empty();
+    warning.ifPresent(out::println);
+    merged.add(new Merged(kind, all, round, warning));
     return new ComparisonOptions.Ended(0, all);
   }
 
