@@ -22,6 +22,9 @@ import javax.net.ssl.SSLContext;
 public final class Driver {
   private static final long TICK_MS = 1;
 
+  /** A driver that is behind must still read responses, or its requests would fill the heap. */
+  private static final int REQUESTS_PER_TICK_MAX = 100;
+
   private final Schedule schedule;
   private final CardTraffic traffic;
   private final LongSupplier nanoTime;
@@ -80,17 +83,18 @@ public final class Driver {
       long overNs = elapsedNs - schedule.dueNs(schedule.requests());
       if (links.stream().noneMatch(AcquirerLink::isOpen)
           || (overNs >= 0
-              && (inFlight == 0
+              && ((inFlight == 0 && next == schedule.requests())
                   || overNs > TimeUnit.MILLISECONDS.toNanos(Connection.TIMEOUT_MS)))) {
         ended.complete(null);
       }
-    } catch (RuntimeException defect) {
+    } catch (RuntimeException | Error defect) {
       ended.completeExceptionally(defect);
     }
   }
 
   private void sendDue(long elapsedNs) {
-    for (; next < schedule.requests() && schedule.dueNs(next) <= elapsedNs; next++) {
+    long end = Math.min(schedule.requests(), next + REQUESTS_PER_TICK_MAX);
+    for (; next < end && schedule.dueNs(next) <= elapsedNs; next++) {
       AcquirerLink link = links.get((int) (next % links.size()));
       if (link.hasRoom()) {
         long request = next;
