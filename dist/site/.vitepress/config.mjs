@@ -31,6 +31,7 @@ const miniSearch = {
     boostDocument: (id, term) => {
       if (id.includes('/reference/') && /^--|_/.test(term)) return 3;
       if (/\/reference\/(program-)?errors\.html(?!#overload)/.test(id)) return 0.15;
+      if (/\/upgrade\/(from-|earlier)/.test(id)) return 0.3;
       return /\/(project\/(?!gatling)|internals\/|reference\/commands)/.test(id) ? 0.5 : 1;
     },
   },
@@ -56,9 +57,11 @@ export default defineConfig({
       const { highlight } = markdown.options;
       markdown.options.highlight = (code, language, attributes) =>
         highlight?.(code, language in bundledLanguages ? language : 'text', attributes) ?? '';
+      /** @param {string} word an option or name must not wrap at its hyphens, unless it is too long for a phone */
+      const unbroken = (word) => (word.includes('-') && word.length <= 30 ? `<span class="word">${word}</span>` : word);
       // Vue would evaluate {{ }} in code.
       markdown.renderer.rules.code_inline = (tokens, index) =>
-        `<code v-pre>${markdown.utils.escapeHtml(tokens[index].content)}</code>`;
+        `<code v-pre>${markdown.utils.escapeHtml(tokens[index].content).replace(/\S+/g, unbroken)}</code>`;
     },
   },
   themeConfig: {
