@@ -8,10 +8,9 @@ info:
     may also use integers, but never decimals or floats. Ids are numbers, UUIDs, names (`customer:1`), or `0x` and 32
     hex digits. Times are nanoseconds since 1970 as strings of digits; queries also accept RFC 3339.
 
-    A submission that was processed is answered 200, and each row says what it became. Every other
-    answer to a submission means that nothing of it entered the log, except 500 and 504, and any 5xx
-    without a `code`, which is of something in between: then its fate is not known, and sending the
-    same body with the same ids again is always safe.
+    A submission that was processed gets 200, with a result for each row. After 500, 504, or a 5xx
+    without a `code` (such as from a proxy), its outcome is unknown. Any other response means that
+    nothing of it has entered the log. Sending the same body with the same ids again is always safe.
 
     Refusals are problem documents (RFC 9457) with a stable `code`. docs/reference/errors.md lists the codes.
 

@@ -65,6 +65,6 @@ public record RouterSettings(
    * After this and a request's own extra time, no acceptor can still give the acquirer an answer.
    */
   Duration abandonedAfter() {
-    return deadline.plus(deadline);
+    return deadline.multipliedBy(2);
   }
 }
