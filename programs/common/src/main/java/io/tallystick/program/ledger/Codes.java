@@ -89,6 +89,7 @@ public final class Codes {
   public static final int CARD_REFUND_TOTAL = 754;
   public static final int CARD_RESOLVED = 755;
   public static final int CARD_UNBOOKED = 756;
+  public static final int CARD_TOKEN_KEY = 757;
   public static final int CARD_LOCK_OUT_LIFTED = 775;
   public static final int CARD_ROUTED_MATCH = 776;
   public static final int CARD_OWED_DROPPED = 777;

@@ -32,23 +32,39 @@ final class CardKeyOptions {
   @Option(
       names = "--new-card-keys",
       description =
-          "Create a missing key file although the ledger has tokens. Known cards, and their earlier"
+          "Use this key file, or create it, although the ledger has tokens of another key. Known cards, and their earlier"
               + " transactions, are then no longer recognised.")
   boolean mayReplace;
 
-  /** The keys, which are created only for a ledger without tokens. */
+  /** The keys for a command that books with tokens, after which the ledger accepts no others. */
+  CardKeys recordedKeys(ProgramContext context, Ledger ledger) throws IOException {
+    CardKeys keys = keys(context, ledger);
+    check(ledger, keys).record();
+    return keys;
+  }
+
+  TokenKeyCheck check(Ledger ledger, CardKeys keys) {
+    return new TokenKeyCheck(ledger, file, keys, mayReplace);
+  }
+
+  /** The keys, which must be the ledger's, and are created only for a ledger without tokens. */
   CardKeys keys(ProgramContext context, Ledger ledger) throws IOException {
     if (!mayReplace && !place(context).exists() && hasTokens(ledger)) {
       throw CardError.CARD_KEYS_MISSING.error(
           file
-              + " is missing, but the ledger has cleared files or cards, and a new key would give"
+              + " is missing, but the ledger already has a token key, and a new key would give"
               + " every card another token. Restore the file from its backup, or name it with"
               + " --card-keys. If it is lost for good, add --new-card-keys once");
     }
-    return keys(context);
+    CardKeys keys = keys(context);
+    check(ledger, keys).verify();
+    return keys;
   }
 
   private static boolean hasTokens(Ledger ledger) {
+    if (TokenKeyCheck.recorded(ledger).isPresent()) {
+      return true;
+    }
     // A demonstration discards its key, so there is no file to restore.
     return !DemoRun.hasSetUp(ledger)
         && (ledger.latest(Query.of(Code.FILE_TAKEN)).isPresent()

@@ -45,7 +45,7 @@ final class CardLoadCommand extends LedgerCommand {
 
   @Override
   protected int run(Ledger ledger) throws IOException {
-    CardTokens tokens = new CardTokens(cardKeys.keys(context, ledger), first -> "");
+    CardTokens tokens = new CardTokens(cardKeys.recordedKeys(context, ledger), first -> "");
     List<CardEntry> entries = CardFile.read(file, form.get(), tokens, this::warn);
     if (!new ImportApprovals(ledger).admits(Subject.CARDS, () -> shown(entries))) {
       return importWaits("the file", waiting);

@@ -65,7 +65,7 @@ final class FileCommands {
         throw usage(file + " is not a file; cards serve watches folders");
       }
       FileClearing clearing =
-          new FileClearing(ledger, cardKeys.keys(context, ledger), BODIES_IN_FLIGHT);
+          new FileClearing(ledger, cardKeys.recordedKeys(context, ledger), BODIES_IN_FLIGHT);
       ImportApprovals approvals = new ImportApprovals(ledger);
       Optional<ClearedFile> result =
           new Exchange(file.toAbsolutePath().getParent(), out, clearing, context.clock())

@@ -13,6 +13,7 @@ import io.tallystick.cards.scheme.error.CardError;
 import io.tallystick.cards.scheme.event.settlement.StateChange;
 import io.tallystick.cards.scheme.table.Catalogue;
 import io.tallystick.cards.scheme.table.Tables;
+import io.tallystick.cards.scheme.token.CardKeys;
 import io.tallystick.cards.scheme.window.WindowReads;
 import io.tallystick.cards.settlement.bank.AutomaticPayOuts;
 import io.tallystick.cards.settlement.bank.CardBank;
@@ -108,8 +109,9 @@ final class ServeCommand extends LedgerCommand {
     CardsPages pages = new CardsPages(ledger, bank, folder, context.clock());
     Path in = Files.createDirectories(folder.resolve("in"));
     Path out = Files.createDirectories(folder.resolve("out"));
-    FileClearing clearing =
-        new FileClearing(ledger, cardKeys.keys(context, ledger), FileCommands.BODIES_IN_FLIGHT);
+    CardKeys keys = cardKeys.keys(context, ledger);
+    TokenKeyCheck keyCheck = cardKeys.check(ledger, keys);
+    FileClearing clearing = new FileClearing(ledger, keys, FileCommands.BODIES_IN_FLIGHT);
     Exchange exchange = new Exchange(in, out, clearing, context.clock());
     log.log(
         "watching " + in + "; results go to " + out,
@@ -123,7 +125,12 @@ final class ServeCommand extends LedgerCommand {
       console.certificateExpiry().ifPresent(expiry -> health.certificate("console", expiry));
       role.start(tasks, health, Optional.empty());
       MemberTurns members = new MemberTurns(exchange, context.clock(), this::log, log::failure);
-      tasks.every(PAUSE, inFolder(() -> {}, members));
+      Attempts.Work files =
+          () -> {
+            keyCheck.record();
+            members.run();
+          };
+      tasks.every(PAUSE, inFolder(() -> {}, files));
       tasks.every(PAUSE, windows(ledger, exchange));
       tasks.every(
           BETWEEN_REPORTS,

@@ -38,6 +38,8 @@ public enum CardError implements ErrorCode {
   CARD_KEY_UNREADABLE(INVALID, "The file of token keys cannot be opened with this password."),
   CARD_KEY_UNUSABLE(
       INVALID, "A key in the file of token keys is not suitable for computing tokens."),
+  CARD_KEY_WRONG(
+      UNPROCESSABLE, "The file of token keys has another network key than the ledger's tokens."),
   CARD_KEYS_MISSING(
       UNPROCESSABLE,
       "The file of token keys is missing, although the ledger already contains tokens."),

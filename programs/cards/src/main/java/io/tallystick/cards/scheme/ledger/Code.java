@@ -103,6 +103,9 @@ public final class Code {
   /** A record has cleared although the ledger refused its charge or credit on the card. */
   public static final int UNBOOKED = Codes.CARD_UNBOOKED;
 
+  /** {@code user_data_128} is the check value of the network's token key. */
+  public static final int TOKEN_KEY = Codes.CARD_TOKEN_KEY;
+
   /** How a sale compares with its routed authorisation. */
   public static final int ROUTED_MATCH = Codes.CARD_ROUTED_MATCH;
 
@@ -169,6 +172,7 @@ public final class Code {
           Map.entry(SALES_ADMITTED, "SALES_ADMITTED"),
           Map.entry(RESOLVED, "RESOLVED"),
           Map.entry(UNBOOKED, "UNBOOKED"),
+          Map.entry(TOKEN_KEY, "TOKEN_KEY"),
           Map.entry(ROUTED_MATCH, "ROUTED_MATCH"),
           Map.entry(OWED_DROPPED, "OWED_DROPPED"),
           Map.entry(NET_WITHHELD, "NET_WITHHELD"),

@@ -4,6 +4,8 @@ import io.tallystick.cards.scheme.error.CardError;
 import io.tallystick.cards.scheme.file.CardSeal;
 import io.tallystick.cards.scheme.file.CardTokenForm;
 import io.tallystick.cards.scheme.file.SealedCard;
+import io.tallystick.protocol.Id;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.HashMap;
@@ -45,6 +47,13 @@ public final class CardTokens implements CardSeal {
         CardTokenForm.write(first, hmac(network, digits, from, to), last),
         issuer == null ? "" : CardTokenForm.write(first, hmac(issuer, digits, from, to), last),
         first);
+  }
+
+  /** Identifies the network's key without revealing it. No card number is this text. */
+  public static Id checkValue(CardKeys keys) {
+    byte[] text = "key check value".getBytes(StandardCharsets.UTF_8);
+    ByteBuffer hash = ByteBuffer.wrap(mac(keys.network()).doFinal(text));
+    return new Id(hash.getLong(), hash.getLong());
   }
 
   private static String text(byte[] bytes, int from, int to) {
