@@ -55,6 +55,7 @@ final class ItemSteps {
               .or("If the day is booked correctly", dismiss());
       case INCOMPLETE -> task.step("If the bank cannot send the whole statement", dismiss());
       case DIFFERENCE -> task.step("Once its cause is known", assign());
+      case OVERDUE_PAY_IN -> task.step("If it never arrived, or was credited twice", cancelPayIn());
       // The program offers its own steps.
       case UNAPPLIED -> task;
       // Only an import ends it.
@@ -224,6 +225,11 @@ final class ItemSteps {
           default -> "Discards " + subject() + ", and reverses whatever it has booked.";
         };
     return decision("Dismiss", effect, "dismiss").drastic();
+  }
+
+  private Action cancelPayIn() {
+    String effect = "Cancels " + subject() + ". What the member has spent of it becomes a debt.";
+    return decision("Cancel the pay-in", effect, "reopen").drastic();
   }
 
   private Action giveBack() {

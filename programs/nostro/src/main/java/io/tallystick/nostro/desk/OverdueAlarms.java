@@ -1,6 +1,7 @@
 package io.tallystick.nostro.desk;
 
 import io.tallystick.nostro.error.BankError;
+import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.MemberMoney;
@@ -13,14 +14,14 @@ import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Logs each overdue statement once in a server's run. Not thread-safe. */
+/** Logs each overdue statement and manual pay-in once in a server's run. Not thread-safe. */
 public final class OverdueAlarms {
   private final Ledger ledger;
   private final BankProgram program;
   private final InstantSource clock;
   private final ServerLog log;
 
-  /** Names of items; at most one for each account and day. */
+  /** Names of items; at most one for each account and day, and for each manual pay-in. */
   private final Set<String> logged = new HashSet<>();
 
   public OverdueAlarms(Ledger ledger, BankProgram program, InstantSource clock, ServerLog log) {
@@ -30,14 +31,15 @@ public final class OverdueAlarms {
     this.log = log;
   }
 
-  /** Runs one round. Reads only the books of accounts with a schedule. */
+  /** Runs one round. Reads only the books of accounts with a schedule or a manual pay-in. */
   public void run() {
     BankTables tables = program.tables(ledger).withClock(clock);
     for (Nostro nostro : tables.nostros()) {
-      if (nostro.habits().due().isPresent()) {
-        MemberMoney money = program.money(ledger);
+      MemberMoney money = program.money(ledger);
+      if (nostro.habits().due().isPresent()
+          || !money.typedPayIns(nostro, 0, ledger.newestNs()).isEmpty()) {
         Registers.query(money, shared -> new BankLedger(money, nostro, tables, shared).overdue())
-            .ifPresent(finding -> logOnce(nostro, finding.item()));
+            .forEach(finding -> logOnce(nostro, finding.item()));
       }
     }
   }
@@ -45,7 +47,9 @@ public final class OverdueAlarms {
   private void logOnce(Nostro nostro, OpenItem item) {
     if (logged.add(item.name())) {
       String message = "nostro account " + nostro.name() + ": " + item.what();
-      log.alarm("alarm: " + message, BankError.STATEMENT_OVERDUE.code(), message);
+      BankError alarm =
+          item.kind() == ItemKind.OVERDUE ? BankError.STATEMENT_OVERDUE : BankError.PAY_IN_OVERDUE;
+      log.alarm("alarm: " + message, alarm.code(), message);
     }
   }
 }

@@ -9,6 +9,7 @@ import io.tallystick.nostro.match.Place;
 import io.tallystick.nostro.match.Placement;
 import io.tallystick.nostro.money.MemberMoney.Typed;
 import io.tallystick.nostro.reconcile.BankLedger;
+import io.tallystick.nostro.reconcile.OverduePayIn;
 import io.tallystick.nostro.reconcile.Standing;
 import io.tallystick.program.event.Evidence;
 import io.tallystick.program.ledger.PaymentOutcome;
@@ -51,16 +52,21 @@ final class ItemReopening {
         });
   }
 
-  private static Typed typedPayIn(Standing standing, String name) {
+  private Typed typedPayIn(Standing standing, String name) {
     List<Typed> all =
         standing.typed().stream()
-            .filter(one -> one.kind().equals(Typed.PAY_IN) && OpenItems.isCalled(one, name))
+            .filter(one -> one.kind().equals(Typed.PAY_IN) && isCalled(one, name))
             .toList();
     if (all.size() > 1) {
       throw BankError.PAY_IN_AMBIGUOUS.error(
           "several pay-ins have the reference " + name + ": write MEMBER/" + name);
     }
     return all.stream().findFirst().orElseThrow(() -> OpenItems.notFound(name));
+  }
+
+  private boolean isCalled(Typed payIn, String name) {
+    return OpenItems.isCalled(payIn, name)
+        || OverduePayIn.name(bank.account().ids(), payIn).equalsIgnoreCase(name);
   }
 
   private PaymentOutcome takeBack(Typed typed) {

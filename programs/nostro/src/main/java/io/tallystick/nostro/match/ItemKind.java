@@ -23,7 +23,9 @@ public enum ItemKind {
   /** An entry of a bank's counterparty that settles no receivable or payable. */
   UNAPPLIED("fx receipt apply, repay or write-off"),
   /** A statement that has missed the account's schedule. */
-  OVERDUE("bank import");
+  OVERDUE("bank import"),
+  /** A manual pay-in that the statements should have had by now. */
+  OVERDUE_PAY_IN("reopen");
 
   private final String commands;
 

@@ -128,14 +128,11 @@ public final class BankLedger {
     List<InFlight> inFlight = inFlight(atNs);
     List<Typed> typed = new ArrayList<>(typedPayIns(atNs));
     typed.addAll(unmatched(money.draws(nostro, firstNs(), atNs)));
-    boolean answersForAll =
-        pool.stream()
-            .takeWhile(one -> !one.equals(nostro))
-            .allMatch(one -> register(one).books().statements().isEmpty());
+    boolean answersForAll = answersForAll();
     long difference = answersForAll ? difference(inFlight, typed, atNs) : 0;
     List<Finding> findings = new ArrayList<>(register.findings());
     inFlight.stream().filter(InFlight::isOpenItem).forEach(order -> findings.add(finding(order)));
-    overdue(register).ifPresent(findings::add);
+    findings.addAll(overdue(register));
     LocalDate today = nostro.dayAt(atNs);
     if (difference != 0 && !register.books().statements().isEmpty()) {
       String key = nostro.name() + "/difference/" + uses("difference") + '/' + difference;
@@ -148,30 +145,59 @@ public final class BankLedger {
         register.books(), findings, inFlight, typed, difference, answersForAll, today);
   }
 
+  private boolean answersForAll() {
+    return pool.stream()
+        .takeWhile(one -> !one.equals(nostro))
+        .allMatch(one -> register(one).books().statements().isEmpty());
+  }
+
   /** Reads what is new, but no balances of members. */
   public Backlog backlog() {
     Register register = registers.catchUp(nostro);
     int inDoubt = (int) inFlight(register.atNs()).stream().filter(InFlight::isOpenItem).count();
     return new Backlog(
-        register.findings().size() + inDoubt + (overdue(register).isPresent() ? 1 : 0),
+        register.findings().size() + inDoubt + overdue(register).size(),
         orders.unanswered(nostro),
         register.members().isEmpty() ? List.of() : money.debts().of(register.members()));
   }
 
-  /** Reads what is new, and finds the first statement that has missed the account's schedule. */
-  public Optional<Finding> overdue() {
+  /** Reads what is new, and finds the statement and the manual pay-ins that are overdue. */
+  public List<Finding> overdue() {
     return overdue(registers.catchUp(nostro));
   }
 
-  private Optional<Finding> overdue(Register register) {
-    Optional<LocalDate> latestClosed =
-        register.books().statements().stream()
-            .map(one -> one.head().closed())
-            .max(LocalDate::compareTo);
+  private List<Finding> overdue(Register register) {
     Instant now =
         Collections.max(
             List.of(tables.clock().instant(), Instant.ofEpochSecond(0, register.atNs())));
-    return OverdueStatement.find(money.ids(), tables, nostro, latestClosed, now);
+    List<Finding> findings = new ArrayList<>();
+    OverdueStatement.find(money.ids(), tables, nostro, latestClosed(List.of(nostro)), now)
+        .ifPresent(findings::add);
+    if (answersForAll()) {
+      latestClosed(pool).ifPresent(day -> findings.addAll(overduePayIns(register.atNs(), day)));
+    }
+    return findings;
+  }
+
+  private Optional<LocalDate> latestClosed(List<Nostro> accounts) {
+    return accounts.stream()
+        .flatMap(one -> register(one).books().statements().stream())
+        .map(one -> one.head().closed())
+        .max(LocalDate::compareTo);
+  }
+
+  private List<Finding> overduePayIns(long atNs, LocalDate latestClosed) {
+    return typedPayIns(atNs).stream()
+        .flatMap(one -> OverduePayIn.find(money.ids(), tables, nostro, one, latestClosed).stream())
+        .filter(one -> !hasOpenCredit(one.item().amount()))
+        .toList();
+  }
+
+  /** Such a credit is probably the pay-in's, and has an item that leads to their match. */
+  private boolean hasOpenCredit(long amount) {
+    return pool.stream()
+        .flatMap(one -> register(one).findings().stream())
+        .anyMatch(one -> one.item().amount() == amount);
   }
 
   /** Minor units that the pool's accounts hold beyond members' money and all other items. */

@@ -91,8 +91,7 @@ public final class Reconciler {
                 finding.statement().isPresent() && item.amount() != 0 ? onlyBank : inDoubt,
                 line);
         // These have lines of their own, or wait for the next statement.
-
-        case ORDER, DIFFERENCE, HELD_NOTICE, UNAPPLIED -> {}
+        case ORDER, DIFFERENCE, HELD_NOTICE, UNAPPLIED, OVERDUE_PAY_IN -> {}
       }
     }
     onlyLedger.addAll(unreported(standing, day));

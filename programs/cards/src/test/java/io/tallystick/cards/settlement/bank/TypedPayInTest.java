@@ -2,9 +2,14 @@ package io.tallystick.cards.settlement.bank;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tallystick.cards.app.cli.CardsCommandLine;
 import io.tallystick.cards.scheme.ledger.Code;
+import io.tallystick.nostro.desk.OverdueAlarms;
+import io.tallystick.program.calendar.Calendars;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.ServerLog;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.WaitingRow;
 import io.tallystick.program.memory.InMemoryLedger;
@@ -13,10 +18,12 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -35,6 +42,7 @@ class TypedPayInTest {
   @TempDir Path folder;
   private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
   private Path statement;
+  private Instant now = NOW;
 
   @BeforeEach
   void load() throws IOException {
@@ -68,7 +76,7 @@ class TypedPayInTest {
     StringWriter text = new StringWriter();
     PrintWriter out = new PrintWriter(text);
     ProgramContext context =
-        new ProgramContext(out, out, options -> ledger, () -> NOW, Map.of("USER", "anna"));
+        new ProgramContext(out, out, options -> ledger, () -> now, Map.of("USER", "anna"));
     String[] arguments = command.toArray(String[]::new);
     int code = CardsCommandLine.create(context).execute(arguments);
     out.flush();
@@ -100,6 +108,78 @@ class TypedPayInTest {
     assertThat(run(1, PAY_IN))
         .contains("reported_by_bank: the bank reported this amount on " + DAY);
     assertThat(ledger.net("set:A:EUR")).isEqualTo(50_00);
+  }
+
+  @Test
+  void aSecondRecordOfOnePaymentIsAnAlarmAfterTwoBusinessDays() throws IOException {
+    run(0, PAY_IN);
+    run(0, List.of("pay-in", "A", "EUR", "50", "--reference", "in-2"));
+    ledger.approveAll();
+    run(0, List.of("bank", "load", statement.toString()));
+    String credit = onlyItem("possible duplicate");
+    LocalDate next = importQuietDayAfter(DAY, 2);
+    run(0, List.of("bank", "match", credit, "in-1"));
+    ledger.approveAll();
+    assertThat(items()).isEmpty();
+    assertThat(alarms()).isEmpty();
+
+    importQuietDayAfter(next, 3);
+
+    String item = onlyItem("the manual pay-in in-2 of A");
+    assertThat(items().get(0).path("alarm").asBoolean()).isTrue();
+    assertThat(alarms()).containsOnlyOnce("pay_in_overdue");
+    assertThat(run(1, List.of("bank", "item", "assign", item, "A"))).contains("reopen");
+    assertThat(ledger.net("set:A:EUR")).isEqualTo(100_00);
+    run(0, List.of("bank", "item", "reopen", item));
+    ledger.approveAll();
+    assertThat(ledger.net("set:A:EUR")).isEqualTo(50_00);
+    assertThat(items()).isEmpty();
+    run(0, List.of("bank", "reconcile", "EUR"));
+  }
+
+  @Test
+  void aPayInThatWaitsForItsMatchHasOnlyTheItemOfItsCredit() throws IOException {
+    run(0, PAY_IN);
+    ledger.approveAll();
+    run(0, List.of("bank", "load", statement.toString()));
+
+    importQuietDayAfter(importQuietDayAfter(DAY, 2), 3);
+
+    onlyItem("possible duplicate");
+    assertThat(alarms()).isEmpty();
+  }
+
+  /** Returns the statement's day, which is the next weekday. */
+  private LocalDate importQuietDayAfter(LocalDate previous, int number) throws IOException {
+    LocalDate day = new Calendars(List.of()).businessDayFrom("EUR", previous.plusDays(1));
+    ledger.pass(Duration.ofDays(ChronoUnit.DAYS.between(previous, day)));
+    now = day.atTime(23, 0).toInstant(ZoneOffset.UTC);
+    Files.writeString(
+        statement,
+        ":20:S%1$d\n:25:123\n:28C:%1$d\n:60F:C%2$ty%2$tm%2$tdEUR50,\n:62F:C%3$ty%3$tm%3$tdEUR50,\n-\n"
+            .formatted(number, previous, day));
+    run(0, List.of("bank", "load", statement.toString()));
+    return day;
+  }
+
+  private JsonNode items() throws IOException {
+    return new ObjectMapper().readTree(run(0, List.of("bank", "item", "list", "--json")));
+  }
+
+  private String onlyItem(String reason) throws IOException {
+    assertThat(items()).singleElement().asString().contains(reason);
+    return items().get(0).path("entry").asText();
+  }
+
+  private String alarms() {
+    StringWriter text = new StringWriter();
+    PrintWriter out = new PrintWriter(text);
+    ProgramContext context = new ProgramContext(out, out, options -> ledger, () -> now, Map.of());
+    OverdueAlarms alarms =
+        new OverdueAlarms(ledger, new CardBank(), () -> now, new ServerLog(context, "cards", true));
+    alarms.run();
+    alarms.run();
+    return text.toString();
   }
 
   @Test
