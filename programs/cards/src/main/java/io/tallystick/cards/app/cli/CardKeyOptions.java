@@ -36,13 +36,7 @@ final class CardKeyOptions {
               + " transactions, are then no longer recognised.")
   boolean mayReplace;
 
-  /** The keys for a command that books with tokens, after which the ledger accepts no others. */
-  CardKeys recordedKeys(ProgramContext context, Ledger ledger) throws IOException {
-    CardKeys keys = keys(context, ledger);
-    check(ledger, keys).record();
-    return keys;
-  }
-
+  /** A command records its key with this, just before it books with tokens. */
   TokenKeyCheck check(Ledger ledger, CardKeys keys) {
     return new TokenKeyCheck(ledger, file, keys, mayReplace);
   }
@@ -62,7 +56,7 @@ final class CardKeyOptions {
   }
 
   private static boolean hasTokens(Ledger ledger) {
-    if (TokenKeyCheck.recorded(ledger).isPresent()) {
+    if (!TokenKeyCheck.recorded(ledger).isEmpty()) {
       return true;
     }
     // A demonstration discards its key, so there is no file to restore.

@@ -4,6 +4,7 @@ import io.tallystick.cards.scheme.card.CardEntry;
 import io.tallystick.cards.scheme.card.CardFile;
 import io.tallystick.cards.scheme.card.CardLoading;
 import io.tallystick.cards.scheme.file.WireNames;
+import io.tallystick.cards.scheme.token.CardKeys;
 import io.tallystick.cards.scheme.token.CardTokens;
 import io.tallystick.options.ReadingOption;
 import io.tallystick.program.approval.ImportApprovals;
@@ -45,11 +46,13 @@ final class CardLoadCommand extends LedgerCommand {
 
   @Override
   protected int run(Ledger ledger) throws IOException {
-    CardTokens tokens = new CardTokens(cardKeys.recordedKeys(context, ledger), first -> "");
+    CardKeys keys = cardKeys.keys(context, ledger);
+    CardTokens tokens = new CardTokens(keys, first -> "");
     List<CardEntry> entries = CardFile.read(file, form.get(), tokens, this::warn);
     if (!new ImportApprovals(ledger).admits(Subject.CARDS, () -> shown(entries))) {
       return importWaits("the file", waiting);
     }
+    cardKeys.check(ledger, keys).record();
     CardLoading.Loaded loaded =
         new CardLoading(ledger, context.err()::println).load(entries, who());
     boolean isWaiting = loaded.funding().contains(CardLoading.Funding.WAITING);

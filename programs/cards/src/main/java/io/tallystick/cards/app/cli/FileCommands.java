@@ -10,6 +10,7 @@ import io.tallystick.cards.clearing.booking.FileIntake;
 import io.tallystick.cards.scheme.file.CurrencyTotal;
 import io.tallystick.cards.scheme.file.FileSummary;
 import io.tallystick.cards.scheme.table.Catalogue;
+import io.tallystick.cards.scheme.token.CardKeys;
 import io.tallystick.program.approval.ImportApprovals;
 import io.tallystick.program.approval.ShownRows;
 import io.tallystick.program.cli.LedgerCommand;
@@ -22,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -64,13 +66,20 @@ final class FileCommands {
       if (Files.exists(file) && !Files.isRegularFile(file)) {
         throw usage(file + " is not a file; cards serve watches folders");
       }
-      FileClearing clearing =
-          new FileClearing(ledger, cardKeys.recordedKeys(context, ledger), BODIES_IN_FLIGHT);
-      ImportApprovals approvals = new ImportApprovals(ledger);
+      CardKeys keys = cardKeys.keys(context, ledger);
+      FileClearing clearing = new FileClearing(ledger, keys, BODIES_IN_FLIGHT);
+      Predicate<FileSummary> admission =
+          summary -> {
+            boolean isAdmitted =
+                new ImportApprovals(ledger).admits(Subject.CLEARING_FILE, () -> shown(summary));
+            if (isAdmitted) {
+              cardKeys.check(ledger, keys).record();
+            }
+            return isAdmitted;
+          };
       Optional<ClearedFile> result =
           new Exchange(file.toAbsolutePath().getParent(), out, clearing, context.clock())
-              .clearIf(
-                  file, summary -> approvals.admits(Subject.CLEARING_FILE, () -> shown(summary)));
+              .clearIf(file, admission);
       if (result.isEmpty()) {
         return importWaits("the file", waiting);
       }

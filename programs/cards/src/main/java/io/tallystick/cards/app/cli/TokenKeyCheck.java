@@ -13,13 +13,13 @@ import io.tallystick.client.RowResult;
 import io.tallystick.client.UserData;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
-import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Keeps the check value of the network's token key on the ledger. Under another key a card has
@@ -29,8 +29,7 @@ final class TokenKeyCheck {
   private final Ledger ledger;
   private final Path file;
   private final Id checkValue;
-  private final boolean mayReplace;
-  private boolean isRecorded;
+  private boolean mayReplace;
 
   /**
    * @param mayReplace whether the operator has given up the recorded key
@@ -42,44 +41,58 @@ final class TokenKeyCheck {
     this.mayReplace = mayReplace;
   }
 
-  /** The ledger's current record; empty until a command first books with tokens. */
-  static Optional<Settled> recorded(Ledger ledger) {
-    return ledger.latest(Query.of(Code.TOKEN_KEY));
+  /** All keys of the ledger, oldest first. They are numbered, so no search reads the history. */
+  static List<Settled> recorded(Ledger ledger) {
+    return Stream.iterate(0, number -> number + 1)
+        .map(number -> ledger.find(id(number)))
+        .takeWhile(Optional::isPresent)
+        .map(Optional::orElseThrow)
+        .toList();
   }
 
-  /** Refuses another key than the recorded one. Writes nothing, as an acceptor's key cannot. */
+  private static Id id(int number) {
+    return new Ids().of("token-key/" + number);
+  }
+
+  /** Refuses another key than the current one. Writes nothing, since an acceptor's key cannot. */
   void verify() {
-    recorded(ledger).ifPresent(this::verify);
+    isCurrent(recorded(ledger));
   }
 
-  private void verify(Settled recorded) {
-    if (!mayReplace && !matches(recorded)) {
-      throw CardError.CARD_KEY_WRONG.error(
-          "%s does not have the token key that this ledger has used since %s, so cards would not be found or charged. Copy the right file here, or name it with --card-keys. If the ledger's key is lost for good or was the wrong one, add --new-card-keys once"
-              .formatted(file, recorded.time().truncatedTo(ChronoUnit.SECONDS)));
-    }
-  }
-
-  private boolean matches(Settled recorded) {
-    return recorded.data().data128().equals(checkValue);
-  }
-
-  /** Verifies the key, and records it if it is new. Before the tables, nothing can be booked. */
+  /** Verifies the key, and records it if it is new. It replaces another key at most once. */
   void record() {
-    if (isRecorded || new Catalogue(ledger).inForce(TableName.MEMBERS, Long.MAX_VALUE).isEmpty()) {
-      return;
-    }
-    Optional<Settled> recorded = recorded(ledger);
-    recorded.ifPresent(this::verify);
-    if (recorded.filter(this::matches).isEmpty()) {
-      // Of two commands with different keys, only one gets this id.
-      Id id = new Ids().of("token-key/" + recorded.map(Settled::timestampNs).orElse(0L));
+    List<Settled> recorded = recorded(ledger);
+    if (isCurrent(recorded)) {
+      mayReplace = false;
+    } else if (hasAccounts()) {
       Posting record =
-          Posting.of(id, Code.TOKEN_KEY, Accounts.none()).with(new UserData(checkValue, 0, 0));
+          Posting.of(id(recorded.size()), Code.TOKEN_KEY, Accounts.none())
+              .with(new UserData(checkValue, 0, 0));
       List<RowResult> results = ledger.submit(List.of(record)).join();
+      mayReplace = false;
+      // Another machine may have taken this number for its key.
       verify();
       Answers.allSettled(results);
     }
-    isRecorded = true;
+  }
+
+  /** Before the first tables, no record can clear. */
+  private boolean hasAccounts() {
+    return new Catalogue(ledger).inForce(TableName.MEMBERS, Long.MAX_VALUE).isPresent();
+  }
+
+  /** Fails if the key is neither the current one nor allowed to become it. */
+  private boolean isCurrent(List<Settled> recorded) {
+    if (recorded.isEmpty()) {
+      return false;
+    }
+    Settled current = recorded.get(recorded.size() - 1);
+    boolean isOurs = current.data().data128().equals(checkValue);
+    if (!isOurs && !mayReplace) {
+      throw CardError.CARD_KEY_WRONG.error(
+          "%s does not have the token key that this ledger has used since %s, so cards would not be found or charged. Copy the right file here, or name it with --card-keys. If the ledger's key is lost for good or was the wrong one, add --new-card-keys once"
+              .formatted(file, current.time().truncatedTo(ChronoUnit.SECONDS)));
+    }
+    return isOurs;
   }
 }

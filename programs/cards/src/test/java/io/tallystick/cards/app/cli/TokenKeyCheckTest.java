@@ -122,6 +122,31 @@ class TokenKeyCheckTest {
     assertThatThrownBy(server::record).hasMessageContaining("does not have the token key");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRunningServerNoticesThatItsKeyWasReplaced(boolean hasNewKeysOption) throws IOException {
+    importTables();
+    TokenKeyCheck server =
+        new TokenKeyCheck(ledger, Path.of("first"), place("first").read(), hasNewKeysOption);
+    server.record();
+
+    assertThat(runOn("second", "card import @/cards.csv --new-card-keys")).isZero();
+
+    assertThatThrownBy(server::record).hasMessageContaining("does not have the token key");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"card import @/none.csv", "file import @/cards.csv --out @/out"})
+  void aRefusedImportReplacesNoKey(String command) throws IOException {
+    importTables();
+    check("first").record();
+    long newestNs = ledger.newestNs();
+
+    assertThat(runOn("second", command + " --new-card-keys")).isNotZero();
+
+    assertThat(ledger.newestNs()).isEqualTo(newestNs);
+  }
+
   @Test
   void anIssuersOwnKeyLeavesTheNetworksKeyAsItIs() throws IOException {
     importTables();
