@@ -59,6 +59,8 @@ export default defineConfig({
         highlight?.(code, language in bundledLanguages ? language : 'text', attributes) ?? '';
       /** @param {string} word an option or name must not wrap at its hyphens, unless it is too long for a phone */
       const unbroken = (word) => (word.includes('-') && word.length <= 30 ? `<span class="word">${word}</span>` : word);
+      // Vue would drop a line break between two elements.
+      markdown.renderer.rules.softbreak = () => ' ';
       // Vue would evaluate {{ }} in code.
       markdown.renderer.rules.code_inline = (tokens, index) =>
         `<code v-pre>${markdown.utils.escapeHtml(tokens[index].content).replace(/\S+/g, unbroken)}</code>`;
