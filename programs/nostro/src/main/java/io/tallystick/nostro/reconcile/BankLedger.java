@@ -35,6 +35,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The ledger's view of one nostro account. Members' money is not kept by bank account, so it is
@@ -187,17 +189,22 @@ public final class BankLedger {
   }
 
   private List<Finding> overduePayIns(long atNs, LocalDate latestClosed) {
-    return typedPayIns(atNs).stream()
-        .flatMap(one -> OverduePayIn.find(money.ids(), tables, nostro, one, latestClosed).stream())
-        .filter(one -> !hasOpenCredit(one.item().amount()))
-        .toList();
-  }
-
-  /** Such a credit is probably the pay-in's, and has an item that leads to their match. */
-  private boolean hasOpenCredit(long amount) {
-    return pool.stream()
-        .flatMap(one -> register(one).findings().stream())
-        .anyMatch(one -> one.item().amount() == amount);
+    List<Finding> overdue =
+        typedPayIns(atNs).stream()
+            .flatMap(
+                one -> OverduePayIn.find(money.ids(), tables, nostro, one, latestClosed).stream())
+            .toList();
+    if (overdue.isEmpty()) {
+      return overdue;
+    }
+    // An open credit of the same amount is probably the pay-in's, and its item leads to their
+    // match.
+    Set<Long> openAmounts =
+        pool.stream()
+            .flatMap(one -> register(one).findings().stream())
+            .map(one -> one.item().amount())
+            .collect(Collectors.toSet());
+    return overdue.stream().filter(one -> !openAmounts.contains(one.item().amount())).toList();
   }
 
   /** Minor units that the pool's accounts hold beyond members' money and all other items. */
