@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.tallystick</groupId>
   <artifactId>tallystick</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <packaging>pom</packaging>
   <name>Tallystick</name>
   <licenses>
@@ -35,7 +35,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <project.build.outputTimestamp>2027-01-01T05:07:08Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-04T17:20:07Z</project.build.outputTimestamp>
     <scala.binary>2.13</scala.binary>
     <scala.version>2.13.18</scala.version>
     <!-- Akka stays at 2.8.5: the newest release whose licence is Apache-2.0 today. -->

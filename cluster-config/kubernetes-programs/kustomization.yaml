@@ -19,6 +19,6 @@ configMapGenerator:
       - haproxy.cfg
 images:
   - name: tallystick
-    newTag: 0.7.0
+    newTag: 0.8.0
   - name: haproxy
     newTag: lts

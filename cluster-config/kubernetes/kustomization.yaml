@@ -17,4 +17,4 @@ configMapGenerator:
       - gateway.conf
 images:
   - name: tallystick
-    newTag: 0.7.0
+    newTag: 0.8.0

@@ -12,7 +12,7 @@
   <version>1</version>
 
   <properties>
-    <tallystick.version>0.7.0</tallystick.version>
+    <tallystick.version>0.8.0</tallystick.version>
     <!-- Where the package is unpacked. -->
     <tallystick.home>/opt/tallystick</tallystick.home>
   </properties>

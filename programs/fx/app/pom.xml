@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.tallystick</groupId><artifactId>tallystick-fx-parent</artifactId><version>0.7.0</version></parent>
+  <parent><groupId>io.tallystick</groupId><artifactId>tallystick-fx-parent</artifactId><version>0.8.0</version></parent>
   <artifactId>tallystick-fx</artifactId>
   <name>Tallystick: commands and pages of the currency desk</name>
   <dependencies>

@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Tallystick settlement engine
-  version: 0.7.0
+  version: 0.8.0
   summary: Ledgers, accounts, transfers and the hash-linked batches that settled them.
   description: |
     Amounts are whole minor units from 0 to 9223372036854775807. Responses contain them as strings of digits; requests
