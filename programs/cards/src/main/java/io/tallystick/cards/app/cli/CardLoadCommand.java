@@ -52,9 +52,9 @@ final class CardLoadCommand extends LedgerCommand {
     if (!new ImportApprovals(ledger).admits(Subject.CARDS, () -> shown(entries))) {
       return importWaits("the file", waiting);
     }
-    cardKeys.check(ledger, keys).record();
     CardLoading.Loaded loaded =
-        new CardLoading(ledger, context.err()::println).load(entries, who());
+        new CardLoading(ledger, context.err()::println)
+            .load(entries, who(), cardKeys.check(ledger, keys)::record);
     boolean isWaiting = loaded.funding().contains(CardLoading.Funding.WAITING);
     Listing<?> rows = rows(entries, loaded);
     String digest = KeyedIds.hex(loaded.digest());

@@ -82,6 +82,13 @@ public final class CardLoading {
    * @throws TallystickException INVALID if a row cannot be loaded; nothing has changed then
    */
   public Loaded load(List<CardEntry> entries, String who) {
+    return load(entries, who, () -> {});
+  }
+
+  /**
+   * @param beforeBooking runs once all rows are valid, and stops the load if it throws
+   */
+  public Loaded load(List<CardEntry> entries, String who, Runnable beforeBooking) {
     Map<String, CardState> known =
         states.of(entries.stream().map(CardEntry::token).collect(Collectors.toSet()));
     Catalogue catalogue = new Catalogue(ledger);
@@ -89,6 +96,7 @@ public final class CardLoading {
     Tables tables = catalogue.latest(Set.of(TableName.MEMBERS, TableName.BINS));
     CardOpening opening = new CardOpening(entries, tables, known);
     Id digest = ids.digest(entries.stream().map(CardEntry::text).collect(Collectors.joining("\n")));
+    beforeBooking.run();
     int opened = open(opening, known, digest, who);
     List<CardEntry> funded = entries.stream().filter(entry -> entry.amount() != 0).toList();
     Optional<FileApproval> approval =
