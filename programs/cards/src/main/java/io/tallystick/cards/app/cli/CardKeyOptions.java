@@ -56,7 +56,7 @@ final class CardKeyOptions {
   }
 
   private static boolean hasTokens(Ledger ledger) {
-    if (!TokenKeyCheck.recorded(ledger).isEmpty()) {
+    if (TokenKeyCheck.recorded(ledger).number() > 0) {
       return true;
     }
     // A demonstration discards its key, so there is no file to restore.

@@ -12,14 +12,14 @@ import io.tallystick.cards.scheme.token.CardTokens;
 import io.tallystick.client.RowResult;
 import io.tallystick.client.UserData;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.NumberedTransfers;
+import io.tallystick.program.ledger.NumberedTransfers.Numbered;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Keeps the check value of the network's token key on the ledger. Under another key a card has
@@ -41,13 +41,9 @@ final class TokenKeyCheck {
     this.mayReplace = mayReplace;
   }
 
-  /** All keys of the ledger, oldest first. They are numbered, so no search reads the history. */
-  static List<Settled> recorded(Ledger ledger) {
-    return Stream.iterate(0, number -> number + 1)
-        .map(number -> ledger.find(id(number)))
-        .takeWhile(Optional::isPresent)
-        .map(Optional::orElseThrow)
-        .toList();
+  /** The record of the ledger's current key; number 0 if it has none. */
+  static Numbered recorded(Ledger ledger) {
+    return new NumberedTransfers(ledger, TokenKeyCheck::id).last();
   }
 
   private static Id id(int number) {
@@ -61,12 +57,12 @@ final class TokenKeyCheck {
 
   /** Verifies the key, and records it if it is new. It replaces another key at most once. */
   void record() {
-    List<Settled> recorded = recorded(ledger);
+    Numbered recorded = recorded(ledger);
     if (isCurrent(recorded)) {
       mayReplace = false;
     } else if (hasAccounts()) {
       Posting record =
-          Posting.of(id(recorded.size()), Code.TOKEN_KEY, Accounts.none())
+          Posting.of(id(recorded.number() + 1), Code.TOKEN_KEY, Accounts.none())
               .with(new UserData(checkValue, 0, 0));
       List<RowResult> results = ledger.submit(List.of(record)).join();
       mayReplace = false;
@@ -82,11 +78,11 @@ final class TokenKeyCheck {
   }
 
   /** Fails if the key is neither the current one nor allowed to become it. */
-  private boolean isCurrent(List<Settled> recorded) {
-    if (recorded.isEmpty()) {
+  private boolean isCurrent(Numbered recorded) {
+    if (recorded.number() == 0) {
       return false;
     }
-    Settled current = recorded.get(recorded.size() - 1);
+    Settled current = recorded.transfer();
     boolean isOurs = current.data().data128().equals(checkValue);
     if (!isOurs && !mayReplace) {
       throw CardError.CARD_KEY_WRONG.error(
