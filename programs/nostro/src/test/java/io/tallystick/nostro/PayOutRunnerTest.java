@@ -295,6 +295,45 @@ final class PayOutRunnerTest {
     assertThat(takeFiles()).isZero();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # after a recovery, the pay-out is | still due | undecided | later orders | NORTH at last
+          in no statement                    | true      | 1         | 0            | 100
+          debited by the bank                | false     | 0         | 0            | 60
+          withdrawn                          | false     | 0         | 0            | 100
+          released                           | true      | 0         | 1            | 60
+          """)
+  void screeningEndsOrListsAForgottenPayOutButNeverRequestsIt(
+      String state, boolean isDue, int undecided, int orders, long north) throws IOException {
+    String name = program.payApproved(PAY_OUT).name().instruction();
+    takeFiles();
+    recover(fundedNs);
+    program.runner.screen(schedule.due(), schedule);
+    ForgottenPayOuts forgotten = program.orders().forgotten().payOuts();
+    ForgottenDecisions decisions = new ForgottenDecisions(bank.money, bank.tables);
+    switch (state) {
+      case "in no statement" -> {}
+      case "debited by the bank" ->
+          bank.load(TestBank.mt940("2/1", "200,", "160,", ":61:DAYD40,NTRF" + name));
+      case "withdrawn" -> decisions.withdraw(forgotten.undecided().get(0), "anna");
+      case "released" -> decisions.release(forgotten.undecided());
+      default -> throw new IllegalArgumentException(state);
+    }
+    bank.ledger.approveAll();
+
+    program.runner.screen(schedule.due(), schedule);
+
+    assertThat(schedule.due().contains(PAY_OUT)).isEqualTo(isDue);
+    assertThat(forgotten.undecided()).hasSize(undecided);
+    assertThat(bank.ledger.awaitingApproval()).isEmpty();
+    assertThat(takeFiles()).isZero();
+    assertThat(serve()).isEqualTo(orders);
+    assertThat(bank.has("NORTH")).isEqualTo(north * 100);
+  }
+
   @Test
   void aForgottenAdviceThatIsConfirmedDebitsTheMemberOnce() throws IOException {
     removeNostro();
