@@ -189,10 +189,11 @@ public final class BankLedger {
   }
 
   private List<Finding> overduePayIns(long atNs, LocalDate latestClosed) {
+    // A statement cannot know of days that the ledger, which dates the pay-ins, has not reached.
+    LocalDate reported = Collections.min(List.of(latestClosed, nostro.dayAt(atNs)));
     List<Finding> overdue =
         typedPayIns(atNs).stream()
-            .flatMap(
-                one -> OverduePayIn.find(money.ids(), tables, nostro, one, latestClosed).stream())
+            .flatMap(one -> OverduePayIn.find(money.ids(), tables, nostro, one, reported).stream())
             .toList();
     if (overdue.isEmpty()) {
       return overdue;

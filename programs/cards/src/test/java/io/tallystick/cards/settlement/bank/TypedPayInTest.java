@@ -149,17 +149,37 @@ class TypedPayInTest {
     assertThat(alarms()).isEmpty();
   }
 
+  @Test
+  void aStatementThatIsDatedAheadOfTheLedgerMakesNoPayInOverdue() throws IOException {
+    run(0, List.of("bank", "load", statement.toString()));
+    run(0, List.of("pay-in", "A", "EUR", "60", "--reference", "in-2"));
+    ledger.approveAll();
+    LocalDate nextWeek = DAY.plusWeeks(1);
+
+    importQuietStatement(DAY, nextWeek, 2);
+
+    assertThat(items()).isEmpty();
+    ledger.pass(Duration.ofDays(7));
+    importQuietDayAfter(nextWeek, 3);
+    onlyItem("the manual pay-in in-2 of A");
+  }
+
   /** Returns the statement's day, which is the next weekday. */
   private LocalDate importQuietDayAfter(LocalDate previous, int number) throws IOException {
     LocalDate day = new Calendars(List.of()).businessDayFrom("EUR", previous.plusDays(1));
     ledger.pass(Duration.ofDays(ChronoUnit.DAYS.between(previous, day)));
+    importQuietStatement(previous, day, number);
+    return day;
+  }
+
+  private void importQuietStatement(LocalDate previous, LocalDate day, int number)
+      throws IOException {
     now = day.atTime(23, 0).toInstant(ZoneOffset.UTC);
     Files.writeString(
         statement,
         ":20:S%1$d\n:25:123\n:28C:%1$d\n:60F:C%2$ty%2$tm%2$tdEUR50,\n:62F:C%3$ty%3$tm%3$tdEUR50,\n-\n"
             .formatted(number, previous, day));
     run(0, List.of("bank", "load", statement.toString()));
-    return day;
   }
 
   private JsonNode items() throws IOException {
