@@ -131,11 +131,12 @@ final class DownedNodeTest {
     long pid = group.process(cut).pid();
     byte[] replica = Files.readAllBytes(replicaFile(cut));
 
-    isolate(cut);
-    await("it terminates its actor system", () -> logged(cut).contains(DOWNED));
+    isolateUntilRemoved(cut);
     await("the other nodes host its accounts", () -> reached(cut % 3 + 1) == ACCOUNTS);
+    assertThat(logged(cut)).as("only the others can tell it of a removal").doesNotContain(DOWNED);
 
     links.setAll(LinkProxy.Mode.OPEN);
+    await("it terminates its actor system", () -> logged(cut).contains(DOWNED));
     assertThat(group.awaitHealthy(MS_MAX)).as(group::describe).isTrue();
     assertThat(group.process(cut).pid()).isEqualTo(pid);
     assertThat(replicaFile(cut)).hasBinaryContent(replica);
@@ -150,7 +151,8 @@ final class DownedNodeTest {
   void oneThatCannotStartAgainInPlaceSaysWhyAndEndsWithTheCodeOfThatCause() throws IOException {
     int cut = group.awaitLeader() % 3 + 1;
     Files.writeString(replicaFile(cut), "not a replica's number");
-    isolate(cut);
+    isolateUntilRemoved(cut);
+    links.setAll(LinkProxy.Mode.OPEN);
     assertThat(group.process(cut).awaitExit(MS_MAX))
         .as(() -> logged(cut))
         .hasValue(NodeExit.DAMAGED);
@@ -166,9 +168,10 @@ final class DownedNodeTest {
         .isTrue();
   }
 
-  private static void isolate(int node) {
+  private static void isolateUntilRemoved(int node) {
     links.setFrom(node, LinkProxy.Mode.BROKEN);
     links.setTo(node, LinkProxy.Mode.BROKEN);
+    await("the others remove it", () -> gaveUpTheLost(node % 3 + 1));
   }
 
   private static Path replicaFile(int node) {
