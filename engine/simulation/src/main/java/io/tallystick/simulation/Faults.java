@@ -8,8 +8,10 @@ import io.tallystick.simulation.world.SimulatedNetwork;
 import io.tallystick.simulation.world.Trace;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
@@ -47,6 +49,9 @@ final class Faults {
    * The one node whose clock can be off by any of {@link #WRONG_NANOS}; -1 until the first jump.
    */
   private int nodeWithBadClock = -1;
+
+  /** The nodes whose clocks have been off by more than {@link #JUMP_MAX_NANOS} at once. */
+  private final Set<SimulatedNode> farOff = new HashSet<>();
 
   Faults(
       Schedule schedule,
@@ -201,6 +206,7 @@ final class Faults {
   private void jump(SimulatedNode node) {
     if (nodeWithBadClock < 0 || nodeWithBadClock == node.number()) {
       nodeWithBadClock = node.number();
+      farOff.add(node);
       long error = WRONG_NANOS[random.nextInt(WRONG_NANOS.length)];
       node.clock().setRight();
       node.clock().jump(random.nextBoolean() ? error : -error);
@@ -209,6 +215,9 @@ final class Faults {
     boolean far = random.nextInt(5) == 0;
     long nanos = far ? 2 * HOUR_NANOS : random.nextLong(-JUMP_MAX_NANOS, JUMP_MAX_NANOS);
     node.clock().jump(nanos);
+    if (far) {
+      farOff.add(node);
+    }
   }
 
   /** On a stopped node, which reads the data when it starts. */
@@ -244,5 +253,6 @@ final class Faults {
       nodes.get(i).heal();
       restart(i);
     }
+    operator.acceptCorrectedClocks(farOff);
   }
 }

@@ -67,6 +67,18 @@ final class Operator {
             });
   }
 
+  /**
+   * The restart that docs/operate/cluster.md requires after a large correction of a majority's
+   * clocks. A sole voter is such a majority.
+   */
+  void acceptCorrectedClocks(Set<SimulatedNode> corrected) {
+    List<SimulatedNode> voters = members.newest().voters().stream().map(this::nodeOf).toList();
+    List<SimulatedNode> wrong = voters.stream().filter(corrected::contains).toList();
+    if (wrong.size() > voters.size() / 2) {
+      wrong.stream().filter(SimulatedNode::isUp).forEach(node -> node.kill("clock corrected"));
+    }
+  }
+
   /** Whether a replica should join but has not yet. */
   boolean wants(ReplicaId replica) {
     return wanted.contains(replica);

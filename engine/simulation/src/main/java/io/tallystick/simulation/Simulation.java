@@ -164,7 +164,7 @@ public final class Simulation {
     public void sealed(int node, BatchHeader header, byte[] hash) {
       note(node, "sealed", header.height(), header.recordCount());
       model.sealed(node, header.height(), hash);
-      Timestamps.check(findings, header.stampNs(), nodes);
+      Timestamps.check(findings, header.stampNs(), nodes, members);
     }
 
     @Override

@@ -82,7 +82,18 @@ class SimulatedGroupsTest {
   @Test
   void seedsThatFoundSomethingHold() {
     SimulationMemory memory = new SimulationMemory();
-    for (long seed : new long[] {911_554, 7_701_043, 21_003_348, 7_120_029_077L}) {
+    for (long seed :
+        new long[] {
+          911_554,
+          7_701_043,
+          21_003_348,
+          7_120_029_077L,
+          300_000_181,
+          310_000_953,
+          473_955_769,
+          473_955_793,
+          473_955_803
+        }) {
       assertThat(run(seed, memory).what()).as("seed %d", seed).isNull();
     }
   }

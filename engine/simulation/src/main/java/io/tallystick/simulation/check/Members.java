@@ -20,6 +20,7 @@ public final class Members {
   private final Findings findings;
   private final Set<ReplicaId> removed = new HashSet<>();
   private final Map<ReplicaId, Long> unstored = new TreeMap<>();
+  private final Set<Integer> soleVoters = new HashSet<>();
   private Membership newest;
   private int changes;
 
@@ -39,6 +40,11 @@ public final class Members {
   /** Removed replicas that the group could not store, with the index of the removal. */
   public Map<ReplicaId, Long> unstoredRemovals() {
     return Collections.unmodifiableMap(unstored);
+  }
+
+  /** Whether a node, counted from 1, has ever been the only voter. */
+  boolean hasVotedAlone(int node) {
+    return soleVoters.contains(node);
   }
 
   /** Number of settled changes. */
@@ -67,6 +73,9 @@ public final class Members {
           !removed.contains(member),
           "a removed replica stays away",
           () -> "entry " + entry.index() + " lets " + member + " in again: " + next);
+    }
+    if (next.votingNodes().size() == 1) {
+      soleVoters.addAll(next.votingNodes());
     }
     newest = next;
     changes++;
