@@ -164,6 +164,34 @@ final class BookingDaysTest {
     assertThat(List.of(bank.has("SOUTH"), bank.suspense())).containsExactly(50_00L, 50_00L);
   }
 
+  @ParameterizedTest(name = "from {0} to {1}")
+  @CsvSource({"100, 150", "207, 257"})
+  void anEqualLineOutsideTheOtherFormatAsksUntilAllStatementsAreThere(int opening, int closing)
+      throws IOException {
+    String[] middle = {"0 C50 NORTH", "0 C7 NORTH"};
+    TestBank bank = new TestBank(folder);
+    bank.load("950\n" + statement("0", 150, 207, middle));
+    bank.load(statement("0", opening, closing, "0 C50 NORTH"));
+    assertThat(questions(bank)).isEqualTo("CONFLICT 0");
+
+    bank.load(statement("0", 150, 207, middle));
+    bank.load(statement("0", 100, 150, "0 C50 NORTH"));
+    bank.load(statement("0", 207, 257, "0 C50 NORTH"));
+    bank.assertReconciled(157_00, 0);
+  }
+
+  @Test
+  void aSecondFormatMaySortTheLines() throws IOException {
+    TestBank bank = new TestBank(folder);
+    bank.load(statement("0", 100, 150, "0 C50 NORTH a"));
+    bank.load(statement("0", 150, 157, "0 C7 NORTH b"));
+    bank.load(statement("0", 157, 150, "0 D7 - c"));
+    bank.load("950\n" + statement("0", 100, 150, "0 D7 -", "0 C50 NORTH", "0 C7 NORTH"));
+
+    assertThat(questions(bank)).isEmpty();
+    assertThat(bank.has("NORTH")).isEqualTo(57_00);
+  }
+
   @Test
   void downloadsThatAlwaysOverlapLeaveMemory() throws IOException {
     TestBank bank = new TestBank(folder);

@@ -404,8 +404,12 @@ final class ModelRun implements BankModelTest.Run {
   /** Amounts that may separate the accounts from the bank's balance. */
   private List<Long> explanations(List<OpenItem> open) {
     List<Long> amounts = new ArrayList<>(bank.truth.excusable());
+    // An equal line under the same reference passes for a repeat. The day's item has its amount.
+    boolean hasFalseRepeats = bank.bank.has(Habit.REUSED_REFERENCES);
     for (OpenItem item : open) {
-      if (item.kind() == ItemKind.HELD_LINE || item.kind() == ItemKind.HELD_NOTICE) {
+      if (item.kind() == ItemKind.HELD_LINE
+          || item.kind() == ItemKind.HELD_NOTICE
+          || (hasFalseRepeats && Set.of(ItemKind.GAP, ItemKind.CONFLICT).contains(item.kind()))) {
         amounts.add(item.amount());
       }
     }

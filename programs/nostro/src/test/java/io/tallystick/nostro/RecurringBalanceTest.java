@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Two payments of one day have equal amounts and balances, and no reference distinguishes them. */
@@ -120,6 +121,31 @@ final class RecurringBalanceTest {
 
     assertThat(bank.load(first).entries()).isNotEmpty();
     assertThat(bank.items()).isEmpty();
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "the next day has an equal credit, 150, C50, 50, ''",
+    "and another, 157, C50 C7, 57, ''",
+    "a download may repeat the first day, 107, C50 RC50 C7, 7, CONFLICT 0"
+  })
+  void anUndatedLineIsARepeatOnlyWithTheRestOfItsDay(
+      String name, int closing, String lines, long north, String items) throws IOException {
+    TestBank bank = new TestBank(folder);
+    bank.passTo(3);
+    bank.load(undated("0", 100, 150, "C50"));
+    bank.load(undated("0", 150, 100, "RC50"));
+    bank.load(undated("0-1", 100, closing, lines));
+
+    assertThat(BookingDaysTest.questions(bank)).isEqualTo(items);
+    assertThat(bank.has("NORTH")).isEqualTo(north * 100);
+  }
+
+  /** NORTH's lines have no booking date, and the value date of day 3. */
+  private static String undated(String days, int opening, int closing, String amounts) {
+    String[] lines =
+        Stream.of(amounts.split(" ", -1)).map(one -> "3 " + one + " NORTH").toArray(String[]::new);
+    return statement(days, opening, closing, lines).replaceAll("(:61:\\d{6})\\d{4}", "$1");
   }
 
   @Test

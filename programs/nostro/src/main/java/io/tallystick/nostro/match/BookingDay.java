@@ -5,6 +5,7 @@ import io.tallystick.nostro.message.ReportFormat;
 import io.tallystick.nostro.table.StatementHabits.Coverage;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,6 +40,32 @@ public final class BookingDay {
       List<DayPart> parts, Tally tally, List<StoredLine> surplus, boolean hasAllBooked) {
     DayPart newest() {
       return tally.counted().get(tally.counted().size() - 1);
+    }
+
+    /** Statements of another format that begin where these lines end, or end where they begin. */
+    Stream<DayPart> adjoining(Reading other) {
+      // A format that sorts its lines passes through other balances.
+      if (other.hasAllBooked && other.parts.stream().anyMatch(part -> opensAt(part.opening()))) {
+        return Stream.empty();
+      }
+      return other.tally.counted().stream()
+          .filter(part -> part.size() > 0)
+          .filter(
+              part ->
+                  (reaches(part.opening()) && !leaves(part.opening()))
+                      || (leaves(part.closing()) && !reaches(part.closing())));
+    }
+
+    private boolean opensAt(long balance) {
+      return parts.stream().anyMatch(part -> part.opening() == balance);
+    }
+
+    private boolean reaches(long balance) {
+      return parts.stream().anyMatch(part -> part.reaches(balance));
+    }
+
+    private boolean leaves(long balance) {
+      return parts.stream().anyMatch(part -> part.positionsOf(balance).findAny().isPresent());
     }
   }
 
@@ -198,7 +225,8 @@ public final class BookingDay {
             this::contradiction, this::doubt, this::unbooked)
         .flatMap(check -> open.stream().flatMap(one -> check.apply(one).stream()))
         .findFirst()
-        .or(this::overbooked);
+        .or(this::overbooked)
+        .or(this::adjoining);
   }
 
   /** Whether people have decided the day, and the format has brought nothing new since. */
@@ -264,6 +292,20 @@ public final class BookingDay {
         new Question(
             "more is booked for this day than the imported statements of any one format prove",
             Optional.empty()));
+  }
+
+  /** Lines before or after all that is booked may look like booked ones, but are not. */
+  private Optional<Question> adjoining() {
+    Collection<Reading> all = readings.get().values();
+    return all.stream()
+        .filter(one -> one.hasAllBooked && !isDecided())
+        .flatMap(one -> all.stream().flatMap(one::adjoining))
+        .findFirst()
+        .map(
+            part ->
+                part.statement().describe()
+                    + " is not booked: it lies outside the statements of another format")
+        .map(what -> new Question(what, Optional.empty()));
   }
 
   /** The statements of the newcomer's format, without those that a newer one contradicts. */

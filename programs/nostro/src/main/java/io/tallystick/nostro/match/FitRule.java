@@ -252,13 +252,15 @@ final class FitRule {
     }
     long otherCredits = outer.credits() - inner.credits();
     boolean isPossible = before <= otherCredits && after <= otherCredits;
-    // Equal amounts alone do not outweigh balances that continue each other.
+    // Equal amounts alone do not outweigh balances that continue each other. Nor does a debit's
+    // UETR, which recurs when the bank debits an order twice.
     return isPossible
         && (before == 0
             || after == 0
             || !isConsecutive
             || common.sum() == 0
-            || identified().size() > 0);
+            || common.sharesReference()
+            || identified().where((one, other) -> one.amount() > 0).size() > 0);
   }
 
   /** With a sum of 0, the balances would meet without any common line. */

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -158,17 +157,43 @@ final class LineDates {
     return witness.report().valueDay() <= day(witness);
   }
 
-  /** Whether the same lines follow both, until one of their statements ends. */
-  private static boolean goOnAlike(StoredLine one, StoredLine other) {
-    List<StoredLine> own = one.statement().lines();
-    List<StoredLine> others = other.statement().lines();
-    return IntStream.range(
-            1, Math.min(own.size() - one.position(), others.size() - other.position()))
-        .limit(FOLLOWING_MAX)
-        .allMatch(
-            at ->
-                byAmount(own.get(one.position() + at))
-                    == byAmount(others.get(other.position() + at)));
+  /** A statement that repeats a line and closes later also lists all that followed it. */
+  private boolean goOnAlike(StoredLine witness, StoredLine line) {
+    Statement earlier = witness.statement();
+    Statement later = line.statement();
+    List<Long> known =
+        amounts(Stream.concat(after(witness), Stream.of(earlier).flatMap(this::next)));
+    List<Long> own = amounts(after(line));
+    if (own.size() >= known.size()) {
+      return own.subList(0, known.size()).equals(known);
+    }
+    return known.subList(0, own.size()).equals(own)
+        && (later.sequence().hasNextPage()
+            || !later.head().closed().isAfter(earlier.head().closed()));
+  }
+
+  private static List<Long> amounts(Stream<StoredLine> lines) {
+    return lines.limit(FOLLOWING_MAX).map(LineDates::byAmount).toList();
+  }
+
+  private static Stream<StoredLine> after(StoredLine line) {
+    List<StoredLine> lines = line.statement().lines();
+    return lines.subList(line.position() + 1, lines.size()).stream();
+  }
+
+  /** The lines of the statement that continues another on its closing day, if there is one. */
+  private Stream<StoredLine> next(Statement statement) {
+    return statements.stream()
+        .filter(
+            one ->
+                one.format() == statement.format()
+                    && one.head().closed().equals(statement.head().closed())
+                    && Statement.ORDER.compare(one, statement) > 0
+                    && !one.lines().isEmpty())
+        .min(Statement.ORDER)
+        .filter(one -> one.head().opening() == statement.closing())
+        .stream()
+        .flatMap(one -> one.lines().stream());
   }
 
   /** Whether the line's statement must list the witness, in whatever order. */
