@@ -145,6 +145,18 @@ final class ForwardDatedCreditsTest {
   }
 
   @Test
+  void aLateNoticeIsNotBookedAfterItsLineHasConfirmedAHeldRepeat() throws IOException {
+    String payer = "NORTH/funding";
+    bank.load(camt054(entry("50", "CRDT", "", detail("50", "NORTH", ""))));
+    bank.load(notice(0));
+    bank.load(mt940("1", "100,", "200,", line(0, "C50", payer), line(2, "C50", payer)));
+
+    bank.load(notice(2).replace("B1", "B2"));
+
+    assertThat(eurosByDay(3)).containsExactly(50L, 50L, 100L);
+  }
+
+  @Test
   void aLineWithALaterValueDateLeavesTodaysNoticeToItsOwnLine() throws IOException {
     String valued = "<ValDt><Dt>";
     String booked = "<BookgDt><Dt>" + DAY + "</Dt></BookgDt>";

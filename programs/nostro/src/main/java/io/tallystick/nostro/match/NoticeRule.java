@@ -35,8 +35,8 @@ public final class NoticeRule {
 
   private final PaymentIndex byDay = new PaymentIndex(Report::days);
 
-  /** Credits by those of their lines that have an earlier value date than their first notice. */
-  private final PaymentIndex advanced = new PaymentIndex(Report::days);
+  /** Payments by those of their lines that have another value date than their first notice. */
+  private final PaymentIndex redated = new PaymentIndex(Report::days);
 
   private final PaymentIndex payIns = PaymentIndex.ofPayIns();
 
@@ -90,8 +90,8 @@ public final class NoticeRule {
       if (report.references().bank() == 0) {
         vague.add(payment, report);
       }
-    } else if (payment.amount() > 0 && report.valueDay() < payment.first().valueDay()) {
-      advanced.add(payment, report);
+    } else if (report.valueDay() != payment.first().valueDay()) {
+      redated.add(payment, report);
     }
   }
 
@@ -163,13 +163,13 @@ public final class NoticeRule {
         .or(() -> lacking(notice, one -> mayBeItsOtherReport(one, notice)))
         .or(() -> sameFormat.first(notice, one -> resembles(one, notice) && one.sharesDay(notice)))
         .or(() -> payIns.first(notice, one -> isRestated(one, notice)))
-        .or(() -> advanced.first(notice, one -> mayHaveTakenItsLine(one, notice)))
+        .or(() -> redated.first(notice, one -> mayHaveTakenItsLine(one, notice)))
         .isPresent();
   }
 
   /**
-   * A line that arrives before its own notice confirms an equal one, and releases that credit.
-   * Booking the late notice too would make both available before the other's value date.
+   * A line that arrives before its own notice confirms an equal one. Booking the late notice too
+   * would make both credits available too early, or double one if the equal notice was a repeat.
    */
   private boolean mayHaveTakenItsLine(BankPayment payment, Report notice) {
     return resembles(payment, notice)
