@@ -251,6 +251,27 @@ class ShortageTest extends BankedDesk {
   }
 
   @Test
+  void aSharingLapsesIfAReversalAddsACounterpartyBeforeItsApproval() throws IOException {
+    trade("D", "B", 1000);
+    payIn("B", "SGD", 1000);
+    String funding = payIn("D", "HKD", 6000);
+    close();
+    ledger.pass(Duration.ofDays(1));
+    trade("D", "A", 1000);
+    payIn("A", "SGD", 1000);
+    close();
+    approved("default suspend D");
+    ok("default share-loss D HKD");
+    entry("HKD", "RC", 6000, funding);
+    ledger.approveAll();
+
+    ok("value-date settle");
+    assertThat(desk().defaults().book().claims()).isEmpty();
+    assertThat(approved("default share-loss D HKD"))
+        .contains("D A HKD 6,000.00", "D B HKD 6,000.00");
+  }
+
+  @Test
   void aWriteOffLeavesBalancesOnlyIfTheApproverSeesThem() throws IOException {
     approved("queue pay-in D SGD 500 --reference in");
     closeWithDShort();

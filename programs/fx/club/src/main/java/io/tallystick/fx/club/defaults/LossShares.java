@@ -79,7 +79,8 @@ final class LossShares {
 
   /**
    * Divides an amount as an approved order has {@link #shown} it, so that no member bears more than
-   * the second person saw. An order without such rows divides it as of now.
+   * the second person saw. It is refused if the loss now falls on other members. An order without
+   * such rows divides it as of now.
    */
   SortedMap<String, Long> approved(LossSharingOrdered loss, long amount) {
     Map<String, BigDecimal> weights = new TreeMap<>();
@@ -87,12 +88,15 @@ final class LossShares {
         .mapToObj(part -> desk.ledger().find(SharesShown.id(loss, part)))
         .takeWhile(Optional::isPresent)
         .forEach(row -> weights.putAll(SharesShown.of(row.orElseThrow()).shares()));
-    for (String member : weights.keySet()) {
-      if (desk.book().isSuspended(member) || !desk.members().contains(member)) {
-        throw refused(
-            DeskError.LOSS_CHANGED.code(), member + " can no longer take a share: ask again");
-      }
+    if (weights.isEmpty()) {
+      return of(loss.bank(), amount);
     }
-    return weights.isEmpty() ? of(loss.bank(), amount) : ProRata.split(amount, weights);
+    Set<String> members = of(loss.bank(), desk.minor(loss.amount(), loss.currency())).keySet();
+    if (!members.equals(weights.keySet())) {
+      throw refused(
+          DeskError.LOSS_CHANGED.code(),
+          "the loss now falls on " + String.join(", ", members) + ": ask again");
+    }
+    return ProRata.split(amount, weights);
   }
 }
