@@ -30,7 +30,7 @@ final class ModelBank {
 
   final SimulatedBank bank;
   final BankPost post;
-  final ModelTruth truth = new ModelTruth();
+  final ModelTruth truth;
   private final Random random;
 
   private final Set<Long> amounts = new HashSet<>();
@@ -47,6 +47,7 @@ final class ModelBank {
     this.random = random;
     this.bank = new SimulatedBank(TestBank.NOSTRO, habits);
     this.post = new BankPost(bank, 2, random);
+    this.truth = new ModelTruth(habits);
   }
 
   /** An amount below a limit that no other payment has. */

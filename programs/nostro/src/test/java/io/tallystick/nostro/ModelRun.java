@@ -404,13 +404,15 @@ final class ModelRun implements BankModelTest.Run {
   /** Amounts that may separate the accounts from the bank's balance. */
   private List<Long> explanations(List<OpenItem> open) {
     List<Long> amounts = new ArrayList<>(bank.truth.excusable());
-    // An equal line under the same reference passes for a repeat. The day's item has its amount.
-    boolean hasFalseRepeats = bank.bank.has(Habit.REUSED_REFERENCES);
     for (OpenItem item : open) {
-      if (item.kind() == ItemKind.HELD_LINE
-          || item.kind() == ItemKind.HELD_NOTICE
-          || (hasFalseRepeats && Set.of(ItemKind.GAP, ItemKind.CONFLICT).contains(item.kind()))) {
+      if (item.kind() == ItemKind.HELD_LINE || item.kind() == ItemKind.HELD_NOTICE) {
         amounts.add(item.amount());
+      } else if (bank.bank.has(Habit.REUSED_REFERENCES)
+          && Set.of(ItemKind.GAP, ItemKind.CONFLICT).contains(item.kind())) {
+        // An equal line under the same reference passes for a repeat. The day's item has its
+        // amount, and that of any statement that is still missing.
+        amounts.add(item.amount());
+        amounts.add(item.amount() - bank.truth.unlisted(item.day()));
       }
     }
     // Nothing links a batch's line without details to the notices of its payments.

@@ -6,6 +6,7 @@ import io.tallystick.nostro.simulator.BankAnswer;
 import io.tallystick.nostro.simulator.BankBooking;
 import io.tallystick.nostro.simulator.BankPost.Letter;
 import io.tallystick.nostro.simulator.BankReport;
+import io.tallystick.nostro.simulator.Habit;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,6 +34,9 @@ final class ModelTruth {
   /** Pages that have arrived, by statement and format. */
   private final Map<String, Map<Integer, BankReport>> pages = new HashMap<>();
 
+  /** Whether nothing shows to which of several statements a page belongs. */
+  private final boolean mixesPages;
+
   private LocalDate lastStatementDay = LocalDate.MIN;
 
   /** By pay-out, the most that any message so far gives back. */
@@ -57,6 +61,11 @@ final class ModelTruth {
           ? -order.get().order().amount()
           : payment.signed();
     }
+  }
+
+  ModelTruth(Set<Habit> habits) {
+    this.mixesPages =
+        habits.containsAll(Set.of(Habit.CONSTANT_NUMBER, Habit.NO_INTERMEDIATE_BALANCES));
   }
 
   void add(Fact fact) {
@@ -97,7 +106,13 @@ final class ModelTruth {
       Map<Integer, BankReport> known =
           pages.computeIfAbsent(report.number() + "/" + isIso, key -> new HashMap<>());
       known.put(report.page(), report);
-      if (known.size() == report.pages()) {
+      // A statement that lacks a page may have taken the equal page of another.
+      boolean mayLackPage =
+          mixesPages
+              && isIso
+              && report.pages() > 1
+              && !pages.values().stream().allMatch(ModelTruth::isWhole);
+      if (!mayLackPage && isWhole(known)) {
         known.values().stream().flatMap(ModelTruth::numbers).forEach(stated::add);
       }
     }
@@ -107,6 +122,10 @@ final class ModelTruth {
         .forEach(
             fact ->
                 refundable.merge(fact.order().get().payOut(), fact.payment().amount(), Math::max));
+  }
+
+  private static boolean isWhole(Map<Integer, BankReport> statement) {
+    return statement.values().stream().allMatch(page -> page.pages() == statement.size());
   }
 
   private static Stream<Integer> numbers(BankReport report) {
@@ -138,6 +157,15 @@ final class ModelTruth {
         .filter(one -> !noticed.contains(one.payment().number()) || hasTwin(one) || isRefuted(one))
         .map(one -> one.payment().signed())
         .toList();
+  }
+
+  /** The sum of a day's bookings that no statement has listed yet. */
+  long unlisted(LocalDate day) {
+    return facts()
+        .filter(one -> one.isBooked() && one.payment().day().equals(day))
+        .filter(one -> !paged.contains(one.payment().number()))
+        .mapToLong(one -> one.payment().signed())
+        .sum();
   }
 
   boolean hasTwin(Fact fact) {

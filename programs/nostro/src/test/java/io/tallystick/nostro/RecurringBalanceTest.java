@@ -32,6 +32,12 @@ final class RecurringBalanceTest {
         Arguments.of(
             "another number", 50, List.of(numbered(1, IN), numbered(2, OUT), numbered(3, IN))),
         Arguments.of(
+            "the next number reverses a credit, and has an equal one under its reference",
+            50,
+            List.of(
+                numbered(1, statement("0", 100, 150, "0 C50 NORTH B-1")),
+                numbered(2, statement("0", 150, 150, "0 RC50 NORTH B-1", "0 C50 NORTH B-1")))),
+        Arguments.of(
             "a statement passes through the one before it",
             57,
             List.of(IN, statement("0", 150, 157, "0 RC50 NORTH", "0 C50 NORTH", "0 C7 NORTH"))),

@@ -103,6 +103,13 @@ public final class DayPart {
         && sequence().isContinuedBy(page.sequence());
   }
 
+  /** Whether it moves the balance to the one with which a higher number opens. */
+  boolean leadsTo(DayPart later) {
+    return later.sequence().isAfter(sequence())
+        && later.opening() == closing()
+        && later.opening() != opening();
+  }
+
   private static DayPart join(List<DayPart> pages) {
     Statement newest =
         pages.stream()

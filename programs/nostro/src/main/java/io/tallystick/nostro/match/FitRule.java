@@ -340,10 +340,17 @@ final class FitRule {
         identified.size() > 0
             ? identified.sharesReference()
             : fits.contains(Fit.AFTER) && differInNumberAndReferences();
-    return fits.stream()
-        .filter(fit -> fit.pairs().keySet().containsAll(identified.pairs().keySet()))
-        .filter(fit -> !areStable || !fit.differsInReference())
-        .toList();
+    List<Fit> left =
+        fits.stream()
+            .filter(fit -> fit.pairs().keySet().containsAll(identified.pairs().keySet()))
+            .filter(fit -> !areStable || !fit.differsInReference())
+            .toList();
+    // A reference alone does not outweigh both the numbers and the balances.
+    boolean isInDoubt =
+        !left.isEmpty()
+            && identified.sharesReference()
+            && (known.leadsTo(newer) || newer.leadsTo(known));
+    return isInDoubt ? withAfter(left, fits.contains(Fit.AFTER)) : left;
   }
 
   /**

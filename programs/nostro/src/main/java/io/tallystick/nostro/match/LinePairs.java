@@ -29,8 +29,11 @@ final class LinePairs {
     this.right = right;
     this.isSame = isSame;
     pass(line -> line.payment().map(one -> Hashes.of(one.key())).orElse(0L));
-    pass(line -> valued(line, line.bankReference() == 0 ? 0 : line.bankReference() + payer(line)));
+    pass(line -> line.hasUniqueReference() ? referenceAndPayer(line) : 0);
     pass(line -> line.report().references().uetr());
+    // The running balance tells one party's equal lines apart better than a reference that recurs.
+    pass(line -> valued(line, Hashes.of(payer(line), line.balance())));
+    pass(LinePairs::referenceAndPayer);
     pass(line -> valued(line, payer(line)));
     pass(line -> valued(line, line.hasUniqueReference() ? line.bankReference() : 0));
     // A line without a payer fits any, so it chooses last.
@@ -74,6 +77,10 @@ final class LinePairs {
   private static long payer(StoredLine line) {
     long own = line.report().payer().identity();
     return own != 0 ? own : line.payment().map(BankPayment::payer).orElse(0L);
+  }
+
+  private static long referenceAndPayer(StoredLine line) {
+    return valued(line, line.bankReference() == 0 ? 0 : line.bankReference() + payer(line));
   }
 
   private static long valued(StoredLine line, long key) {
