@@ -93,9 +93,7 @@ public final class TestCluster implements AutoCloseable {
     try {
       CompletableFuture.allOf(
               peers.addresses().keySet().stream()
-                  .map(
-                      node ->
-                          CompletableFuture.runAsync(() -> nodes.put(node, begin(node)), starters))
+                  .map(node -> CompletableFuture.runAsync(() -> start(node), starters))
                   .toArray(CompletableFuture[]::new))
           .orTimeout(START_S_MAX, TimeUnit.SECONDS)
           .join();
