@@ -107,13 +107,11 @@ final class ModelTruth {
           pages.computeIfAbsent(report.number() + "/" + isIso, key -> new HashMap<>());
       known.put(report.page(), report);
       // A statement that lacks a page may have taken the equal page of another.
-      boolean mayLackPage =
-          mixesPages
-              && isIso
-              && report.pages() > 1
-              && !pages.values().stream().allMatch(ModelTruth::isWhole);
-      if (!mayLackPage && isWhole(known)) {
-        known.values().stream().flatMap(ModelTruth::numbers).forEach(stated::add);
+      boolean mayLackPage = mixesPages && isIso && report.pages() > 1;
+      if (pages.values().stream().allMatch(ModelTruth::isWhole)) {
+        pages.values().forEach(this::state);
+      } else if (!mayLackPage && isWhole(known)) {
+        state(known);
       }
     }
     numbers(report)
@@ -122,6 +120,10 @@ final class ModelTruth {
         .forEach(
             fact ->
                 refundable.merge(fact.order().get().payOut(), fact.payment().amount(), Math::max));
+  }
+
+  private void state(Map<Integer, BankReport> statement) {
+    statement.values().stream().flatMap(ModelTruth::numbers).forEach(stated::add);
   }
 
   private static boolean isWhole(Map<Integer, BankReport> statement) {

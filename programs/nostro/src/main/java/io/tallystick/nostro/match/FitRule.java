@@ -321,21 +321,10 @@ final class FitRule {
   }
 
   private List<Fit> byReferences(List<Fit> fits) {
-    Fit identified = identified();
-    if (fits.equals(List.of(Fit.AFTER))
-        && known.opening() != newer.opening()
-        && identified.sum() != 0
-        && !known.sequence().isPage()
-        && !newer.sequence().isPage()) {
-      // The balances have room for both lines, so the reference is reused.
-      return fits;
-    }
     if (known.opening() == newer.opening() && restatesCredit()) {
       return List.of();
     }
-    if (suggestsReusedReference()) {
-      return fits;
-    }
+    Fit identified = identified();
     boolean areStable =
         identified.size() > 0
             ? identified.sharesReference()
@@ -345,23 +334,28 @@ final class FitRule {
             .filter(fit -> fit.pairs().keySet().containsAll(identified.pairs().keySet()))
             .filter(fit -> !areStable || !fit.differsInReference())
             .toList();
-    // A reference alone does not outweigh both the numbers and the balances.
-    boolean isInDoubt =
-        !left.isEmpty()
-            && identified.sharesReference()
-            && (known.leadsTo(newer) || newer.leadsTo(known));
-    return isInDoubt ? withAfter(left, fits.contains(Fit.AFTER)) : left;
+    return mayReuseReference(fits, left, identified) ? fits : left;
   }
 
   /**
-   * A bank's reuse of references may first show between these two: one is the other's next page, or
-   * the newer one has no number of its own and moves the balance on with lines that seem repeated.
+   * A bank's reuse of references may first show between these two, and then references exclude no
+   * fit. Its signs are that pages, balances or numbers put one statement after the other.
    */
-  private boolean suggestsReusedReference() {
+  private boolean mayReuseReference(List<Fit> fits, List<Fit> left, Fit identified) {
+    boolean byPages = known.isContinuedBy(newer) || newer.isContinuedBy(known);
+    boolean byBalances =
+        fits.equals(List.of(Fit.AFTER))
+            && known.opening() != newer.opening()
+            && identified.sum() != 0
+            && Stream.of(known, newer).noneMatch(one -> one.sequence().isPage());
     boolean movesOn = known.closing() == newer.opening() && known.closing() != newer.closing();
-    return known.isContinuedBy(newer)
-        || newer.isContinuedBy(known)
-        || (haveOneNumber() && movesOn && common.size() == newer.size());
+    boolean byRepeatThatMovesOn = haveOneNumber() && movesOn && common.size() == newer.size();
+    boolean byNumbersAndBalances =
+        fits.contains(Fit.AFTER)
+            && !left.isEmpty()
+            && identified.sharesReference()
+            && (known.leadsTo(newer) || newer.leadsTo(known));
+    return byPages || byBalances || byRepeatThatMovesOn || byNumbersAndBalances;
   }
 
   /** Whether a credit's reference recurs with another amount or payer. */
