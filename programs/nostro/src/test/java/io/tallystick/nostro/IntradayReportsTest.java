@@ -291,4 +291,16 @@ final class IntradayReportsTest {
     bank.load(statement("0", 100, 100));
     assertThat(bank.kinds()).containsExactly(ItemKind.UNCONFIRMED);
   }
+
+  @Test
+  void anEntryWithoutABookingDateIsDueOnItsValueDate() throws IOException {
+    TestBank bank = new TestBank(folder);
+    bank.load(file("942 A").replace(swift(DAY), swift(DAY.plusDays(2))));
+    for (int day = 0; day <= 2; day++) {
+      assertThat(bank.kinds()).doesNotContain(ItemKind.UNCONFIRMED);
+      bank.passTo(day);
+      bank.load(statement(Integer.toString(day), 100, 100));
+    }
+    assertThat(bank.kinds()).containsExactly(ItemKind.UNCONFIRMED);
+  }
 }

@@ -185,7 +185,16 @@ final class SweptBankModelTest {
   void seedsThatFoundSomethingHold() {
     runMixed(
         IntStream.of(
-            1_000, 1_018, 1_093, 1_214, 1_363, 1_428, 510_000_473, 733_100_058, 733_100_308));
+            1_000,
+            1_018,
+            1_093,
+            1_214,
+            1_363,
+            1_428,
+            510_000_473,
+            733_100_058,
+            733_100_308,
+            496_303_358));
   }
 
   private void runMixed(IntStream seeds) {

@@ -65,6 +65,12 @@ final class SweptRun {
     }
     LocalDate end = bank.days().get(bank.days().size() - 1).plusDays(SweptBank.FORWARD_DAYS_MAX);
     account.passTo(end);
+    if (bank.has(Trait.NOTICES) && bank.has(Trait.NO_BOOKING_DATES)) {
+      // Without a booking date, a notice is due on the statement of its value date.
+      for (int before = SweptBank.FORWARD_DAYS_MAX - 1; before >= 0; before--) {
+        account.load(bank.wholeDay(end.minusDays(before)));
+      }
+    }
     checkRightOrAsked(end);
     operator.answerAll();
     checkExact("after the answers", end);
