@@ -12,7 +12,8 @@ import java.util.Optional;
 
 /**
  * Amazon Corretto Crypto Provider, whose native Ed25519 takes about a third of Bouncy Castle's
- * time. It is not installed as a provider of the JVM, so it changes neither TLS nor hashing.
+ * time. It is not installed as a provider of the JVM, so it changes no hashing, and TLS only
+ * through {@link HandshakeSigner}.
  *
  * @param provider empty if it does not load: on a platform other than its jar's, or from a
  *     temporary folder that is mounted with {@code noexec}

@@ -16,6 +16,7 @@ import io.tallystick.node.RunningMirror;
 import io.tallystick.node.RunningNode;
 import io.tallystick.node.cluster.PeerProbe;
 import io.tallystick.node.cluster.PeerReach;
+import io.tallystick.node.crypto.HandshakeSigner;
 import io.tallystick.node.error.NodeError;
 import io.tallystick.persistence.file.DataFolderLock;
 import io.tallystick.persistence.file.FileAccess;
@@ -110,6 +111,9 @@ public final class EmbeddedLauncher implements NodeLauncher {
     requireCredentials(configuration.settings());
     NodeOptions.Place place = options.place();
     NodeSystem.requireTls(place, configuration);
+    if (configuration.settings().http().tls().isPresent()) {
+      HandshakeSigner.install();
+    }
     if (place.role() == NodeRole.GATEWAY) {
       return gateway(options, configuration, progress);
     }
