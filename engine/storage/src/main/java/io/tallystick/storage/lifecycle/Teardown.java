@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 public final class Teardown {
   private static final Logger LOG = LoggerFactory.getLogger(Teardown.class);
 
-  /** A slower step is logged, since a restart waits for it. */
+  /** A restart waits for a slower step. Only a debug line: the test kit must log nothing. */
   private static final long SLOW_MS = 500;
 
   private record Step(String name, AutoCloseable close) {}
@@ -34,7 +34,7 @@ public final class Teardown {
       }
       long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
       if (tookMs >= SLOW_MS) {
-        LOG.info("stopping {} took {} ms", step.name, tookMs);
+        LOG.debug("stopping {} took {} ms", step.name, tookMs);
       }
     }
   }
