@@ -194,7 +194,10 @@ final class SweptBankModelTest {
             510_000_473,
             733_100_058,
             733_100_308,
-            496_303_358));
+            496_303_358,
+            840_061_752,
+            840_061_917,
+            840_083_322));
   }
 
   private void runMixed(IntStream seeds) {

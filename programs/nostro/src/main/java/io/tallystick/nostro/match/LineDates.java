@@ -2,6 +2,7 @@ package io.tallystick.nostro.match;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -136,7 +137,8 @@ final class LineDates {
                       .filter(
                           one ->
                               isValuedBy(one)
-                                  || (!one.differsInReference(line) && goOnAlike(one, line))),
+                                  || (!one.differsInReference(line)
+                                      && goOnAlike(fullest(one), line))),
                   witnesses(line, byAmount(line)).filter(one -> isCovered(one, line)))
               .toList();
     }
@@ -155,6 +157,20 @@ final class LineDates {
   /** A forward-dated line looks like any equal line of its value date. */
   private boolean isValuedBy(StoredLine witness) {
     return witness.report().valueDay() <= day(witness);
+  }
+
+  /** The same line in the longest of its day's cumulative statements. */
+  private StoredLine fullest(StoredLine line) {
+    Statement own = line.statement();
+    return witnesses.get(byBalance(line)).stream()
+        .filter(
+            one ->
+                one.position() == line.position()
+                    && one.statement().format() == own.format()
+                    && one.statement().head().opened().equals(own.head().opened())
+                    && one.statement().head().closed().equals(own.head().closed()))
+        .max(Comparator.comparingInt(one -> one.statement().lines().size()))
+        .orElse(line);
   }
 
   /** A statement that repeats a line and closes later also lists all that followed it. */
