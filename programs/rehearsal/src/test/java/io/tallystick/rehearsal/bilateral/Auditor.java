@@ -31,7 +31,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Judges one desk by the bank's book, the messages that it has received, and its approver's list.
@@ -51,7 +50,7 @@ final class Auditor {
   /** Every order that was ever booked, as its pay-out, amount and date. */
   private final Set<String> booked = new HashSet<>();
 
-  /** The payables without an order or task, with the time of the run that must take each. */
+  /** The payables without an order or task, and since when. */
   private Map<String, Instant> unattended = Map.of();
 
   private Tally tally = new Tally();
@@ -257,25 +256,23 @@ final class Auditor {
     Map<String, Instant> found = new TreeMap<>();
     for (Tally.Fixed fixing : Market.BANKS.stream().flatMap(tally::of).toList()) {
       String name = fixing.terms.fixing().toString();
-      Stream.of(Currency.values())
-          .filter(
-              one ->
-                  fixing.amount(one) < 0 && tally.open(fixing, one) > 0 && !subjects.contains(name))
-          .forEach(
-              one ->
-                  found.put(
-                      name + ' ' + one,
-                      unattended.getOrDefault(name + ' ' + one, site.nextRun(one))));
+      for (Currency currency : Currency.values()) {
+        String payable = name + ' ' + currency;
+        if (fixing.amount(currency) < 0
+            && tally.open(fixing, currency) > 0
+            && !subjects.contains(name)
+            && !subjects.contains(payable)) {
+          Instant since = unattended.get(payable);
+          Check.PAYABLES_ARE_ATTENDED.that(
+              since == null || !site.isRunDue(currency, since),
+              "%s has had no order, request or task for %s since %s",
+              site.name,
+              payable,
+              since);
+          found.put(payable, since == null ? world.now() : since);
+        }
+      }
     }
-    found.keySet().removeAll(subjects);
-    Check.PAYABLES_ARE_ATTENDED.that(
-        found.keySet().stream()
-            .filter(unattended::containsKey)
-            .map(found::get)
-            .allMatch(world.now()::isBefore),
-        "%s has no order, request or task for %s",
-        site.name,
-        found);
     unattended = found;
   }
 

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -117,16 +118,13 @@ final class Site {
     ledger.setPolicy(InMemoryLedger.Policy.APPROVERS);
   }
 
-  Instant nextRun(Market.Currency currency) {
-    return world
-        .today()
-        .minusDays(1)
-        .datesUntil(world.today().plusDays(3))
-        .flatMap(
-            day -> runsAt.stream().map(time -> day.atTime(time).atZone(currency.zone).toInstant()))
-        .filter(world.now()::isBefore)
-        .findFirst()
-        .orElse(world.now());
+  /** Whether a run is due for what has waited since then. A missed time lapses with its day. */
+  boolean isRunDue(Market.Currency currency, Instant since) {
+    LocalDate today = LocalDate.ofInstant(world.now(), currency.zone);
+    return runsAt.isEmpty()
+        || runsAt.stream()
+            .map(time -> today.atTime(time).atZone(currency.zone).toInstant())
+            .anyMatch(time -> time.isAfter(since) && !time.isAfter(world.now()));
   }
 
   void keepTime() {
