@@ -2,6 +2,7 @@ package io.tallystick.fx.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.fx.trades.book.TradeId;
 import io.tallystick.program.ledger.WaitingRow;
 import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
@@ -102,6 +103,23 @@ class BilateralAffirmationTest extends OwnDesk {
     fromC("1 1250");
 
     assertThat(tradeTasks()).isEqualTo(before).contains("confirmation_unmatched C/2");
+  }
+
+  @Test
+  void aCopyOfALateConfirmationIsARepeatAlsoOnceItsDayHasLeftTheMemory() throws IOException {
+    ours("C", "T1", 1000, ",");
+    approved("trade affirm A/T1");
+    theirs("C", "T1", 1000, ",");
+    confirmed("C", "T2", 1000, "cancel,T1");
+    at(DAY.plusDays(14), "06:00");
+    assertThat(tasks()).isEmpty();
+    assertThat(desk().book().find(new TradeId("A", "T1"))).isEmpty();
+
+    theirs("C", "T1", 1000, ",");
+
+    assertThat(tasks()).isEmpty();
+    assertThat(side("C", "A", "XT1", 2000, ",")).isEqualTo(1);
+    assertThat(text).contains("trade_id_conflict");
   }
 
   @Test

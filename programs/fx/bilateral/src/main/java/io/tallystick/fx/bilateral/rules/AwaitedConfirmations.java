@@ -159,33 +159,18 @@ public final class AwaitedConfirmations {
   public boolean concerns(TradeMessage message) {
     return message.objection().isEmpty()
         && message.delivery().isEmpty()
-        && (isCopy(message)
-            || message.stated().map(MatchKey::of).filter(terms::contains).isPresent());
-  }
-
-  /** Whether a confirmation is already a reference of a side, which may since have ended. */
-  private boolean isCopy(TradeMessage message) {
-    return message.isNew()
-        && !message.bank().equals(ownBank)
-        && book.amendments()
-            .reference(message.id())
-            .flatMap(
-                earlier ->
-                    book.find(earlier.trade())
-                        .filter(side -> earlier.isRestatedBy(message.trade(), side)))
-            .isPresent();
+        && message.stated().map(MatchKey::of).filter(terms::contains).isPresent();
   }
 
   /** Turns a late confirmation into a message on its affirmed side. Returns any other as it is. */
   public TradeMessage recognise(TradeMessage message) {
-    if (!message.isNew() || book.state(message.id()).isPresent()) {
+    if (!message.isNew()
+        || book.state(message.id()).isPresent()
+        || book.amendments().reference(message.id()).isPresent()) {
       return message;
     }
     Trade stated = message.trade();
     String reference = message.reference();
-    if (isCopy(message)) {
-      return TradeMessage.of(Action.DUPLICATE, reference, "", stated);
-    }
     Optional<Affirmed> awaited = awaiting(stated).findFirst();
     if (awaited.isEmpty()) {
       return message;

@@ -60,13 +60,17 @@ public final class CaptureRules {
     }
   }
 
-  /** In a file, only its id makes a trade a copy. */
+  /** In a file, only its id makes a trade a copy: the id of a trade, or a reference of one. */
   private Decision decideRow(Trade stated) {
     Optional<TradeView> known = versions.find(stated.id());
     if (known.isPresent() && !known.get().trade().isRestatedBy(stated)) {
       throw TradeRefusals.idConflict(stated.id());
     }
-    return known.isPresent() ? new Repeat(stated.id()) : new Fresh(stated, List.of());
+    return known
+        .map(TradeView::trade)
+        .or(() -> versions.message(stated.id()).flatMap(earlier -> restated(earlier, stated)))
+        .<Decision>map(original -> new Repeat(original.id()))
+        .orElseGet(() -> new Fresh(stated, List.of()));
   }
 
   private Decision decideReport(TradeMessage message, Delivery delivery) {
