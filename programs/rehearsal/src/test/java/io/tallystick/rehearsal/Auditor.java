@@ -219,9 +219,13 @@ final class Auditor {
     if (isSuspendedFromCards(member)) {
       return Optional.of("is suspended");
     }
+    // The same funds cannot pay two windows.
+    Map<String, Long> overdue = new HashMap<>();
     for (StateChange held : heldWindows.values()) {
-      if (notified(member, held) > balance("set", member, held.currency())) {
-        return Optional.of("holds up window " + held.window() + " in " + held.currency());
+      long owes = overdue.merge(held.currency(), notified(member, held), Long::sum);
+      if (owes > balance("set", member, held.currency())) {
+        return Optional.of(
+            "lacks the funds for window " + held.window() + " in " + held.currency());
       }
     }
     return debt(Program.CARDS, member);
