@@ -339,16 +339,18 @@ public final class IdIndex implements IdTable, AutoCloseable {
     synchronized (lock) {
       first = failure == null && !closing;
       if (first) {
-        failure = known;
+        try {
+          // A node exits once it sees the failure, and its next start must not find the same run.
+          catalog.forgetDamaged();
+        } catch (TallystickException again) {
+          known.addSuppressed(again);
+        } finally {
+          failure = known;
+          lock.notifyAll();
+        }
       }
-      lock.notifyAll();
     }
     if (first) {
-      try {
-        catalog.forgetDamaged();
-      } catch (TallystickException again) {
-        known.addSuppressed(again);
-      }
       events.failed(known);
     }
     return known;

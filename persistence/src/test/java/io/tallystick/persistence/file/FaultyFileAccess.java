@@ -18,6 +18,7 @@ public final class FaultyFileAccess implements FileAccess {
   private final AtomicInteger effects = new AtomicInteger();
   private volatile boolean readOnly;
   private volatile boolean outOfMemory;
+  private volatile Runnable beforeChange = () -> {};
 
   /**
    * Writes fail with "No space left on device" after this many bytes; the last one may be partial.
@@ -51,12 +52,18 @@ public final class FaultyFileAccess implements FileAccess {
     return this;
   }
 
+  /** Runs the action before every change, on the thread that makes it. */
+  public void beforeEachChange(Runnable action) {
+    beforeChange = action;
+  }
+
   /** Number of changes. */
   public int changes() {
     return effects.get();
   }
 
   private void change(Path path) throws IOException {
+    beforeChange.run();
     if (readOnly) {
       throw new AccessDeniedException(path.toString());
     }

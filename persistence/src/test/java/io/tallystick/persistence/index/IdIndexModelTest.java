@@ -46,9 +46,15 @@ class IdIndexModelTest {
             number -> {},
             IndexEvents.none(),
             files);
-    for (long number = index.coveredThrough() + 1; number < model.records.size(); number++) {
-      Id id = model.records.get((int) number);
-      index.insert(id.kind(), id.high(), id.low(), number);
+    try {
+      for (long number = index.coveredThrough() + 1; number < model.records.size(); number++) {
+        Id id = model.records.get((int) number);
+        index.insert(id.kind(), id.high(), id.low(), number);
+      }
+    } catch (TallystickException e) {
+      // Its threads would otherwise write to the folder during the next opening.
+      index.close();
+      throw e;
     }
     return index;
   }

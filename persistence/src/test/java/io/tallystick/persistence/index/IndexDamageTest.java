@@ -2,12 +2,15 @@ package io.tallystick.persistence.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.tallystick.persistence.file.FaultyFileAccess;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.file.TemporaryFolder;
 import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Damaged files, and disks that are full or fail. */
@@ -96,6 +99,25 @@ class IndexDamageTest extends IndexCase {
       assertThat(index.coveredThrough()).isEqualTo(-1);
       insert(index, 0, 900);
       assertHas(index, 0, 900);
+    }
+  }
+
+  @Test
+  void aDamagedRunLeavesTheManifestBeforeOtherCallersSeeTheFailure() {
+    try (IdIndex index = open(1_000, 0)) {
+      insert(index, 0, 900);
+      index.seal();
+      SealedIndex.awaitQuiet(index);
+    }
+    TemporaryFolder.flip(folder.path().resolve("run-1"), RunFormat.pagePosition(1) * 8 + 77);
+    IndexSettings lazy = new IndexSettings(1_000, 4, 100, false);
+    FaultyFileAccess files = new FaultyFileAccess();
+    List<Throwable> seen = new ArrayList<>();
+    try (IdIndex index = IdIndex.open(folder.path(), lazy, 900, n -> {}, events, files)) {
+      files.beforeEachChange(() -> seen.add(catchThrowable(index::seal)));
+      assertThatThrownBy(index::verify).hasFieldOrPropertyWithValue("code", "index_run_damaged");
+      assertThat(seen).isNotEmpty().containsOnlyNulls();
+      assertThatThrownBy(index::seal).hasFieldOrPropertyWithValue("code", "index_run_damaged");
     }
   }
 
