@@ -376,7 +376,9 @@ public final class ApiClient {
 
   private Reply send(Request request, boolean submits, long resendAfterMs) {
     CallLimits limits = limits(answerTimeoutMs(), resendAfterMs);
-    return onNode(node -> exchange(node, submits, limits).send(signed(node, request)));
+    Function<URI, Reply> attempt =
+        node -> exchange(node, submits, limits).send(signed(node, request));
+    return submits ? nodes.submit(this::identify, attempt) : onNode(attempt);
   }
 
   private <T> T onNode(Function<URI, T> attempt) {

@@ -368,11 +368,12 @@ public record ClientOptions(
 
   ApiClient connect(NodeList nodes) {
     ApiClient api = ApiClient.of(this, nodes);
-    return retryFor.isZero() ? api : api.askingAgain(retries());
+    return retryFor.isZero() ? api : api.askingAgain(retries(nodes));
   }
 
-  Retries retries() {
-    Retries retries = Retries.of(retryFor.toMillis()).telling(onRetry);
+  Retries retries(NodeList nodes) {
+    Retries retries =
+        new Retries(retryFor.toMillis(), System::nanoTime, nodes::pause).telling(onRetry);
     return otherUrls.isEmpty() ? retries : retries.amongSeveralNodes();
   }
 }

@@ -22,7 +22,7 @@ public abstract sealed class LedgerReader permits LedgerClient {
 
   LedgerReader(ClientOptions options, NodeList nodes) {
     this.api = options.connect(nodes);
-    this.retries = options.retries();
+    this.retries = options.retries(nodes);
     this.scope = new Scope(api, options);
     this.balances = new BalanceReads(api, retries);
   }

@@ -27,6 +27,8 @@ final class NodeList {
   private final List<URI> urls;
   private final LongSupplier clockMs;
   private final CallWatch watch;
+  private final OutageRounds rounds =
+      new OutageRounds(Timers.delaying(CallLimits.PROBE_AFTER_MS, "ledger-watch"));
 
   // Guarded by this.
   private int current;
@@ -92,6 +94,26 @@ final class NodeList {
       }
     }
     throw shortestOutage;
+  }
+
+  /** As {@link #onAnyNode}, but {@linkplain OutageRounds shared} during an outage. */
+  <T> T submit(Function<URI, NodeIdentity> identify, Function<URI, T> attempt) {
+    if (urls.size() == 1) {
+      return onAnyNode(identify, attempt);
+    }
+    return rounds.run(
+        reached ->
+            onAnyNode(
+                identify,
+                node -> {
+                  reached.run();
+                  return attempt.apply(node);
+                }));
+  }
+
+  /** See {@link OutageRounds#pause}. */
+  void pause(long ms) throws InterruptedException {
+    rounds.pause(ms);
   }
 
   private static boolean isOutage(TallystickException failure) {
