@@ -2,6 +2,7 @@ package io.tallystick.nostro;
 
 import static io.tallystick.nostro.simulator.Trait.ALSO_CAMT;
 import static io.tallystick.nostro.simulator.Trait.ALSO_MT950;
+import static io.tallystick.nostro.simulator.Trait.BACK_VALUES;
 import static io.tallystick.nostro.simulator.Trait.BATCHES;
 import static io.tallystick.nostro.simulator.Trait.CORRECTED;
 import static io.tallystick.nostro.simulator.Trait.CUMULATIVE;
@@ -78,6 +79,7 @@ final class SweptBankModelTest {
           bank(CYCLES, ONLY_CAMT, BATCHES),
           bank(CYCLES, ALSO_CAMT, UETRS, VALUE_DATES),
           bank(CYCLES, NO_BOOKING_DATES, VALUE_DATES),
+          bank(CYCLES, NO_BOOKING_DATES, BACK_VALUES),
           bank(CYCLES, ALSO_MT950),
           bank(NO_NUMBERS, WEEKENDS),
           bank(CYCLES, WEEKENDS, NEW_YEAR));
@@ -112,6 +114,14 @@ final class SweptBankModelTest {
           bank(SLIDING, CUT_ANYWHERE, SHUFFLED),
           bank(SLIDING, CUT_ANYWHERE, SHUFFLED, NO_REFERENCES),
           bank(NOTICES, NEW_REFERENCES));
+
+  /** Equal lines of neighbouring days share a value date, and nothing else dates them. */
+  private static final List<Bank> UNDATED =
+      List.of(
+          bank(NO_BOOKING_DATES, VALUE_DATES, SORTED, NO_NUMBERS, NO_REFERENCES),
+          bank(NO_BOOKING_DATES, VALUE_DATES, SORTED, CUMULATIVE, NO_REFERENCES),
+          bank(NO_BOOKING_DATES, VALUE_DATES, BACK_VALUES, SORTED, CYCLES, NO_REFERENCES),
+          bank(NO_BOOKING_DATES, BACK_VALUES, WINDOWS, NO_REFERENCES));
 
   @TempDir(factory = BankModelTest.InMemory.class)
   Path folder;
@@ -168,6 +178,11 @@ final class SweptBankModelTest {
   }
 
   @Test
+  void missingBookingDatesCauseNoSilentError() {
+    runAll(trials(UNDATED), /* mayAsk= */ true);
+  }
+
+  @Test
   void declaredHabitsCauseNoSilentError() {
     Stream<Bank> banks = Stream.concat(HARD.stream(), Stream.of(bank(CUMULATIVE, NEW_REFERENCES)));
     runAll(trials(banks.flatMap(bank -> bank.declaring().stream()).toList()), /* mayAsk= */ true);
@@ -191,13 +206,17 @@ final class SweptBankModelTest {
             1_214,
             1_363,
             1_428,
+            3_001_004,
             510_000_473,
             733_100_058,
             733_100_308,
             496_303_358,
             840_061_752,
             840_061_917,
-            840_083_322));
+            840_083_322,
+            840_077_699,
+            840_087_014,
+            840_105_235));
   }
 
   private void runMixed(IntStream seeds) {

@@ -48,7 +48,7 @@ final class FitRule {
     }
 
     boolean sharesReference() {
-      return where(FitRule::haveOneReference).size() > 0;
+      return where(StoredLine::sharesUniqueReference).size() > 0;
     }
 
     boolean differsInReference() {
@@ -310,14 +310,8 @@ final class FitRule {
   private Fit identified() {
     return common.where(
         (one, other) ->
-            haveOneReference(one, other)
+            one.sharesUniqueReference(other)
                 || one.report().references().sharesUetr(other.report().references()));
-  }
-
-  private static boolean haveOneReference(StoredLine one, StoredLine other) {
-    return one.hasUniqueReference()
-        && other.hasUniqueReference()
-        && one.bankReference() == other.bankReference();
   }
 
   private List<Fit> byReferences(List<Fit> fits) {

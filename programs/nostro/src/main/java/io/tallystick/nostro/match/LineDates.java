@@ -2,7 +2,6 @@ package io.tallystick.nostro.match;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,13 +16,16 @@ import java.util.stream.Stream;
 
 /**
  * Divides statements into booking days. A line without a booking date counts on its statement's
- * closing day, unless another statement shows that it, or a line after it, was booked earlier.
+ * closing day, unless another statement shows that it, or a line after it, was booked earlier. Such
+ * a witness is an equal line with the same unique reference, with the same balance and {@link
+ * LineNeighbours neighbours}, or on a day that the statement covers in full.
  */
 final class LineDates {
-  /** Bounds the comparison of the lines after a forward-dated one. */
-  private static final int FOLLOWING_MAX = 16;
+  /** Bounds the search where a balance recurs all day. */
+  private static final int RECURRENCES_MAX = 32;
 
   private final List<Statement> statements;
+  private final LineNeighbours neighbours;
 
   /** The lines that count before their latest possible day. Days are counted from 1970. */
   private final Map<StoredLine, Integer> moved = new HashMap<>();
@@ -33,6 +35,7 @@ final class LineDates {
 
   private LineDates(List<Statement> statements) {
     this.statements = statements;
+    this.neighbours = new LineNeighbours(statements);
   }
 
   /** Each day's parts are in the order of the statements. */
@@ -80,19 +83,27 @@ final class LineDates {
     }
   }
 
-  /** One witness of a statement and day suffices, which bounds the search among equal lines. */
   private void index(StoredLine line) {
-    for (long key : List.of(byBalance(line), byReference(line), byAmount(line))) {
-      List<StoredLine> known = witnesses.computeIfAbsent(key, any -> new ArrayList<>(1));
-      if (known.stream()
-          .noneMatch(
-              one ->
-                  one.statement() == line.statement()
-                      && one.latestDay() == line.latestDay()
-                      && one.report().payer().member().equals(line.report().payer().member()))) {
-        known.add(line);
-      }
+    index(line, byBalance(line), RECURRENCES_MAX);
+    index(line, byReference(line), 1);
+    index(line, byAmount(line), 1);
+  }
+
+  /** Keeps the last few of a statement's equal lines, which bounds the search among them. */
+  private void index(StoredLine line, long key, int most) {
+    List<StoredLine> known = witnesses.computeIfAbsent(key, any -> new ArrayList<>(1));
+    List<StoredLine> equal =
+        known.stream()
+            .filter(
+                one ->
+                    one.statement() == line.statement()
+                        && one.latestDay() == line.latestDay()
+                        && one.report().payer().member().equals(line.report().payer().member()))
+            .toList();
+    if (equal.size() == most) {
+      known.remove(equal.get(0));
     }
+    known.add(line);
   }
 
   private static long byAmount(StoredLine line) {
@@ -129,16 +140,13 @@ final class LineDates {
    */
   private int witnessedDay(StoredLine line, int next) {
     List<StoredLine> same =
-        witnesses(line, byReference(line)).filter(one -> line.hasUniqueReference()).toList();
+        witnesses(line, byReference(line)).filter(line::sharesUniqueReference).toList();
     if (same.isEmpty()) {
       same =
           Stream.concat(
                   witnesses(line, byBalance(line))
-                      .filter(
-                          one ->
-                              isValuedBy(one)
-                                  || (!one.differsInReference(line)
-                                      && goOnAlike(fullest(one), line))),
+                      .filter(one -> day(one) < Math.min(next, day(line)))
+                      .filter(one -> neighbours.agree(one, line) && !isSuperseded(one)),
                   witnesses(line, byAmount(line)).filter(one -> isCovered(one, line)))
               .toList();
     }
@@ -154,71 +162,39 @@ final class LineDates {
         .filter(one -> line.earliestDay() <= day(one) && day(one) <= line.latestDay());
   }
 
-  /** A forward-dated line looks like any equal line of its value date. */
-  private boolean isValuedBy(StoredLine witness) {
-    return witness.report().valueDay() <= day(witness);
-  }
-
-  /** The same line in the longest of its day's cumulative statements. */
-  private StoredLine fullest(StoredLine line) {
+  /** Whether a longer, cumulative statement lists the line too, and ends its day differently. */
+  private boolean isSuperseded(StoredLine line) {
     Statement own = line.statement();
-    return witnesses.get(byBalance(line)).stream()
-        .filter(
+    return witnesses.get(byAmount(line)).stream()
+        .map(StoredLine::statement)
+        .anyMatch(
             one ->
-                one.position() == line.position()
-                    && one.statement().format() == own.format()
-                    && one.statement().head().opened().equals(own.head().opened())
-                    && one.statement().head().closed().equals(own.head().closed()))
-        .max(Comparator.comparingInt(one -> one.statement().lines().size()))
-        .orElse(line);
+                one.format() == own.format()
+                    && one.head().opened().equals(own.head().opened())
+                    && one.head().closed().equals(own.head().closed())
+                    && one.head().opening() == own.head().opening()
+                    && one.closing() != own.closing()
+                    && one.lines().size() > own.lines().size()
+                    && !own.sequence().isAfter(one.sequence()));
   }
 
-  /** A statement that repeats a line and closes later also lists all that followed it. */
-  private boolean goOnAlike(StoredLine witness, StoredLine line) {
-    Statement earlier = witness.statement();
-    Statement later = line.statement();
-    List<Long> known =
-        amounts(Stream.concat(after(witness), Stream.of(earlier).flatMap(this::next)));
-    List<Long> own = amounts(after(line));
-    if (own.size() >= known.size()) {
-      return own.subList(0, known.size()).equals(known);
-    }
-    return known.subList(0, own.size()).equals(own)
-        && (later.sequence().hasNextPage()
-            || !later.head().closed().isAfter(earlier.head().closed()));
-  }
-
-  private static List<Long> amounts(Stream<StoredLine> lines) {
-    return lines.limit(FOLLOWING_MAX).map(LineDates::byAmount).toList();
-  }
-
-  private static Stream<StoredLine> after(StoredLine line) {
-    List<StoredLine> lines = line.statement().lines();
-    return lines.subList(line.position() + 1, lines.size()).stream();
-  }
-
-  /** The lines of the statement that continues another on its closing day, if there is one. */
-  private Stream<StoredLine> next(Statement statement) {
-    return statements.stream()
-        .filter(
-            one ->
-                one.format() == statement.format()
-                    && one.head().closed().equals(statement.head().closed())
-                    && Statement.ORDER.compare(one, statement) > 0
-                    && !one.lines().isEmpty())
-        .min(Statement.ORDER)
-        .filter(one -> one.head().opening() == statement.closing())
-        .stream()
-        .flatMap(one -> one.lines().stream());
-  }
-
-  /** Whether the line's statement must list the witness, in whatever order. */
+  /**
+   * Whether the line's statement must list the witness, in whatever order. A forward-dated witness
+   * looks like any equal line of its value date.
+   */
   private boolean isCovered(StoredLine witness, StoredLine line) {
     StatementHead head = line.statement().head();
     return day(witness) == line.report().bookingDay()
-        || (isValuedBy(witness)
+        || (witness.report().valueDay() <= day(witness)
             && head.opened().toEpochDay() < day(witness)
-            && day(witness) < line.latestDay());
+            && day(witness) < line.latestDay()
+            && !isListedBefore(witness, line));
+  }
+
+  /** If its statement has already listed the witness, the line is another, back-valued payment. */
+  private boolean isListedBefore(StoredLine witness, StoredLine line) {
+    return witnesses.get(byBalance(witness)).stream()
+        .anyMatch(one -> one.statement() == line.statement() && one.position() < line.position());
   }
 
   /**

@@ -126,6 +126,12 @@ public final class StoredLine {
     return bankReference() != 0 && !statement.reusesReferences(amount());
   }
 
+  boolean sharesUniqueReference(StoredLine other) {
+    return hasUniqueReference()
+        && other.hasUniqueReference()
+        && bankReference() == other.bankReference();
+  }
+
   /** Each format may have references of its own. */
   boolean differsInReference(StoredLine other) {
     return statement.format() == other.statement.format()

@@ -172,8 +172,7 @@ public final class SweptBank {
   }
 
   private void bookCredit() {
-    LocalDate valueDay =
-        today().plusDays(has(Trait.VALUE_DATES) ? random.nextInt(FORWARD_DAYS_MAX + 1) : 0);
+    LocalDate valueDay = valueDay();
     if (has(Trait.BATCHES) && random.nextInt(3) == 0) {
       bank.batch(
           today(), List.of(payment("NORTH", 30_00, valueDay), payment("SOUTH", 45_00, valueDay)));
@@ -184,6 +183,13 @@ public final class SweptBank {
     long unit = isSouth && has(Trait.ALSO_MT950) ? 60_00 : 50_00;
     bank.book(
         payment(isSouth ? "SOUTH" : "NORTH", random.nextInt(3) == 0 ? 2 * unit : unit, valueDay));
+  }
+
+  private LocalDate valueDay() {
+    if (has(Trait.BACK_VALUES) && starts.size() > 1 && random.nextInt(3) == 0) {
+      return days.get(starts.size() - 2);
+    }
+    return today().plusDays(has(Trait.VALUE_DATES) ? random.nextInt(FORWARD_DAYS_MAX + 1) : 0);
   }
 
   private BankBooking payment(String member, long amount, LocalDate valueDay) {

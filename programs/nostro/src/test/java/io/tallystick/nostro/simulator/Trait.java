@@ -53,7 +53,10 @@ public enum Trait {
   FUNDED,
   /** Some entries total two payments, which only camt.053 itemises. */
   BATCHES,
+  /** Some credits have a later value date. */
   VALUE_DATES,
+  /** Some credits have the previous day as their value date. */
+  BACK_VALUES,
   NO_BOOKING_DATES,
   /** The bank is closed on Saturday and Sunday. */
   WEEKENDS,
