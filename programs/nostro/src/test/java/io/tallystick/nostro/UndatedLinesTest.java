@@ -34,6 +34,8 @@ final class UndatedLinesTest {
           a download may repeat a day       | 0 D50@0 C50@1, 0-1 D50@0 C50@1 D50@1 C50@1               | 100 | CONFLICT 0
           it may repeat equal cycles        | 0 C5@0 D5@0 C5@0 D5@0, 0-1 C5@0 D5@0 C5@0 D5@0 C7@1 D7@1 |  17 | CONFLICT 0
           it has a back-valued credit       | 0, 1 C50@1 D50@1, 0-2 C50@1 D50@1 C50@1 D50@2            | 100 | CONFLICT 1
+          it has a forward-dated credit     | 0 C5@1 D5@0, 1 C5@1 D5@1, 0-2 C5@1 D5@0 C5@1 D5@1        |  10 | CONFLICT 0
+          its cycles have another order     | 0 C7@0 D7@0, 0 C5@0 D5@0, 0-1 C5@0 D5@0 C7@0 D7@0        |  12 | CONFLICT 0
           """)
   void eachCreditCountsOnce(String name, String statements, long euros, String items)
       throws IOException {

@@ -2,6 +2,7 @@ package io.tallystick.nostro.match;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -136,6 +137,8 @@ final class LineDates {
   }
 
   /**
+   * Uses only the strongest kind of witness that the line has.
+   *
    * @param next the day of the line after it
    */
   private int witnessedDay(StoredLine line, int next) {
@@ -143,23 +146,28 @@ final class LineDates {
         witnesses(line, byReference(line)).filter(line::sharesUniqueReference).toList();
     if (same.isEmpty()) {
       same =
-          Stream.concat(
-                  witnesses(line, byBalance(line))
-                      .filter(one -> day(one) < Math.min(next, day(line)))
-                      .filter(one -> neighbours.agree(one, line) && !isSuperseded(one)),
-                  witnesses(line, byAmount(line)).filter(one -> isCovered(one, line)))
+          witnesses(line, byBalance(line))
+              .filter(one -> day(one) <= next)
+              .sorted(Comparator.comparingInt(this::day))
+              .filter(one -> neighbours.agree(one, line) && !isSuperseded(one))
+              .limit(1)
               .toList();
+    }
+    if (same.isEmpty()) {
+      same = witnesses(line, byAmount(line)).filter(one -> isCovered(one, line)).toList();
     }
     OptionalInt dated = same.stream().filter(LineDates::isDated).mapToInt(this::day).max();
     return dated.orElse(
         same.stream().mapToInt(this::day).reduce(Math.max(next, line.earliestDay()), Math::min));
   }
 
+  /** An undated line is a witness only of a day before this line's closing day. */
   private Stream<StoredLine> witnesses(StoredLine line, long key) {
     return witnesses.getOrDefault(key, List.of()).stream()
         .filter(
             one -> one.statement() != line.statement() && !one.report().contradicts(line.report()))
-        .filter(one -> line.earliestDay() <= day(one) && day(one) <= line.latestDay());
+        .filter(one -> line.earliestDay() <= day(one) && day(one) <= line.latestDay())
+        .filter(one -> isDated(one) || day(one) < line.latestDay());
   }
 
   /** Whether a longer, cumulative statement lists the line too, and ends its day differently. */

@@ -19,12 +19,10 @@ final class LineNeighbours {
   /** The most lines that are compared on each side. */
   private static final int REACH_MAX = 16;
 
-  private final List<Statement> statements;
   private final Map<Long, List<Statement>> byOpening;
   private final Map<Long, List<Statement>> byClosing;
 
   LineNeighbours(List<Statement> statements) {
-    this.statements = statements;
     this.byOpening =
         statements.stream().collect(Collectors.groupingBy(one -> one.head().opening()));
     this.byClosing = statements.stream().collect(Collectors.groupingBy(Statement::closing));
@@ -39,8 +37,11 @@ final class LineNeighbours {
     }
     Statement earlier = lastPage(witness.statement());
     Statement later = lastPage(line.statement());
-    Stream<StoredLine> restOfDay = nextOfDay(earlier).stream().flatMap(one -> one.lines().stream());
-    List<Long> known = keys(Stream.concat(after(witness).limit(REACH_MAX), restOfDay));
+    // An overlap that nets to zero ends a cycle, and unnumbered cycles may arrive in any order.
+    boolean endsCycle = firstPage(line.statement()).head().opening() == earlier.closing();
+    Stream<StoredLine> rest =
+        endsCycle ? Stream.empty() : Stream.of(earlier).flatMap(this::restOfDay);
+    List<Long> known = keys(Stream.concat(after(witness).limit(REACH_MAX), rest));
     List<Long> own = keys(after(line));
     // A statement that repeats a line and closes later also lists all that followed it.
     boolean mayEndEarly = later.sequence().hasNextPage() || !closed(later).isAfter(closed(earlier));
@@ -78,9 +79,15 @@ final class LineNeighbours {
             });
   }
 
+  /** Only those within reach. */
   private static Stream<Statement> pages(
       Statement first, Function<Statement, Optional<Statement>> step) {
-    return Stream.iterate(first, Objects::nonNull, page -> step.apply(page).orElse(null));
+    return Stream.iterate(first, Objects::nonNull, page -> step.apply(page).orElse(null))
+        .limit(REACH_MAX + 1);
+  }
+
+  private Statement firstPage(Statement page) {
+    return pages(page, this::previousPage).reduce((one, previous) -> previous).orElseThrow();
   }
 
   private Statement lastPage(Statement page) {
@@ -88,12 +95,18 @@ final class LineNeighbours {
   }
 
   private Optional<Statement> previousPage(Statement page) {
+    if (!page.sequence().followsPage()) {
+      return Optional.empty();
+    }
     return byClosing.getOrDefault(page.head().opening(), List.of()).stream()
         .filter(one -> areConsecutive(one, page))
         .max(Statement.ORDER);
   }
 
   private Optional<Statement> nextPage(Statement page) {
+    if (!page.sequence().hasNextPage()) {
+      return Optional.empty();
+    }
     return byOpening.getOrDefault(page.closing(), List.of()).stream()
         .filter(one -> areConsecutive(page, one))
         .min(Statement.ORDER);
@@ -103,18 +116,18 @@ final class LineNeighbours {
     return page.sequence().isContinuedBy(next.sequence()) && !closed(page).isAfter(closed(next));
   }
 
-  /** The statement that continues another on its closing day. */
-  private Optional<Statement> nextOfDay(Statement statement) {
-    return statements.stream()
+  /** The lines of the statement that continues another on its closing day. */
+  private Stream<StoredLine> restOfDay(Statement statement) {
+    return byOpening.getOrDefault(statement.closing(), List.of()).stream()
         .filter(
             one ->
                 one.format() == statement.format()
-                    && closed(one).equals(closed(statement))
                     && Statement.ORDER.compare(one, statement) > 0
-                    && !one.lines().isEmpty())
+                    && !one.lines().isEmpty()
+                    && closed(lastPage(one)).equals(closed(statement)))
         .min(Statement.ORDER)
-        .filter(one -> one.head().opening() == statement.closing())
-        .filter(one -> closed(lastPage(one)).equals(closed(statement)));
+        .stream()
+        .flatMap(one -> one.lines().stream().limit(REACH_MAX));
   }
 
   private static LocalDate closed(Statement statement) {
