@@ -37,6 +37,8 @@ final class ModelTruth {
   /** Whether nothing shows to which of several statements a page belongs. */
   private final boolean mixesPages;
 
+  private final boolean hasConstantNumber;
+
   private LocalDate lastStatementDay = LocalDate.MIN;
 
   /** By pay-out, the most that any message so far gives back. */
@@ -64,8 +66,8 @@ final class ModelTruth {
   }
 
   ModelTruth(Set<Habit> habits) {
-    this.mixesPages =
-        habits.containsAll(Set.of(Habit.CONSTANT_NUMBER, Habit.NO_INTERMEDIATE_BALANCES));
+    this.hasConstantNumber = habits.contains(Habit.CONSTANT_NUMBER);
+    this.mixesPages = hasConstantNumber && habits.contains(Habit.NO_INTERMEDIATE_BALANCES);
   }
 
   void add(Fact fact) {
@@ -174,9 +176,17 @@ final class ModelTruth {
     return facts().filter(other -> other.payment().signed() == fact.payment().signed()).count() > 1;
   }
 
-  /** The bank never booked it, and has since sent the statement of a later day. */
+  /** The statement of a later day has arrived, and no gap can hide the notice's line. */
   private boolean isRefuted(Fact notice) {
-    return !notice.isBooked() && lastStatementDay.isAfter(notice.payment().day());
+    return (!notice.isBooked() || isInUnseenGap(notice))
+        && lastStatementDay.isAfter(notice.payment().day());
+  }
+
+  /** Its statement is missing, but skips no number and nets to zero. */
+  private boolean isInUnseenGap(Fact fact) {
+    return hasConstantNumber
+        && !paged.contains(fact.payment().number())
+        && unlisted(fact.payment().day()) == 0;
   }
 
   long refundable(Placed order) {
