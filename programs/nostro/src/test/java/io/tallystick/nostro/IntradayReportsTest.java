@@ -285,6 +285,24 @@ final class IntradayReportsTest {
   }
 
   @Test
+  void theValueDateOfAnAdviceDoesNotOverrideTheBookingDayOfItsEntry() throws IOException {
+    String valueDate = swift(DAY.plusDays(2));
+    TestBank bank = new TestBank(folder);
+    bank.load(
+        file("942 A").replace(":61:" + swift(DAY), ":61:" + valueDate + swift(DAY).substring(2)));
+    bank.load(file("910 A").replace(swift(DAY), valueDate));
+    bank.passTo(1);
+
+    bank.load(
+        statement("1", 150, 200, "1 C50 NORTH B")
+            .replace("funding", "margin")
+            .replace(":61:" + swift(DAY.plusDays(1)), ":61:" + valueDate));
+
+    assertThat(bank.kinds())
+        .containsExactly(ItemKind.GAP, ItemKind.UNCONFIRMED, ItemKind.HELD_LINE);
+  }
+
+  @Test
   void anEntryThatTheStatementLacksIsAnOpenItem() throws IOException {
     TestBank bank = new TestBank(folder);
     bank.load(file("052 A"));

@@ -217,7 +217,8 @@ final class SweptBankModelTest {
             840_083_322,
             840_077_699,
             840_087_014,
-            840_105_235));
+            840_105_235,
+            740_881_896));
   }
 
   private void runMixed(IntStream seeds) {

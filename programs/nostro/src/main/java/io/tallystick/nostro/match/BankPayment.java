@@ -298,6 +298,13 @@ public final class BankPayment {
     return any(report::sharesDay);
   }
 
+  /** Ignores an advice's value date once another report states the booking day. */
+  boolean sharesBookingDay(Report line) {
+    boolean areDated =
+        line.bookingDay() != Report.UNDATED && any(own -> own.bookingDay() != Report.UNDATED);
+    return areDated ? any(own -> own.bookingDay() == line.bookingDay()) : sharesDay(line);
+  }
+
   /** A statement's value date replaces those of the notices. */
   boolean sharesValueDate(Report report) {
     boolean hasLine = has(Source.STATEMENT);

@@ -166,7 +166,7 @@ public final class LineRule {
   /** Returns the lines that neither a reference of the bank nor the payer has paired. */
   private static BitSet confirm(Pairing lines, List<BankPayment> notices) {
     BiPredicate<BankPayment, Report> sameDay =
-        (one, line) -> one.admits(line) && one.sharesDay(line);
+        (one, line) -> one.admits(line) && one.sharesBookingDay(line);
     lines.pass(notices, PaymentIndex.by(line -> line.references().uetr()), BankPayment::admits);
     lines.pass(notices, LineRule::referenceAndPayer, sameDay.and(BankPayment::sharesBankReference));
     // A reversal quotes another payment's reference, so the value date comes before the kind of
