@@ -8,6 +8,7 @@ import static io.tallystick.nostro.TestBank.detail;
 import static io.tallystick.nostro.TestBank.entry;
 import static io.tallystick.nostro.TestBank.mt940;
 import static io.tallystick.nostro.TestBank.swift;
+import static io.tallystick.nostro.TestBank.withoutBookingDates;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -366,7 +367,7 @@ final class ForwardDatedCreditsTest {
 
   @Test
   void twoPeopleCanMakeItAvailableEarlier() throws IOException {
-    bank.load(statement(300, NORTH).replaceFirst("(:61:\\d{6})\\d{4}", "$1"));
+    bank.load(withoutBookingDates(statement(300, NORTH)));
 
     bank.approve(bank.decisions().accept(bank.reconcile().forward().get(0).name()));
 

@@ -3,6 +3,7 @@ package io.tallystick.nostro;
 import static io.tallystick.nostro.TestBank.numbered;
 import static io.tallystick.nostro.TestBank.page;
 import static io.tallystick.nostro.TestBank.statement;
+import static io.tallystick.nostro.TestBank.withoutBookingDates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.nostro.match.ItemKind;
@@ -151,7 +152,7 @@ final class RecurringBalanceTest {
   private static String undated(String days, int opening, int closing, String amounts) {
     String[] lines =
         Stream.of(amounts.split(" ", -1)).map(one -> "3 " + one + " NORTH").toArray(String[]::new);
-    return statement(days, opening, closing, lines).replaceAll("(:61:\\d{6})\\d{4}", "$1");
+    return withoutBookingDates(statement(days, opening, closing, lines));
   }
 
   @Test

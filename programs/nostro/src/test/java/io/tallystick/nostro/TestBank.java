@@ -294,6 +294,10 @@ final class TestBank {
     return statement.replace("00000/001", number + "/1");
   }
 
+  static String withoutBookingDates(String statement) {
+    return statement.replaceAll("(:61:\\d{6})\\d{4}", "$1");
+  }
+
   static String page(int page, String statement) {
     String text = statement.replace("00000/001", "7/" + page).replace(":62F:", ":62M:");
     return page == 1 ? text : text.replace(":60F:", ":60M:");

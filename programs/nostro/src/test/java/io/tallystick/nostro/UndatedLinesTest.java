@@ -59,7 +59,7 @@ final class UndatedLinesTest {
                 word ->
                     word.replaceAll("(.*)@(.*)", "$2 $1")
                         + (word.startsWith("C") ? " NORTH" : " -"));
-    return TestBank.statement(words.get(0), BALANCE, BALANCE, lines.toArray(String[]::new))
-        .replaceAll("(:61:\\d{6})\\d{4}", "$1");
+    return TestBank.withoutBookingDates(
+        TestBank.statement(words.get(0), BALANCE, BALANCE, lines.toArray(String[]::new)));
   }
 }

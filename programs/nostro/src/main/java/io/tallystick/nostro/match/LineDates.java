@@ -1,5 +1,6 @@
 package io.tallystick.nostro.match;
 
+import io.tallystick.base.Lazy;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,7 +27,7 @@ final class LineDates {
   private static final int RECURRENCES_MAX = 32;
 
   private final List<Statement> statements;
-  private final LineNeighbours neighbours;
+  private final Lazy<LineNeighbours> neighbours;
 
   /** The lines that count before their latest possible day. Days are counted from 1970. */
   private final Map<StoredLine, Integer> moved = new HashMap<>();
@@ -36,7 +37,7 @@ final class LineDates {
 
   private LineDates(List<Statement> statements) {
     this.statements = statements;
-    this.neighbours = new LineNeighbours(statements);
+    this.neighbours = new Lazy<>(() -> new LineNeighbours(statements));
   }
 
   /** Each day's parts are in the order of the statements. */
@@ -87,7 +88,7 @@ final class LineDates {
   private void index(StoredLine line) {
     index(line, byBalance(line), RECURRENCES_MAX);
     index(line, byReference(line), 1);
-    index(line, byAmount(line), 1);
+    index(line, line.amountAndValueDay(), 1);
   }
 
   /** Keeps the last few of a statement's equal lines, which bounds the search among them. */
@@ -107,16 +108,12 @@ final class LineDates {
     known.add(line);
   }
 
-  private static long byAmount(StoredLine line) {
-    return Hashes.of(line.amount(), line.report().valueDay());
-  }
-
   private static long byBalance(StoredLine line) {
-    return Hashes.of(byAmount(line), line.balance());
+    return Hashes.of(line.amountAndValueDay(), line.balance());
   }
 
   private static long byReference(StoredLine line) {
-    return Hashes.of(line.bankReference(), byAmount(line));
+    return Hashes.of(line.bankReference(), line.amountAndValueDay());
   }
 
   /** Returns whether a line has moved. Lines only move to earlier days. */
@@ -149,12 +146,12 @@ final class LineDates {
           witnesses(line, byBalance(line))
               .filter(one -> day(one) <= next)
               .sorted(Comparator.comparingInt(this::day))
-              .filter(one -> neighbours.agree(one, line) && !isSuperseded(one))
+              .filter(one -> neighbours.get().agree(one, line) && !isSuperseded(one))
               .limit(1)
               .toList();
     }
     if (same.isEmpty()) {
-      same = witnesses(line, byAmount(line)).filter(one -> isCovered(one, line)).toList();
+      same = witnesses(line, line.amountAndValueDay()).filter(one -> isCovered(one, line)).toList();
     }
     OptionalInt dated = same.stream().filter(LineDates::isDated).mapToInt(this::day).max();
     return dated.orElse(
@@ -173,7 +170,7 @@ final class LineDates {
   /** Whether a longer, cumulative statement lists the line too, and ends its day differently. */
   private boolean isSuperseded(StoredLine line) {
     Statement own = line.statement();
-    return witnesses.get(byAmount(line)).stream()
+    return witnesses.get(line.amountAndValueDay()).stream()
         .map(StoredLine::statement)
         .anyMatch(
             one ->

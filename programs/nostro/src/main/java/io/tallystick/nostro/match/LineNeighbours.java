@@ -54,10 +54,7 @@ final class LineNeighbours {
   }
 
   private static List<Long> keys(Stream<StoredLine> lines) {
-    return lines
-        .limit(REACH_MAX)
-        .map(line -> Hashes.of(line.amount(), line.report().valueDay()))
-        .toList();
+    return lines.limit(REACH_MAX).map(StoredLine::amountAndValueDay).toList();
   }
 
   /** Nearest first. */

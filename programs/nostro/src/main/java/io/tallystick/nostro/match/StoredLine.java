@@ -54,6 +54,11 @@ public final class StoredLine {
     return report.amount();
   }
 
+  /** Equal for lines with one amount and value date. */
+  long amountAndValueDay() {
+    return Hashes.of(amount(), report.valueDay());
+  }
+
   long balance() {
     return balance;
   }
