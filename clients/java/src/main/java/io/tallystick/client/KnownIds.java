@@ -40,6 +40,15 @@ public final class KnownIds {
     return results(ids).stream().map(result -> result.startsWith(RowResult.EXISTS)).toList();
   }
 
+  /** For each id, whether it has taken effect or a refusal has used it up. */
+  public List<Boolean> areUsed(List<String> ids) {
+    return results(ids).stream()
+        .map(
+            result ->
+                result.startsWith(RowResult.EXISTS) || result.equals(RowResult.ID_ALREADY_FAILED))
+        .toList();
+  }
+
   /** For each internal id, whether nothing visible to the caller has it. */
   public List<Boolean> areUnknown(List<String> ids) {
     return results(ids).stream().map(NOT_IN_SCOPE::equals).toList();

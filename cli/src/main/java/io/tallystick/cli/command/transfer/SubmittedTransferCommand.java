@@ -70,7 +70,8 @@ abstract class SubmittedTransferCommand extends ClientCommand {
   private JsonNode askAboutReversal(ApiClient api, String reversed) {
     return ofReversal(
         new Reversals(api, reversed),
-        TransferReverseCommand.part(this, api, reversed, id, transfer.amount));
+        TransferReverseCommand.part(
+            this, () -> SubmissionCommand.ledgerOfTransfer(api, reversed), id, transfer.amount));
   }
 
   private static String consequence(TransferState state) {

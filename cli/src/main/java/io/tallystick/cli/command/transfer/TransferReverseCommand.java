@@ -9,11 +9,13 @@ import io.tallystick.cli.command.common.SubmissionCommand;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
+import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.PartialReversal;
 import io.tallystick.client.Reversals;
 import io.tallystick.options.WaitingOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -50,14 +52,15 @@ public final class TransferReverseCommand extends ClientCommand {
 
   @Mixin final WaitingOption waiting = new WaitingOption();
 
+  private LedgerInfo ledger;
+
   @Override
   protected int run(LedgerClient client) {
     ApiClient api = client.api();
-    String original = id("transfer", id);
-    Reversals reversals = new Reversals(api, original);
+    Reversals reversals = new Reversals(api, id("transfer", id));
     JsonNode answer =
-        part(this, api, original, partId, amount)
-            .map(part -> reverse(api, original, reversals, part))
+        part(this, () -> ledger(api), partId, amount)
+            .map(part -> reverse(api, reversals, part))
             .orElseGet(reversals::reverse);
     String reversal =
         "reversal " + (partId == null ? Json.text(answer, "id") : partId) + " of transfer " + id;
@@ -66,7 +69,7 @@ public final class TransferReverseCommand extends ClientCommand {
         () -> {
           RowAnswer.print(console(), api, reversal, "settled", answer);
           if (RowAnswer.isDone(answer) && answer.has("amount")) {
-            out().println("amount: " + inUnits(api, original, Json.text(answer, "amount")));
+            out().println("amount: " + inUnits(api, Json.text(answer, "amount")));
           }
         });
     RowAnswer.requireWritten(console(), reversal, "the command", answer);
@@ -74,17 +77,16 @@ public final class TransferReverseCommand extends ClientCommand {
   }
 
   /** The server states amounts in minor units, but {@code --amount} is a decimal. */
-  private JsonNode reverse(
-      ApiClient api, String original, Reversals reversals, PartialReversal part) {
+  private JsonNode reverse(ApiClient api, Reversals reversals, PartialReversal part) {
     try {
       return reversals.reverse(part);
     } catch (TallystickException refusal) {
       if (!refusal.isAnyOf(List.of(ApiError.REVERSAL_EXCEEDS_REST, ApiError.REVERSALS_TOO_MANY))) {
         throw refusal;
       }
-      JsonNode transfer = api.get("/v1/transfers/" + ApiClient.encode(original));
+      JsonNode transfer = api.get("/v1/transfers/" + ApiClient.encode(id("transfer", id)));
       long rest = transfer.path("amount").asLong() - transfer.path("reversed_amount").asLong();
-      String left = inUnits(api, original, Long.toString(rest));
+      String left = inUnits(api, Long.toString(rest));
       throw refusal.withMessage(
           refusal.is(ApiError.REVERSAL_EXCEEDS_REST)
               ? "--amount %s: only %s is left to reverse".formatted(amount, left)
@@ -93,9 +95,16 @@ public final class TransferReverseCommand extends ClientCommand {
     }
   }
 
-  private static String inUnits(ApiClient api, String original, String minorUnits) {
+  private LedgerInfo ledger(ApiClient api) {
+    if (ledger == null) {
+      ledger = SubmissionCommand.ledgerOfTransfer(api, id("transfer", id));
+    }
+    return ledger;
+  }
+
+  private String inUnits(ApiClient api, String minorUnits) {
     try {
-      return SubmissionCommand.ledgerOfTransfer(api, original).amountWithCode(minorUnits);
+      return ledger(api).amountWithCode(minorUnits);
     } catch (TallystickException unreadable) {
       // A key that may submit is not always allowed to read.
       return minorUnits + " minor units";
@@ -104,17 +113,13 @@ public final class TransferReverseCommand extends ClientCommand {
 
   /** The part that {@code --id} and {@code --amount} describe; empty if both are null. */
   static Optional<PartialReversal> part(
-      ClientCommand command, ApiClient api, String original, String id, String amount) {
+      ClientCommand command, Supplier<LedgerInfo> ledger, String id, String amount) {
     if ((id == null) != (amount == null)) {
       throw command.usage(
           "a partial reversal requires both --amount and an --id of your own, such as refund-1");
     }
     return command
         .optionalId("--id", id)
-        .map(
-            own ->
-                PartialReversal.of(
-                    own,
-                    command.minorUnits(amount, SubmissionCommand.ledgerOfTransfer(api, original))));
+        .map(own -> PartialReversal.of(own, command.minorUnits(amount, ledger.get())));
   }
 }

@@ -3,7 +3,6 @@ package io.tallystick.toolkit.bulk;
 import io.tallystick.client.KnownIds;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.NewAccount;
-import io.tallystick.client.RowResult;
 import io.tallystick.client.Transfer;
 import io.tallystick.client.TransferId;
 import io.tallystick.protocol.Id;
@@ -69,18 +68,14 @@ final class MovedIds {
   List<Transfer> underUsedNumbers(List<Transfer> rows, String scope) {
     List<String> numbers =
         rows.stream().map(row -> Id.parse(row.id().text(), scope).toDecimal()).toList();
-    List<String> results = ledger.knownTransfers().results(numbers);
+    List<Boolean> used = ledger.knownTransfers().areUsed(numbers);
     return IntStream.range(0, rows.size())
         .mapToObj(
             i ->
-                isUsed(results.get(i))
+                used.get(i)
                     ? rows.get(i).toBuilder(TransferId.of(numbers.get(i))).build()
                     : rows.get(i))
         .toList();
-  }
-
-  private static boolean isUsed(String result) {
-    return result.startsWith(RowResult.EXISTS) || result.equals(RowResult.ID_ALREADY_FAILED);
   }
 
   /** The accounts with their ids on this server. */

@@ -47,9 +47,7 @@ final class TransferRows implements RowKind<Transfer> {
 
   /** A refusal counts, since a new attempt may have settled its row. */
   private boolean isUsed(TransferId id) {
-    String result = ledger.knownTransfers().results(List.of(id.text())).get(0);
-    return result.startsWith(RowResult.EXISTS)
-        || result.equals(TransferResult.ID_ALREADY_FAILED.wireName());
+    return ledger.knownTransfers().areUsed(List.of(id.text())).get(0);
   }
 
   @Override

@@ -29,10 +29,7 @@ public final class RecordJson {
   private final boolean seesAll;
 
   /**
-   * @param seesAll whether the reader may know every private ledger
-   */
-  /**
-   * What was reversed of a transfer.
+   * A transfer's reversals.
    *
    * @param amount the sum of its reversals, in minor units
    * @param by the reversal that left nothing; null for none
@@ -41,6 +38,9 @@ public final class RecordJson {
     public static final Reversed NOTHING = new Reversed(0, null);
   }
 
+  /**
+   * @param seesAll whether the reader may know every private ledger
+   */
   public RecordJson(
       LedgerText ledgers, AccountNames names, SubmitterText submitters, boolean seesAll) {
     this.seesAll = seesAll;

@@ -16,7 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A value at the root of a file stands in for the environment variable of that name. */
+/** A value at the root of a file replaces the environment variable of that name. */
 class CassandraVariablesTest {
   @TempDir Path folder;
 

@@ -79,7 +79,7 @@ record Reversible(TransferRow original, ReversalHistory history, Submitter sende
     return sender.isOperator() || sender.owner() == original.creditOwner();
   }
 
-  /** What the partial reversals leave, in minor units. */
+  /** The amount that the partial reversals leave, in minor units. */
   long rest() {
     return StoredRecord.actualAmount(original.record(), 0) - history.partsAmount();
   }
