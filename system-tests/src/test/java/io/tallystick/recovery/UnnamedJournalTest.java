@@ -9,6 +9,7 @@ import io.tallystick.system.Keyspace;
 import io.tallystick.system.Ran;
 import io.tallystick.system.SharedCassandra;
 import io.tallystick.system.TestNode;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -59,6 +60,28 @@ class UnnamedJournalTest {
         .hasFieldOrPropertyWithValue("code", "journal_not_named")
         .hasMessageContainingAll("--cassandra", "remove " + data.resolve("journal-position"));
     assertThat(data.resolve("cassandra")).doesNotExist();
+  }
+
+  @Test
+  void aChildThatTheNodeHasLeftIsNotUsedAgain() throws Exception {
+    Path moved = folder.resolve("moved");
+    Files.createDirectories(moved.resolve("cassandra"));
+    try (TestNode node = TestNode.in(moved).journal(SharedCassandra.keyspace()).embed()) {
+      NodeFixture.begin(node.url());
+      node.awaitJournalled();
+    }
+
+    assertThatThrownBy(() -> TestNode.in(moved).cassandra(CassandraChoice.child()).embed().close())
+        .hasFieldOrPropertyWithValue("code", "journal_not_named")
+        .hasMessageContaining("has moved from its child");
+    assertThat(TestNode.command("verify", "--data", moved.toString()).exits(1).err())
+        .contains("--cassandra");
+    assertThat(
+            TestNode.command(
+                    "recover", "--keep-source", "data", "--apply", "--data", moved.toString())
+                .exits(1)
+                .out())
+        .contains("name no Cassandra");
   }
 
   private static Ran run(String command) {

@@ -173,7 +173,7 @@ final class Sources implements AutoCloseable {
     }
     NodeFolder home =
         candidates.stream()
-            .filter(folder -> Files.isDirectory(folder.cassandra()))
+            .filter(NodeFolder::hasCurrentChild)
             .findFirst()
             .orElse(candidates.get(0));
     try {

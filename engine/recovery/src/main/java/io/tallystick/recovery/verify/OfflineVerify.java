@@ -65,7 +65,7 @@ public final class OfflineVerify {
 
     if (VerifyJournal.isUnnamed(options.cassandra(), configuration, folder)) {
       throw StorageError.JOURNAL_NOT_NAMED.error(
-          "The node of %s has written a journal, but the folder contains no Cassandra. Give the node's --cassandra or --config, or verify only the folder with --without-cassandra"
+          "The node of %s has written a journal that is not in the folder. Give the node's --cassandra or --config, or verify only the folder with --without-cassandra"
               .formatted(options.data()));
     }
     OldHistory history = new OldHistory(folder, configuration.settings().archive().folder());

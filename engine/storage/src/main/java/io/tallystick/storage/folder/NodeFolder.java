@@ -123,6 +123,16 @@ public record NodeFolder(Path root) {
     return root.resolve("journal-position");
   }
 
+  /** Marks a child Cassandra that the node has left for an external one. */
+  public Path supersededChild() {
+    return cassandra().resolve("superseded");
+  }
+
+  /** Whether the folder has a child Cassandra with the node's current journal and policies. */
+  public boolean hasCurrentChild() {
+    return Files.isDirectory(cassandra()) && !Files.exists(supersededChild());
+  }
+
   /** The child Cassandra's data, configuration and logs. */
   public Path cassandra() {
     return root.resolve("cassandra");

@@ -2,6 +2,8 @@ package io.tallystick.storage.journal;
 
 import io.tallystick.persistence.childprocess.CassandraChild;
 import io.tallystick.persistence.childprocess.ChildLogin;
+import io.tallystick.persistence.file.ChecksummedFile;
+import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.journal.JournalSettings;
 import io.tallystick.storage.folder.NodeFolder;
 import java.net.InetSocketAddress;
@@ -18,6 +20,13 @@ final class ChildJournals {
 
   static JournalSettings own(InetSocketAddress address, NodeFolder folder) {
     return withLogin(JournalSettings.at(address, CassandraChild.DATACENTER), folder.cassandra());
+  }
+
+  /** Keeps later starts and commands from using the policies of a child that the node has left. */
+  static void supersede(NodeFolder folder) {
+    if (folder.hasCurrentChild()) {
+      ChecksummedFile.write(FileAccess.standard(), folder.supersededChild(), new byte[0]);
+    }
   }
 
   /** Adds the login of the cluster's child, if there is one. The operator's login overrides it. */

@@ -28,6 +28,7 @@ import io.tallystick.storage.folder.NodeFolder;
 import io.tallystick.storage.lifecycle.StartProgress;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -81,6 +82,7 @@ public final class NodeCassandra implements AutoCloseable {
     PhaseSteps steps = new PhaseSteps(progress);
     Optional<JournalSettings> named = ExternalCassandra.settings(choice, configuration);
     if (named.isPresent()) {
+      ChildJournals.supersede(folder);
       // A cluster's child may create or replace its login after this node has started.
       Supplier<JournalSettings> external =
           () -> ChildJournals.withSharedLogin(named.get(), folder).withPositionFile(position);
@@ -111,13 +113,14 @@ public final class NodeCassandra implements AutoCloseable {
     };
   }
 
-  /** A new child would lack the policies, and leave the real journal without the new batches. */
+  /** A new or former child would lack policies, and leave the real journal without new batches. */
   private static TallystickException unnamed(NodeFolder folder) {
+    String text =
+        Files.exists(folder.supersededChild())
+            ? "This node has moved from its child in %s to another Cassandra, which the options do not name. Give the node's --cassandra or --config. To begin a new child without the journal's policies, remove that folder and %s"
+            : "This node has written a journal, but %s is missing and the options name no Cassandra. Give the node's --cassandra or --config, or restore that folder. To begin a new child Cassandra without the journal's policies, remove %s";
     return StorageError.JOURNAL_NOT_NAMED.error(
-        ("This node has written a journal, but %s is missing and the options name no Cassandra."
-                + " Give the node's --cassandra or --config, or restore that folder. To begin a new"
-                + " child Cassandra without the journal's policies, remove %s")
-            .formatted(folder.cassandra(), folder.journalPosition()));
+        text.formatted(folder.cassandra(), folder.journalPosition()));
   }
 
   /** Identified by machine and folder, which distinguishes a restarted node from a copy. */

@@ -53,12 +53,12 @@ public final class VerifyJournal implements AutoCloseable {
       CassandraChoice choice, NodeConfiguration configuration, NodeFolder folder) {
     return choice.mode() == CassandraChoice.Mode.CHILD
         && ExternalCassandra.settings(choice, configuration).isEmpty()
-        && !Files.isDirectory(folder.cassandra())
-        && wasWrittenBy(folder);
+        && !folder.hasCurrentChild()
+        && (wasWrittenBy(folder) || Files.exists(folder.supersededChild()));
   }
 
   private static VerifyJournal ofChild(NodeFolder folder, List<String> notes) {
-    if (!Files.isDirectory(folder.cassandra())) {
+    if (!folder.hasCurrentChild()) {
       notes.add("The folder contains no Cassandra: only the local store was verified.");
       return new VerifyJournal(null, null);
     }
