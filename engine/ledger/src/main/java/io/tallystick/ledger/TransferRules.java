@@ -20,6 +20,7 @@ import io.tallystick.ledger.state.LedgerState;
 import io.tallystick.ledger.state.LedgerTable;
 import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.Escrows;
+import io.tallystick.protocol.GuardedBlocks;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.TransferResult;
@@ -39,6 +40,7 @@ final class TransferRules {
   private final KeyLimitRules keyLimits;
   private int reservedFlags;
   private boolean checksPayers;
+  private boolean blocksGuarded;
   private int pendingsMax;
   private boolean sharesPendings;
 
@@ -62,6 +64,7 @@ final class TransferRules {
     pendingsMax = newPendingsMax;
     sharesPendings = shares;
     checksPayers = Math.max(format, state.format()) >= BatchFormat.LIMITS;
+    blocksGuarded = format >= BatchFormat.CAPPED;
   }
 
   /** Begins a batch of stored records. They do not show which limits and caps were in force. */
@@ -90,11 +93,17 @@ final class TransferRules {
   }
 
   /**
-   * Whether a credit would close an account that only its own debits may close. Not checked for
+   * Whether a credit would close a guarded account, and is no operator's block. Not checked for
    * stored records, since some are older than this rule.
    */
-  private static boolean closesGuarded(TransferEvent t) {
-    return t.has(CLOSING_CREDIT) && (t.creditFlags & AccountFlags.GUARDED) != 0;
+  private boolean closesGuarded(TransferEvent t) {
+    return t.has(CLOSING_CREDIT) && (t.creditFlags & AccountFlags.GUARDED) != 0 && !isBlock(t);
+  }
+
+  private boolean isBlock(TransferEvent t) {
+    return blocksGuarded
+        && t.debits == Authority.ANY_OWNER
+        && GuardedBlocks.isBlock(t.buffer, t.at);
   }
 
   /** Checks that precede the search for duplicates; null if they pass. */

@@ -2,12 +2,18 @@ package io.tallystick.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.ledger.format.BatchFormat;
+import io.tallystick.ledger.format.EntryLayout;
 import io.tallystick.ledger.guard.GuardView;
 import io.tallystick.ledger.state.GuardTable;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.Names;
+import io.tallystick.protocol.TransferFlags;
+import io.tallystick.protocol.TransferRequest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Claims of guarded accounts, and which grants are valid. */
 class GuardRulesTest {
@@ -86,7 +92,7 @@ class GuardRulesTest {
   }
 
   @Test
-  void onlyADebitOfItsOwnClosesAGuardedAccount() {
+  void anOrdinaryCreditDoesNotCloseAGuardedAccount() {
     Script.run(
         ACCOUNTS
             + """
@@ -98,6 +104,46 @@ class GuardRulesTest {
             transfer z1 vault bob 0 flags=pending,closing_debit grant=present => created
             transfer c2 alice vault 9                                    => credit_account_already_closed
             """);
+  }
+
+  @Test
+  void anOperatorsBlockClosesAGuardedAccountFromFormat7() {
+    Script script =
+        Script.run(
+            ACCOUNTS
+                + """
+                owner 1
+                account  safe flags=guarded                                   => created
+                account  till                                                 => created
+                claim    safe c1                                              => created
+                by 1
+                transfer z1 till safe 0 flags=pending,closing_credit code=992 => credit_account_guarded
+                by 0
+                format 6
+                transfer z1 bob safe 0 flags=pending,closing_credit code=992  => credit_account_guarded
+                format 7
+                transfer z1 bob safe 0 flags=pending,closing_credit code=992  => created
+                restart
+                transfer c1 alice safe 9                                      => credit_account_already_closed
+                by 1
+                transfer d1 safe till 1 grant=present                         => debit_account_already_closed
+                void     v1 of=z1                                             => account_not_owned
+                by 0
+                void     v2 of=z1                                             => created
+                transfer c2 alice safe 9                                      => created
+                """);
+    script.harness.assertReplayIsSame();
+  }
+
+  /** A node of format 6 would refuse the block, so its entry must not reach one. */
+  @ParameterizedTest
+  @CsvSource({"true, 992, 7", "true, 990, 1", "false, 992, 1"})
+  void onlyABlockOfAGuardedAccountRequiresFormat7(boolean closes, int code, int format) {
+    byte[] rows = new byte[2 * TransferRequest.BYTES];
+    TransferRequest.flags(rows, 0, TransferFlags.CLOSING_CREDIT);
+    TransferRequest.flags(rows, TransferRequest.BYTES, closes ? TransferFlags.CLOSING_CREDIT : 0);
+    TransferRequest.code(rows, TransferRequest.BYTES, code);
+    assertThat(BatchFormat.ofRows(EntryLayout.TRANSFERS, 2, rows, 0)).isEqualTo(format);
   }
 
   @Test

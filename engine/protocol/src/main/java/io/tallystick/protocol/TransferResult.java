@@ -128,8 +128,8 @@ public enum TransferResult {
   TOO_MANY_PENDING(1003),
 
   /**
-   * A closing credit to a guarded account, which only its own debits can close, subject to its
-   * policy.
+   * A closing credit to a guarded account. Only its own debits can close it, subject to its policy,
+   * or an operator's block.
    */
   CREDIT_ACCOUNT_GUARDED(1048);
 
@@ -158,7 +158,7 @@ public enum TransferResult {
     return wireName;
   }
 
-  /** What to do about a refusal that the caller cannot correct in its request; otherwise empty. */
+  /** The remedy for a refusal that the caller cannot correct in its request; otherwise empty. */
   public String remedy() {
     return this == EXCEEDS_NET_DEBIT_CAP
         ? "The participant can pay only what it has received, plus its net debit cap, which is 0 for a new one. Send the same id again once it has received funds, or an operator has raised the cap: participant update CODE --cap LEDGER=AMOUNT."

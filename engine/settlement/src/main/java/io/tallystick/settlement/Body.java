@@ -123,7 +123,7 @@ public record Body(
           case BatchFormat.CONTRACTS -> "escrows, issued ledgers and private ledgers";
           case BatchFormat.LIMITS -> "limited keys and net debit caps";
           case BatchFormat.SALTED -> "limits to own accounts";
-          default -> "new participants";
+          default -> kind == BodyKind.TRANSFERS ? "blocks of guarded accounts" : "new participants";
         });
   }
 

@@ -277,23 +277,35 @@ class SignedQuestionsTest {
   }
 
   @Test
-  void aGuardedAccountIsNotBlockedUntilItsFrozenPolicyIsApproved() throws IOException {
+  void aGuardedAccountIsBlockedAtOnceAndItsOwnerCannotLiftThat() throws IOException {
     guard("safe");
-    for (int run = 0; run < 2; run++) {
-      assertThat(by("operator", "account block @a/safe --reason order").exits(1).out())
-          .contains("not blocked", "owner can lift it");
-    }
+    JsonNode block = by("operator", "account block @a/safe --reason order --json").ok().json();
+
+    by("a", "hold void @/" + block.path("hold").asText()).exits(1);
+    assertThat(pay("a", "f1", "cash", "safe", "1 --ledger EUR --code 1").exits(1).text())
+        .contains("credit_account_already_closed");
+    assertThat(by("operator", "account block @a/safe --reason again").ok().out())
+        .contains("before: order");
+
+    assertThat(by("operator", "account unblock @a/safe").ok().out()).startsWith("unblocked");
+    pay("a", "f2", "cash", "safe", "1 --ledger EUR --code 1").ok();
+  }
+
+  @Test
+  void unblockReportsAFrozenPolicyWhichScreeningDoesNotApprove() throws IOException {
+    guard("cold");
+    Files.writeString(folder.resolve("frozen.json"), "{\"version\": 1, \"frozen\": true}");
+    by("a", "policy set cold --file ~frozen.json").ok();
     Files.writeString(folder.resolve("one.csv"), "account\n@b/cash\n");
     assertThat(
-            by("audit", "screen --list ~one.csv --account @a/safe --with ~audit.pem --once")
+            by("audit", "screen --list ~one.csv --account @a/cold --with ~audit.pem --once")
                 .exits(1)
                 .out())
         .contains("a change of the policy");
-    approve("safe");
-    assertThat(by("operator", "account block @a/safe --reason order").ok().out())
-        .startsWith("blocked");
-    assertThat(pay("a", "f1", "safe", "cash", "1 --ledger EUR --code 1").exits(1).text())
-        .contains("frozen");
+    approve("cold");
+
+    assertThat(by("operator", "account unblock @a/cold").exits(1).out())
+        .contains("still blocked", "its policy is frozen");
   }
 
   @ParameterizedTest

@@ -2,7 +2,6 @@ package io.tallystick.cli.command.account;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.cli.view.Columns;
-import io.tallystick.client.Account;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
@@ -11,7 +10,6 @@ import io.tallystick.client.Pages;
 import io.tallystick.options.ExitCode;
 import io.tallystick.tables.TextTable;
 import io.tallystick.toolkit.block.AccountBlock;
-import io.tallystick.toolkit.block.PolicyFreeze;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,10 +18,8 @@ import picocli.CommandLine.Option;
 
 /** {@code account block}. */
 @Command(
-    description = {
-      "Close an account so that only an operator can reopen it, and list its open escrows.",
-      "A guarded account gets a frozen policy instead; the exit code is 1 until that applies."
-    },
+    description =
+        "Close an account so that only an operator can reopen it, and list its open escrows.",
     footer = {
       "",
       "Example:",
@@ -42,13 +38,9 @@ public final class AccountBlockCommand extends BlockingCommand {
     if (reason.isBlank()) {
       throw usage("--reason must not be empty");
     }
-    Account account = account(client);
-    AccountBlock.Result result =
-        isGuarded(account)
-            ? PolicyFreeze.set(client.api(), name, true)
-            : byHold(client, account).block(reason);
+    AccountBlock.Result result = blockOf(client, account(client)).block(reason);
     if (!output.json) {
-      print(result.isBlocked() ? "blocked" : "not blocked", result);
+      print("blocked", result);
     }
     List<JsonNode> escrows = new ArrayList<>();
     Pages.forEach(
@@ -59,9 +51,7 @@ public final class AccountBlockCommand extends BlockingCommand {
       out().println("Open escrows; those that it pays can still be released:");
       table(escrows, Ledgers.read(client.api())).print(out());
     }
-    return result.isBlocked()
-        ? ExitCode.DONE
-        : waiting.exitCode(isGuarded(account), ExitCode.REFUSED);
+    return ExitCode.DONE;
   }
 
   private static TextTable table(List<JsonNode> escrows, Ledgers ledgers) {

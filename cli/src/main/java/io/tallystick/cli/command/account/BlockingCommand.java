@@ -8,7 +8,6 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
 import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.client.Account;
-import io.tallystick.client.AccountFlag;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.options.WaitingOption;
@@ -57,11 +56,7 @@ abstract class BlockingCommand extends ClientCommand {
     }
   }
 
-  static boolean isGuarded(Account account) {
-    return account.opened().flags().contains(AccountFlag.GUARDED);
-  }
-
-  static AccountBlock byHold(LedgerClient client, Account account) {
+  static AccountBlock blockOf(LedgerClient client, Account account) {
     return new AccountBlock(client, account, () -> UUID.randomUUID().toString());
   }
 

@@ -14,6 +14,7 @@ import io.tallystick.client.Transfer;
 import io.tallystick.client.TransferFlag;
 import io.tallystick.client.TransferId;
 import io.tallystick.client.UserData;
+import io.tallystick.protocol.GuardedBlocks;
 import io.tallystick.protocol.Id;
 import io.tallystick.toolkit.account.TechnicalAccount;
 import io.tallystick.toolkit.format.Refusals;
@@ -24,15 +25,15 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Blocks an unguarded account by an operator's hold of 0 that closes it. The hold debits the
- * operator's account {@code block:LEDGER}, so only an operator can void it. The owner can read the
- * hold, so the reason is the note of a linked transfer between two of the operator's accounts.
+ * Blocks an account by an operator's hold of 0 that closes it. The hold debits the operator's
+ * account {@code block:LEDGER}, so only an operator can void it. The owner can read the hold, so
+ * the reason is the note of a linked transfer between two of the operator's accounts.
  *
  * <p>The caller must be an operator. Each step starts from the account's current state, so a
  * repeated call changes nothing.
  */
 public final class AccountBlock {
-  /** Code of the holds, and of the operator's accounts. */
+  /** Code of the operator's accounts, and of every transfer except a guarded account's block. */
   private static final int CODE = 990;
 
   /** Marks a block that replaced a closing hold without a timeout. */
@@ -58,6 +59,7 @@ public final class AccountBlock {
   private final LedgerClient client;
   private final String name;
   private final String ledger;
+  private final int holdCode;
   private final Supplier<String> newIds;
 
   /**
@@ -67,6 +69,8 @@ public final class AccountBlock {
     this.client = client;
     this.name = account.id();
     this.ledger = account.opened().ledger();
+    this.holdCode =
+        account.opened().flags().contains(AccountFlag.GUARDED) ? GuardedBlocks.CODE : CODE;
     this.newIds = newIds;
   }
 
@@ -86,6 +90,7 @@ public final class AccountBlock {
       Transfer hold =
           ofZero(newIds.get(), blockAccount(), name)
               .pending(Duration.ZERO)
+              .code(holdCode)
               .flag(TransferFlag.CLOSING_CREDIT)
               .userData(wasClosed ? WAS_CLOSED : UserData.NONE)
               .linked()
@@ -141,6 +146,10 @@ public final class AccountBlock {
 
   private Result lift(List<Transfer> chain, List<String> remarks) {
     String refusal = refusal(chain);
+    if (refusal.equals(RowResult.WAITING)) {
+      return new Result(
+          true, "", List.of("Closing it again, as before the block, waits for approvals."));
+    }
     if (!refusal.isEmpty() && !OVERTAKEN.contains(refusal)) {
       throw refused("still blocked", refusal);
     }

@@ -3,7 +3,10 @@ package io.tallystick.ledger.format;
 import io.tallystick.protocol.AccountFlags;
 import io.tallystick.protocol.AccountRequest;
 import io.tallystick.protocol.Escrows;
+import io.tallystick.protocol.GuardedBlocks;
 import io.tallystick.protocol.LedgerRequest;
+import io.tallystick.protocol.TransferFlags;
+import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.member.KeyLimit;
 import io.tallystick.protocol.member.ParticipantRequest;
 
@@ -31,7 +34,7 @@ public final class BatchFormat {
   /** Adds the salt, which every entry from this version on has, and limits to own accounts. */
   public static final int SALTED = 6;
 
-  /** Adds participants whose default net debit cap is 0. */
+  /** Adds participants whose default net debit cap is 0, and blocks of guarded accounts. */
   public static final int CAPPED = 7;
 
   /** The newest version that this release reads and writes. */
@@ -48,8 +51,7 @@ public final class BatchFormat {
    */
   public static int ofRows(int kind, int rows, byte[] records, int offset) {
     return switch (kind) {
-      case EntryLayout.TRANSFERS ->
-          (flagsOf(rows, records, offset) & Escrows.FLAGS) != 0 ? CONTRACTS : FIRST;
+      case EntryLayout.TRANSFERS -> ofTransfers(rows, records, offset);
       case EntryLayout.ACCOUNTS -> ofAccounts(flagsOf(rows, records, offset));
       case EntryLayout.LEDGERS -> ofLedgers(rows, records, offset);
       case EntryLayout.PARTICIPANTS -> ofParticipants(rows, records, offset);
@@ -65,6 +67,16 @@ public final class BatchFormat {
       flags |= AccountRequest.flags(records, offset + row * AccountRequest.BYTES);
     }
     return flags;
+  }
+
+  private static int ofTransfers(int rows, byte[] records, int offset) {
+    int flags = flagsOf(rows, records, offset);
+    for (int row = 0; (flags & TransferFlags.CLOSING_CREDIT) != 0 && row < rows; row++) {
+      if (GuardedBlocks.isBlock(records, offset + row * TransferRequest.BYTES)) {
+        return CAPPED;
+      }
+    }
+    return (flags & Escrows.FLAGS) != 0 ? CONTRACTS : FIRST;
   }
 
   private static int ofAccounts(int flags) {

@@ -364,7 +364,8 @@ public final class NaiveLedger {
     boolean full = free <= 0 || (shared && openPendings(dr.owner) >= free);
     TransferResult limit =
         NaiveRules.limit(t, dr, cr, amount, chains.timestamp(), full, payer(submitter, cr, amount));
-    if (limit == null && cr.is(AccountFlags.GUARDED) && t.is(CLOSING_CREDIT)) {
+    boolean block = format >= 7 && submitter == 0 && t.code() == 992;
+    if (limit == null && cr.is(AccountFlags.GUARDED) && t.is(CLOSING_CREDIT) && !block) {
       return TransferResult.CREDIT_ACCOUNT_GUARDED;
     }
     if (limit == null) {
