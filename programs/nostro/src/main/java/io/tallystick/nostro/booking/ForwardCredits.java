@@ -6,6 +6,7 @@ import io.tallystick.nostro.match.Findings;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.money.NostroAccount;
+import io.tallystick.nostro.register.DisputeReserves;
 import io.tallystick.nostro.register.Registers;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Ledger;
@@ -31,6 +32,9 @@ public final class ForwardCredits {
   /** The time of the last decision about a booking day whose difference is booked. */
   private long decidedNs;
 
+  /** The time of the newest transfer when the reserves were last updated. */
+  private long reservedNs;
+
   private record Checked(LocalDate day, Balances balances) {}
 
   /**
@@ -46,8 +50,8 @@ public final class ForwardCredits {
   }
 
   /**
-   * Books what is due on all accounts, including the differences of decided booking days. Costs two
-   * requests while nothing waits.
+   * Books what is due on all accounts, including the differences of decided booking days, and the
+   * reserves for disputed credits. Costs three requests while the ledger is idle.
    */
   public List<Credit> bookDue(MemberMoney money, BankTables tables) {
     if (tables.nostros().isEmpty()) {
@@ -74,6 +78,11 @@ public final class ForwardCredits {
       } else {
         checked.put(forward, state);
       }
+    }
+    long newestNs = money.ledger().newestNs();
+    if (newestNs != reservedNs) {
+      DisputeReserves.update(money, tables);
+      reservedNs = newestNs;
     }
     return booked;
   }

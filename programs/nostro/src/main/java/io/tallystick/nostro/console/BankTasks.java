@@ -85,7 +85,14 @@ public final class BankTasks {
 
   /** The tasks of one account's open items, among those of other accounts. */
   List<Task> of(Nostro nostro, List<NostroAccounts.Item> items) {
-    return items.size() > ITEMS_MAX ? List.of(summary(nostro, items)) : each(nostro, items);
+    if (items.size() <= ITEMS_MAX) {
+      return each(nostro, items);
+    }
+    List<Task> tasks =
+        new ArrayList<>(
+            each(nostro, items.stream().filter(one -> one.item().isDisputing()).toList()));
+    tasks.add(summary(nostro, items));
+    return tasks;
   }
 
   private Task summary(Nostro nostro, List<NostroAccounts.Item> items) {
@@ -115,6 +122,10 @@ public final class BankTasks {
     String amount = accounts.money(Math.abs(item.amount()), nostro.currency()).phrase();
     boolean isUnidentified = item.kind() == ItemKind.UNIDENTIFIED;
     String kind = !isUnidentified ? "An item" : item.amount() < 0 ? "A bank debit" : "A credit";
+    String subject =
+        item.isDisputing()
+            ? "A corrected credit"
+            : kind + (item.amount() == 0 ? "" : " of " + amount);
     String text = item.text().isEmpty() ? "" : " The bank's text is \"" + item.text() + "\".";
     boolean isWaiting = waiting.contains(item.name());
     Task task =
@@ -122,10 +133,7 @@ public final class BankTasks {
             isWaiting ? Tone.INFO : item.isAlarm() ? Tone.BAD : Tone.WARN,
             item.kind() == ItemKind.OVERDUE
                 ? "A statement of " + nostro.name() + " is overdue"
-                : kind
-                    + (item.amount() == 0 ? "" : " of " + amount)
-                    + " is open in "
-                    + nostro.name(),
+                : subject + " is open in " + nostro.name(),
             "Item " + item.name() + " of " + item.day() + ": " + item.what() + '.' + text);
     return isWaiting
         ? task.awaitsApproval("A decision")

@@ -3,6 +3,7 @@ package io.tallystick.nostro.desk;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.PrefundedMoney;
 import io.tallystick.nostro.reconcile.BankLedger;
+import io.tallystick.nostro.register.DisputeReserves;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Ledger;
@@ -50,6 +51,15 @@ public interface PrefundedProgram extends BankProgram {
 
   @Override
   default void requirePayable(Ledger ledger, String member) {
-    money(ledger).debts().requireNone(member);
+    PrefundedMoney money = money(ledger);
+    money.debts().requireNone(member);
+    DisputeReserves reserves = new DisputeReserves(money, tables(ledger));
+    reserves.update();
+    reserves.requireUnspent(member);
+  }
+
+  /** Brings the reserves for disputed credits up to date, before a step that relies on them. */
+  default void reserveDisputed(Ledger ledger) {
+    new DisputeReserves(money(ledger), tables(ledger)).update();
   }
 }

@@ -18,6 +18,9 @@ public enum BankError implements ErrorCode {
   BANK_ENTRY(
       UNPROCESSABLE, "Alarm: a bank's file was loaded, and left an alarm or a member's debt."),
   BANK_FILE_REFUSED(UNPROCESSABLE, "Alarm: a file from a settlement bank could not be loaded."),
+  CREDIT_DISPUTED(
+      UNPROCESSABLE,
+      "The bank has corrected a credit, and the step waits until its open item is decided."),
   CREDIT_NOT_AVAILABLE(
       UNPROCESSABLE,
       "The bank's credit has a later value date, so the money is not available yet."),

@@ -123,11 +123,11 @@ final class AccountLoading {
         load.alarms().stream()
             .map(
                 alarm ->
-                    "%s %s %s: %s"
+                    "%s %s%s: %s"
                         .formatted(
                             nostro.name(),
                             alarm.name(),
-                            amounts.apply(alarm.amount()),
+                            alarm.amount() == 0 ? "" : ' ' + amounts.apply(alarm.amount()),
                             alarm.what()))
             .toList());
   }

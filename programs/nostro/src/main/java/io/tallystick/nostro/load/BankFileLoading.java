@@ -9,6 +9,7 @@ import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.orderbook.OrderAnswers;
 import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.register.DisputeReserves;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.approval.ShownRows;
 import java.io.IOException;
@@ -88,6 +89,9 @@ public final class BankFileLoading {
         (account, pages) ->
             account.book(content.notices().getOrDefault(account.nostro(), List.of()), pages));
     content.answers().forEach(answer -> result.addAnswer(answer.apply(orders)));
+    if (!result.alarms().isEmpty()) {
+      DisputeReserves.update(money, tables);
+    }
     if (result.entries().containsKey(Purpose.PAY_IN_TAKEN_BACK)) {
       result.owe(money.debts().of(tables.members()));
     }

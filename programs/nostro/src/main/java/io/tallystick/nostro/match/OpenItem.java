@@ -38,6 +38,21 @@ public record OpenItem(
     return new OpenItem(name, kind, day, amount, entryParty, entryText, what, member, isAlarm);
   }
 
+  /**
+   * Returns a copy that names a member's disputed money.
+   *
+   * @param lost with its currency
+   */
+  public OpenItem disputing(String loser, String lost) {
+    String more = "%s; %s of %s is disputed, and funds nothing".formatted(what, lost, loser);
+    return new OpenItem(name, kind, day, amount, party, text, more, loser, isAlarm);
+  }
+
+  /** Whether it keeps a member's money from being used. */
+  public boolean isDisputing() {
+    return (kind == ItemKind.CONFLICT || kind == ItemKind.INCOMPLETE) && !member.isEmpty();
+  }
+
   /** Returns a copy whose reference names a member. */
   public OpenItem naming(String named) {
     return new OpenItem(

@@ -66,7 +66,8 @@ public record NostroAccount(MemberMoney money, Nostro nostro) {
         .open(List.of(withHistory(bank()), world, withHistory(forward()), withHistory(suspense())));
   }
 
-  private AccountDraft withHistory(String name) {
+  /** An account in its currency that can be read for any time. */
+  public AccountDraft withHistory(String name) {
     return new AccountDraft(name, nostro.currency(), CODE, Set.of("history"));
   }
 

@@ -18,6 +18,7 @@ import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.orderbook.OrderBook.Placed;
 import io.tallystick.nostro.orderbook.OrderRequests;
 import io.tallystick.nostro.payout.PayOuts.Paid;
+import io.tallystick.nostro.reconcile.BankLedger;
 import io.tallystick.program.event.Evidence;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
@@ -118,6 +119,14 @@ public final class Returns {
     public void refuseUnfunded() {
       if (credit(items, name).amount() != order.amount()) {
         throw changed();
+      }
+      BankLedger bank = items.bank();
+      if (bank.register().disputed().credits().keySet().stream()
+          .anyMatch(one -> bank.name(one).equals(name))) {
+        throw BankError.CREDIT_DISPUTED.error(
+            "the bank has corrected the credit "
+                + name
+                + ": decide its day first, see bank item list");
       }
     }
 

@@ -23,7 +23,7 @@ import java.util.function.LongUnaryOperator;
 /**
  * The cash at a settlement bank: the one figure that members' shares and all orders use. It is the
  * bank's balance and the manual pay-ins that the bank has yet to report, less credits in suspense,
- * credits of later value dates and orders under way.
+ * credits of later value dates, disputed credits and orders under way.
  */
 public final class NostroFunds {
   /**
@@ -31,8 +31,9 @@ public final class NostroFunds {
    * @param suspense credits that may be a stranger's; unidentified debits do not offset them
    * @param forward credits of later value dates, which {@code held} excludes
    * @param typed the manual pay-ins in {@code held} that are matched with no credit
+   * @param disputed what corrections would take, which {@code held} excludes
    */
-  private record Funds(long held, long suspense, long forward, long typed) {
+  private record Funds(long held, long suspense, long forward, long typed, long disputed) {
     /** What {@code held} may count twice: as a manual pay-in, and as another credit in suspense. */
     long doubtfulBeside(long credit) {
       return Math.min(typed, Math.max(0, suspense - credit));
@@ -66,13 +67,17 @@ public final class NostroFunds {
     long free = freeCash.applyAsLong(funds.held - suspense);
     if (free < order.amount() - nostro.creditLine()) {
       throw BankError.NOSTRO_SHORT.error(
-          "the nostro account %s holds only %s %s after the orders under way%s%s: fund it, or load the"
+          "the nostro account %s holds only %s %s after the orders under way%s%s%s: fund it, or load the"
                   .formatted(
                       nostro.name(),
                       MinorUnits.format(free, order.scale()),
                       nostro.currency(),
                       suspense == 0 ? "" : " and without credits in suspense",
-                      funds.forward == 0 ? "" : " and without credits of a later value date")
+                      funds.forward == 0 ? "" : " and without credits of a later value date",
+                      funds.disputed == 0
+                          ? ""
+                          : " and without the disputed "
+                              + money.text(funds.disputed, nostro.currency()))
               + " bank's latest statement");
     }
   }
@@ -89,13 +94,13 @@ public final class NostroFunds {
     Map<String, Balances> balances =
         money.ledger().balances(List.of(account.bank(), account.forward()), atNs);
     long forward = balances.get(account.forward()).net();
-    long underWay =
+    List<Long> underWay =
         OrderBook.of(money)
             .activeSince(nostro, atNs)
             .map(order -> new InFlight(order, order.progressAt(atNs)))
             .filter(order -> order.progress().awaitsDebit())
-            .mapToLong(InFlight::amount)
-            .sum();
+            .map(InFlight::amount)
+            .toList();
     long typed =
         new BankLedger(money, nostro, tables, registers)
             .typedPayIns(atNs).stream().mapToLong(Typed::amount).sum();
@@ -105,7 +110,13 @@ public final class NostroFunds {
             .mapToLong(BankPayment::amount)
             .filter(amount -> amount > 0)
             .sum();
-    long held = nostro.openingBalance() + balances.get(account.bank()).net() - forward + underWay;
-    return new Funds(held + typed, suspense, forward, typed);
+    long disputed = register.disputed().cash(underWay);
+    long held =
+        nostro.openingBalance()
+            + balances.get(account.bank()).net()
+            + underWay.stream().mapToLong(Long::longValue).sum()
+            - forward
+            - disputed;
+    return new Funds(held + typed, suspense, forward, typed, disputed);
   }
 }

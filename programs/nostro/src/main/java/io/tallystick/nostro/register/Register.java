@@ -22,6 +22,7 @@ import io.tallystick.nostro.match.Finding;
 import io.tallystick.nostro.match.Findings;
 import io.tallystick.nostro.match.Listing;
 import io.tallystick.nostro.match.NostroBooks;
+import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.match.Payer;
 import io.tallystick.nostro.match.Place;
 import io.tallystick.nostro.match.Placement;
@@ -143,7 +144,22 @@ public final class Register implements Projection.State {
 
   /** The open items that these books show by themselves. */
   public List<Finding> findings() {
-    return new Findings(books, account.nostro().name(), account.ids()::itemName).all();
+    DisputedCredits disputed = disputed();
+    return new Findings(books, account.nostro().name(), account.ids()::itemName)
+        .all().stream().map(one -> withLosses(one, disputed.of(one.key()))).toList();
+  }
+
+  private Finding withLosses(Finding finding, Map<String, Long> losses) {
+    String currency = account.nostro().currency();
+    OpenItem item = finding.item();
+    for (Map.Entry<String, Long> loss : losses.entrySet()) {
+      item = item.disputing(loss.getKey(), account.money().text(loss.getValue(), currency));
+    }
+    return new Finding(item, finding.key(), finding.payment(), finding.statement());
+  }
+
+  public DisputedCredits disputed() {
+    return new DisputedCredits(books, account.nostro().dayAt(atNs));
   }
 
   /**

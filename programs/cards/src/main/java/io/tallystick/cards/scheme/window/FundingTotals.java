@@ -5,6 +5,7 @@ import io.tallystick.cards.scheme.file.MemberName;
 import io.tallystick.cards.scheme.ledger.Accounts;
 import io.tallystick.cards.scheme.window.OpenWindows.Window;
 import io.tallystick.client.Balances;
+import io.tallystick.program.ledger.Reserves;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,10 @@ public final class FundingTotals {
     return members.stream()
         .flatMap(
             member ->
-                Stream.of(Accounts.settlement(member, currency), Accounts.debt(member, currency)))
+                Stream.of(
+                    Accounts.settlement(member, currency),
+                    Reserves.CARDS.account(Accounts.settlement(member, currency)),
+                    Accounts.debt(member, currency)))
         .toList();
   }
 
@@ -70,6 +74,6 @@ public final class FundingTotals {
   }
 
   private Balances settlement(String member) {
-    return balances.get(Accounts.settlement(member, currency));
+    return Reserves.CARDS.asHold(balances, Accounts.settlement(member, currency));
   }
 }

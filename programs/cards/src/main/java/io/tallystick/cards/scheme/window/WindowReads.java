@@ -13,6 +13,7 @@ import io.tallystick.client.Balances;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.NumberedTransfers;
 import io.tallystick.program.ledger.Query;
+import io.tallystick.program.ledger.Reserves;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
 import java.util.ArrayList;
@@ -169,21 +170,21 @@ public final class WindowReads {
     return funds(members, currency);
   }
 
-  /** Paid-in funds and collateral, by member. */
+  /** Paid-in funds and collateral, by member. What the bank disputes counts as on hold. */
   public Map<String, Funds> funds(Iterable<String> members, String currency) {
     List<String> accounts = new ArrayList<>();
     for (String member : members) {
       accounts.add(Accounts.settlement(member, currency));
       accounts.add(Accounts.collateral(member, currency));
     }
-    Map<String, Balances> balances = ledger.balances(accounts, Ledger.NOW);
+    Map<String, Balances> balances = ledger.balances(Reserves.CARDS.with(accounts), Ledger.NOW);
     Map<String, Funds> funds = new TreeMap<>();
     for (String member : members) {
       funds.put(
           member,
           new Funds(
-              balances.get(Accounts.settlement(member, currency)),
-              balances.get(Accounts.collateral(member, currency))));
+              Reserves.CARDS.asHold(balances, Accounts.settlement(member, currency)),
+              Reserves.CARDS.asHold(balances, Accounts.collateral(member, currency))));
     }
     return funds;
   }

@@ -147,6 +147,7 @@ public final class CardBank implements PrefundedProgram {
 
   @Override
   public void requirePayable(Ledger ledger, String member) {
+    reserveDisputed(ledger);
     collectDebts(ledger);
     Optional<TallystickException> refusal =
         new PayOutGate(ledger, new Catalogue(ledger, parsed)).read(member).refusal();

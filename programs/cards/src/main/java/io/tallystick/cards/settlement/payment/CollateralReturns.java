@@ -18,6 +18,7 @@ import io.tallystick.program.ledger.CardholderAccounts;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Reserves;
 import io.tallystick.program.treasury.Treasury;
 import io.tallystick.program.treasury.Treasury.Booking;
 import java.time.Instant;
@@ -75,12 +76,15 @@ public final class CollateralReturns {
                 .sum();
     String position = Accounts.position(member, currency);
     String collateral = Accounts.collateral(member, currency);
-    Map<String, Balances> balances = ledger.balances(List.of(position, collateral), Ledger.NOW);
+    Map<String, Balances> balances =
+        ledger.balances(
+            List.of(position, collateral, Reserves.CARDS.account(collateral)), Ledger.NOW);
     PayOutGate.Dues dues = new PayOutGate(ledger).read(member).in(currency);
     // Each window counts by itself: the credit of one is paid out before the next is funded.
     long open = balances.get(position).net() - dues.windows().net();
     long windows = dues.windows().debits() + Math.max(0, -open);
-    return new Needs(balances.get(collateral).available(), dues.debt(), windows, holds, disputes);
+    long undisputed = Math.max(0, Reserves.CARDS.asHold(balances, collateral).available());
+    return new Needs(undisputed, dues.debt(), windows, holds, disputes);
   }
 
   private static boolean isParty(String member, String currency, DisputeStep step) {

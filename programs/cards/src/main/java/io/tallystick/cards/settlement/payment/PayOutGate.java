@@ -10,9 +10,13 @@ import io.tallystick.cards.scheme.window.OpenWindows;
 import io.tallystick.cards.scheme.window.Suspensions;
 import io.tallystick.cards.settlement.payment.CardPayments.Payment;
 import io.tallystick.client.Balances;
+import io.tallystick.nostro.error.BankError;
+import io.tallystick.nostro.register.DisputeReserves;
 import io.tallystick.program.currency.Money;
 import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Reserves;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +28,8 @@ import java.util.TreeMap;
 
 /**
  * Decides whether a member may be paid. Nothing is paid, in any currency, to a member that is
- * suspended, has a debt, or lacks the funds for an overdue net. It only reads. Not thread-safe.
+ * suspended, has a debt, has spent a disputed credit, or lacks the funds for an overdue net. It
+ * only reads. Not thread-safe.
  */
 public final class PayOutGate {
 
@@ -34,6 +39,7 @@ public final class PayOutGate {
           CardError.MEMBER_SUSPENDED,
           CardError.MEMBER_OVERDUE,
           ProgramError.MEMBER_OWES,
+          BankError.CREDIT_DISPUTED,
           CardError.WINDOW_UNFUNDED);
 
   private final Ledger ledger;
@@ -56,19 +62,24 @@ public final class PayOutGate {
     Map<String, OpenWindows.Debt> debts = windows.debts();
     List<Member> members =
         catalogue.members().stream().filter(member -> names.contains(member.code())).toList();
-    Map<String, Balances> balances =
-        ledger.balances(Member.accounts(members, Accounts::settlement, Accounts::debt), Ledger.NOW);
+    List<String> accounts = new ArrayList<>(Member.accounts(members, Accounts::debt));
+    accounts.addAll(
+        Reserves.CARDS.with(Member.accounts(members, Accounts::settlement, Accounts::collateral)));
+    Map<String, Balances> balances = ledger.balances(accounts, Ledger.NOW);
     Set<String> suspended = Suspensions.at(ledger, names, Ledger.NOW);
     Map<String, Standing> standings = new HashMap<>();
     for (Member member : members) {
       String code = member.code();
       SortedMap<String, Dues> dues = new TreeMap<>();
       for (String currency : member.currencies()) {
+        String funds = Accounts.settlement(code, currency);
         dues.put(
             currency,
             new Dues(
-                balances.get(Accounts.settlement(code, currency)),
+                Reserves.CARDS.asHold(balances, funds),
                 -balances.get(Accounts.debt(code, currency)).net(),
+                Reserves.CARDS.spent(balances, funds, 0)
+                    + Reserves.CARDS.spent(balances, Accounts.collateral(code, currency), 0),
                 debts.getOrDefault(Accounts.position(code, currency), OpenWindows.Debt.NONE)));
       }
       standings.put(code, new Standing(code, dues, suspended.contains(code)));
@@ -83,10 +94,11 @@ public final class PayOutGate {
   /**
    * What a member has and owes in one currency.
    *
-   * @param funds the balance of its settlement account
+   * @param funds the balance of its settlement account, with disputed credits on hold
    * @param debt minor units that it owes outside the windows
+   * @param spent minor units of disputed credits that it no longer has
    */
-  public record Dues(Balances funds, long debt, OpenWindows.Debt windows) {}
+  public record Dues(Balances funds, long debt, long spent, OpenWindows.Debt windows) {}
 
   /** A member at one reading. */
   public record Standing(String member, SortedMap<String, Dues> byCurrency, boolean isSuspended) {
@@ -100,6 +112,9 @@ public final class PayOutGate {
         Dues dues = in(currency);
         if (dues.debt() > 0) {
           return unpaid(ProgramError.MEMBER_OWES, " owes " + Money.named(dues.debt(), currency));
+        }
+        if (dues.spent() > 0) {
+          return Optional.of(DisputeReserves.hasSpent(member, Money.named(dues.spent(), currency)));
         }
         long missing = dues.windows().overdue() - Math.max(0, dues.funds().available());
         if (missing > 0) {

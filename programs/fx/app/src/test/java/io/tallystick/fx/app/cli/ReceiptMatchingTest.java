@@ -278,7 +278,7 @@ class ReceiptMatchingTest extends OwnDesk {
     ok("bank import " + file(statement.formatted("1000,NTRFXT1//BK2", 1400)));
     run("bank import " + file(statement.formatted("7,NTRFINV1//BK3", 407)));
     assertThat(pay()).containsExactly("C/USD/T2-1-C 500");
-    assertThat(json("fixing run").toString()).contains("a held statement disputes it");
+    assertThat(json("fixing run").toString()).contains("the bank disputes it");
 
     ledger.approve(request("bank item dismiss " + item()));
     assertThat(pay()).contains(ORDER);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.tallystick.base.Checks;
 import io.tallystick.fx.bilateral.event.Amount;
 import io.tallystick.fx.bilateral.event.FixingName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -48,6 +49,22 @@ public record Receipt(
 
   public boolean isOpen() {
     return rest().minor() != 0;
+  }
+
+  /**
+   * The applied parts that would lack their money if the credit were smaller, last first. What is
+   * not applied is lost before them.
+   *
+   * @param lost minor units
+   */
+  public List<Part> uncovered(long lost) {
+    List<Part> parts = new ArrayList<>();
+    long left = lost - rest().size();
+    for (int at = applied.size() - 1; at >= 0 && left > 0; at--) {
+      parts.add(new Part(applied.get(at).fixing, Math.min(left, applied.get(at).size)));
+      left -= applied.get(at).size;
+    }
+    return parts;
   }
 
   /** Whether it is in the currency and the direction of a payable or receivable. */

@@ -9,7 +9,6 @@ import io.tallystick.fx.bilateral.rules.UnappliedEntry.Trait;
 import io.tallystick.nostro.event.entry.EntryNote;
 import io.tallystick.nostro.event.entry.EntryNote.Wording;
 import io.tallystick.nostro.match.BankPayment;
-import io.tallystick.nostro.match.DisputedCredits;
 import io.tallystick.nostro.match.Finding;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.Place;
@@ -63,7 +62,7 @@ public final class NostroEntries implements BankDoubts {
   private final Registers registers;
   private final Map<Nostro, EntryWordings> wordings = new HashMap<>();
   private final Map<String, Located> byName = new LinkedHashMap<>();
-  private final Map<String, Located> disputed = new HashMap<>();
+  private final Map<String, Long> disputed = new HashMap<>();
   private final Map<Amount, List<Located>> unexplainedDebits = new HashMap<>();
   private final Map<Amount, String> heldNotices = new HashMap<>();
 
@@ -109,7 +108,7 @@ public final class NostroEntries implements BankDoubts {
   }
 
   private void read(Register register) {
-    Set<BankPayment> inDoubt = Set.copyOf(DisputedCredits.of(register.books()));
+    Map<BankPayment, Long> inDoubt = register.disputed().credits();
     for (Finding finding : register.findings()) {
       if (finding.item().kind() == ItemKind.HELD_NOTICE) {
         Located notice =
@@ -127,8 +126,8 @@ public final class NostroEntries implements BankDoubts {
               .orElseGet(() -> money.ids().itemName(payment.key()));
       Located entry = new Located(name, register, payment);
       byName.put(name, entry);
-      if (inDoubt.contains(payment)) {
-        disputed.put(name, entry);
+      if (inDoubt.containsKey(payment)) {
+        disputed.put(name, inDoubt.get(payment));
       }
       if (payment.amount() < 0 && (isOtherBusiness(entry) || isUnidentified(entry))) {
         unexplainedDebits.computeIfAbsent(amount(entry), any -> new ArrayList<>()).add(entry);
@@ -137,21 +136,9 @@ public final class NostroEntries implements BankDoubts {
   }
 
   @Override
-  public boolean isDisputed(Receipt receipt) {
+  public long disputed(Receipt receipt) {
     read();
-    return disputed.containsKey(receipt.name());
-  }
-
-  /** The minor units of a currency's cash that a held correction of a statement would take away. */
-  public long disputedCash(String currency) {
-    read();
-    return disputed.values().stream()
-        .filter(
-            one ->
-                one.payment.placement().isAttributed()
-                    && desk.timetable().nostro(currency).equals(Optional.of(one.nostro())))
-        .mapToLong(one -> one.payment.amount())
-        .sum();
+    return disputed.getOrDefault(receipt.name(), 0L);
   }
 
   @Override

@@ -107,7 +107,6 @@ public final class BilateralBank extends FxBank {
       @Override
       public long freeCash(long cash) {
         return cash
-            - own.entries().disputedCash(payOut.currency())
             - ofRound
                 .orElseGet(() -> new DatedCash(own, money(ledger)))
                 .reservedBefore(own.orders().require(payOut));

@@ -7,8 +7,8 @@ import java.util.Optional;
 
 /** What the nostro accounts show against making a payment. */
 public interface BankDoubts {
-  /** Whether a held correction of a statement lacks the credit. */
-  boolean isDisputed(Receipt receipt);
+  /** The minor units of a credit that the bank disputes; 0 for none. */
+  long disputed(Receipt receipt);
 
   /** The name of an unexplained debit by which treasury may have paid an amount. */
   Optional<String> equalDebit(Amount payable, LocalDate valueDate);

@@ -54,12 +54,12 @@ final class Exposures {
 
   /**
    * @param openNets the counterparty's nets before their cut-off
-   * @param disputed credits that count as not received
+   * @param disputed credits, with the minor units that count as not received
    */
   Exposures(
       CounterpartyBook book,
       List<Draft> openNets,
-      List<Receipt> disputed,
+      Map<Receipt, Long> disputed,
       Scales scales,
       Timetable timetable,
       Instant now) {
@@ -85,8 +85,8 @@ final class Exposures {
         }
       }
     }
-    for (Receipt credit : disputed) {
-      for (Receipt.Part part : credit.applied()) {
+    for (Receipt credit : disputed.keySet()) {
+      for (Receipt.Part part : credit.uncovered(disputed.get(credit))) {
         Fixing fixing = book.fixing(part.fixing()).orElseThrow();
         counted.add(fixing);
         Amount amount = credit.amount().sized(part.size());

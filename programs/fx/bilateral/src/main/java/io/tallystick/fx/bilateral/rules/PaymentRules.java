@@ -12,9 +12,11 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides whether an open payable may be ordered. It is valid until the book changes. */
@@ -25,7 +27,7 @@ public final class PaymentRules {
   private final BankDoubts doubts;
   private final Lazy<List<Draft>> drafts;
   private final Map<String, Exposures> exposures = new HashMap<>();
-  private final Map<String, List<Receipt>> disputed = new HashMap<>();
+  private final Map<String, Map<Receipt, Long>> disputed = new HashMap<>();
 
   public PaymentRules(FixingRules fixings, Scales scales, BankDoubts doubts, Instant now) {
     this.doubts = doubts;
@@ -174,19 +176,24 @@ public final class PaymentRules {
                     "A notice of that receipt's amount is held as a possible duplicate: if the bank confirms a further payment, run fx bank item accept "
                         + item);
     Stream<String> inDispute =
-        disputed(fixing.name().counterparty()).stream()
-            .map(Receipt::name)
-            .map("The credit %s does not count while a held statement disputes it"::formatted);
+        disputed(fixing.name().counterparty()).entrySet().stream()
+            .map(
+                one ->
+                    "%s of the credit %s does not count while the bank disputes it"
+                        .formatted(
+                            one.getKey().amount().sized(one.getValue()).text(),
+                            one.getKey().name()));
     return Stream.concat(inDispute, held).findFirst();
   }
 
-  private List<Receipt> disputed(String counterparty) {
+  private Map<Receipt, Long> disputed(String counterparty) {
     return disputed.computeIfAbsent(
         counterparty,
         any ->
             fixings.book().of(counterparty).receipts().stream()
-                .filter(one -> !one.applied().isEmpty() && doubts.isDisputed(one))
-                .toList());
+                .filter(one -> !one.applied().isEmpty() && doubts.disputed(one) > 0)
+                .collect(
+                    Collectors.toMap(one -> one, doubts::disputed, Long::sum, LinkedHashMap::new)));
   }
 
   private Optional<Wait> ofRisk(Fixing fixing) {

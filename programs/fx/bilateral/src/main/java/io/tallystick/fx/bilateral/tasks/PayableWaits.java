@@ -92,10 +92,7 @@ public final class PayableWaits {
       return waits(
           Wait.Reason.NOSTRO_SHORT, "the table nostros has no account in " + open.currency());
     }
-    return dated.shortage(
-        payable,
-        nostro.get(),
-        cash.get(open.currency()).minor() - desk.entries().disputedCash(open.currency()));
+    return dated.shortage(payable, nostro.get(), cash.get(open.currency()).minor());
   }
 
   private Optional<Wait> approval(OrderSteps.Payable payable, boolean canBeRequested) {

@@ -76,7 +76,7 @@ public final class ClubDesk extends Desk {
     this.settlement = new Settlement(history, steps, balances, this::settleable);
     this.scheduling = new Scheduling(history, rules.tables());
     this.days = new ValueDays(history.turns(), steps);
-    this.closing = new DayClosing(history, past(), trades(), settlement, days, defaults);
+    this.closing = new DayClosing(history, past(), trades(), settlement, days, defaults, balances);
   }
 
   /** Creates missing accounts and reads the ledger. */

@@ -25,6 +25,7 @@ import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Reserves;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.treasury.Treasury;
 import io.tallystick.program.treasury.Treasury.Booking;
@@ -167,7 +168,7 @@ public final class DeskPayments {
           payment.bank()
               + " has "
               + balances.text(currency, exposure.balance(currency))
-              + onHold(currency, ledger.balance(Accounts.balance(payment.bank(), currency))));
+              + onHold(currency, Accounts.balance(payment.bank(), currency)));
     }
     if (booker == Booker.SERVER) {
       rules.requireFree(payment.bank(), currency, payment.amount());
@@ -187,9 +188,13 @@ public final class DeskPayments {
   }
 
   /**
-   * Names pending debits, which explain why a balance is not available. Empty if there are none.
+   * Names pending debits and disputed credits, which explain why a balance is not available. Empty
+   * if there are none.
    */
-  private String onHold(String currency, Balances balance) {
+  private String onHold(String currency, String account) {
+    Balances balance =
+        Reserves.FX.asHold(
+            ledger.balances(Reserves.FX.with(List.of(account)), Ledger.NOW), account);
     return balance.debitsPending() == 0
         ? ""
         : " available; " + balances.text(currency, balance.debitsPending()) + " is on hold";

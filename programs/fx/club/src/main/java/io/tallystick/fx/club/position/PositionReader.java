@@ -2,11 +2,15 @@ package io.tallystick.fx.club.position;
 
 import io.tallystick.client.Balances;
 import io.tallystick.fx.trades.currency.Scales;
+import io.tallystick.fx.trades.ledger.Accounts;
 import io.tallystick.fx.trades.load.DeskTables;
 import io.tallystick.program.currency.MinorUnits;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Reserves;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /** Reads all members' balances, valued at current rates. */
@@ -42,7 +46,10 @@ public final class PositionReader {
     return read(now(), Ledger.NOW, Balances::net);
   }
 
-  /** Current available balances, less pending debits, for every decision to pay or settle. */
+  /**
+   * Current available balances, less pending debits and disputed credits, for every decision to pay
+   * or settle.
+   */
   public Positions available() {
     return read(now(), Ledger.NOW, Balances::available);
   }
@@ -54,6 +61,20 @@ public final class PositionReader {
 
   private Positions read(Instant moment, long atNs, ToLongFunction<Balances> amount) {
     return Positions.read(ledger, tables, tables.rates().at(moment, scales::of), atNs, amount);
+  }
+
+  /** The members that have a disputed credit in any currency. */
+  public List<String> disputed() {
+    Map<String, Balances> balances =
+        ledger.balances(Positions.accounts(tables, Ledger.NOW), Ledger.NOW);
+    return tables.members().keySet().stream()
+        .filter(
+            member ->
+                tables.instalments().keySet().stream()
+                    .anyMatch(
+                        currency ->
+                            Reserves.FX.amount(balances, Accounts.balance(member, currency)) > 0))
+        .toList();
   }
 
   /** The present time. */

@@ -10,6 +10,7 @@ import io.tallystick.fx.trades.load.Limits;
 import io.tallystick.fx.trades.load.Member;
 import io.tallystick.fx.trades.rates.Valuation;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Reserves;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -40,7 +41,8 @@ public final class Positions {
    *
    * @param atNs nanoseconds since 1970, or {@link Ledger#NOW}
    * @param valuations current valuation of each currency
-   * @param amount {@link Balances#net} for reports, {@link Balances#available} for decisions to pay
+   * @param amount {@link Balances#net} for reports, {@link Balances#available} for decisions to
+   *     pay, which leaves out disputed credits
    */
   public static Positions read(
       Ledger ledger,
@@ -58,6 +60,7 @@ public final class Positions {
     for (String member : tables.members().keySet()) {
       for (String currency : currencies) {
         names.add(Accounts.balance(member, currency));
+        names.add(Reserves.FX.account(Accounts.balance(member, currency)));
         names.add(Accounts.line(member, currency));
         if (atNs == Ledger.NOW) {
           names.add(Accounts.debt(member, currency));
@@ -85,7 +88,7 @@ public final class Positions {
       Exposure exposure = new Exposure(valuations, limits);
       for (String currency : currencies) {
         String account = Accounts.balance(member.id(), currency);
-        long withLine = amount.applyAsLong(balances.getOrDefault(account, Balances.ZERO));
+        long withLine = amount.applyAsLong(Reserves.FX.asHold(balances, account));
         String debt = Accounts.debt(member.id(), currency);
         long owed = -balances.getOrDefault(debt, Balances.ZERO).net();
         exposure.add(currency, withLine - lines.get(currency) - owed);

@@ -15,6 +15,7 @@ import io.tallystick.fx.trades.calendar.DayHours;
 import io.tallystick.fx.trades.error.DeskError;
 import io.tallystick.fx.trades.load.DeskRules;
 import io.tallystick.fx.trades.report.Amounts;
+import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.payout.PayOutRunner;
 import io.tallystick.program.calendar.Cooldown;
 import io.tallystick.program.cli.Attempts;
@@ -191,7 +192,16 @@ public final class ScheduledDay {
   }
 
   private void closeNow(LocalDate valueDate) {
-    DayClose close = closes.close(day.desk(), valueDate);
+    DayClose close;
+    try {
+      close = closes.close(day.desk(), valueDate);
+    } catch (TallystickException e) {
+      if (!e.is(BankError.CREDIT_DISPUTED)) {
+        throw e;
+      }
+      alarm(BankError.CREDIT_DISPUTED, e.getMessage());
+      return;
+    }
     day.program().collectDebts(day.ledger());
     if (close.isClosed()) {
       day.events().closed(close);
