@@ -276,7 +276,9 @@ final class DayDecisionsTest {
   void theApproverOfAGapIsWarnedOfItsNotices() throws IOException {
     bank.load(TestBank.notice("910", "N-1", "50,", ":52A:NORTATWW"));
     bank.load(statement("1", 150, 150));
-    bank.decisions().assign(gap(), "NORTH");
+    assertThatThrownBy(() -> bank.decisions().assign(gap(), "NORTH"))
+        .hasMessageContainingAll("notices have credited", "--further");
+    bank.decisions().further().assign(gap(), "NORTH");
 
     assertThat(bank.evidence()).contains("Warning", "credited 50.00 EUR to NORTH");
   }

@@ -14,6 +14,7 @@ import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.register.DuplicateCredits;
 import io.tallystick.nostro.register.ManualPayIn;
+import io.tallystick.nostro.register.Register;
 import io.tallystick.nostro.table.Nostro;
 import java.time.LocalDate;
 import java.util.List;
@@ -22,7 +23,7 @@ import java.util.stream.Collectors;
 
 /**
  * Decides where the money of a new payment goes: to an order, against the payment that it reverses,
- * to the member that paid it, or into suspense.
+ * to the sweep account, to the member that paid it, or into suspense.
  */
 public final class EntryClassifier {
   private final MemberMoney money;
@@ -30,6 +31,7 @@ public final class EntryClassifier {
   private final OrderBook orders;
   private final DuplicateCredits duplicates;
   private final ReversalRule reversals;
+  private final Sweeps sweeps;
 
   /**
    * Where a payment goes.
@@ -74,7 +76,9 @@ public final class EntryClassifier {
     }
   }
 
-  EntryClassifier(NostroAccount account, DuplicateCredits duplicates, ReversalRule reversals) {
+  EntryClassifier(Register register, DuplicateCredits duplicates, ReversalRule reversals) {
+    NostroAccount account = register.account();
+    this.sweeps = new Sweeps(register);
     this.money = account.money();
     this.nostro = account.nostro();
     this.orders = OrderBook.of(money);
@@ -86,6 +90,10 @@ public final class EntryClassifier {
    * Whether the decision depends on orders or balances, so that earlier entries must be settled.
    */
   boolean readsLedger(BankEntry entry) {
+    return concernsOther(entry) || sweeps.concerns(entry);
+  }
+
+  private boolean concernsOther(BankEntry entry) {
     return entry.isReversal() || orders.concerns(nostro, entry);
   }
 
@@ -110,6 +118,10 @@ public final class EntryClassifier {
     if (reversal.isPresent() && typedBy(report.payer().member(), report).isEmpty()) {
       return offset(Purpose.REVERSAL, key, "reversed by the bank", reversal.get());
     }
+    Optional<Decision> sweep = sweeps.decide(entry, report);
+    if (sweep.isPresent()) {
+      return sweep.get();
+    }
     if (report.amount() < 0) {
       return Decision.open("");
     }
@@ -124,7 +136,7 @@ public final class EntryClassifier {
         report.amount() > 0
             && entry.details().isEmpty()
             && !entry.isReturn()
-            && !readsLedger(entry);
+            && !concernsOther(entry);
     return Optional.of(report.payer().member()).filter(member -> isPlain && !member.isEmpty());
   }
 

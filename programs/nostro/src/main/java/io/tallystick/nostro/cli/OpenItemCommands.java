@@ -75,7 +75,7 @@ final class OpenItemCommands {
 
   @Command(
       description = {
-        "Book an open credit or debit to a member, or to NETWORK (charges, interest).",
+        "Book an open credit or debit to a member, to NETWORK (charges, interest), or as a SWEEP.",
         "A credit replaces the member's equal manual pay-in if that still waits.",
         APPROVAL
       },
@@ -89,7 +89,7 @@ final class OpenItemCommands {
     @Parameters(
         index = "1",
         paramLabel = "MEMBER",
-        description = "The member's short name, or NETWORK.")
+        description = "The member's short name, NETWORK or SWEEP.")
     String member;
 
     @Option(
@@ -101,7 +101,7 @@ final class OpenItemCommands {
     @Option(
         names = "--further",
         description =
-            "It is a further payment: credit it besides the member's equal manual pay-in.")
+            "It is a further payment: book it besides the member's equal pay-in, order or draw.")
     boolean isFurther;
 
     @Override

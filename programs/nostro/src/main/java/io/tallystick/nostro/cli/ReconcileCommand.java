@@ -153,6 +153,9 @@ final class ReconcileCommand extends BankCommand {
     }
     rows(table, "not booked", result.inDoubt(), code);
     rows(table, "not yet available", result.forward(), code);
+    if (result.swept() != 0) {
+      table.row("in the sweep account", "", Money.format(result.swept(), code));
+    }
     print(table);
     if (!result.isEven()) {
       print("Open items: bank item list lists them, bank order list lists orders.");
@@ -201,6 +204,7 @@ final class ReconcileCommand extends BankCommand {
         .field("only_ledger", one -> lines(one.onlyLedger()))
         .field("in_doubt", one -> lines(one.inDoubt()))
         .field("forward_dated", one -> lines(one.forward()))
+        .field("swept", one -> one.swept() == 0 ? Optional.empty() : Long.toString(one.swept()))
         .field("recorded_excess", one -> excess == 0 ? Optional.empty() : Long.toString(excess))
         .single();
   }

@@ -49,6 +49,7 @@ public final class BankTasks {
       Backlog backlog = accounts.backlog(nostro);
       orders += backlog.unansweredOrders();
       debts.addAll(backlog.debts());
+      new CashTasks(accounts).ofApproved(nostro).ifPresent(tasks::add);
       // The count is cheap; the list compares the balances of all members.
       if (backlog.openItems() > 0) {
         List<NostroAccounts.Item> items =
@@ -114,7 +115,7 @@ public final class BankTasks {
         .toList();
   }
 
-  private static Task see(Task task, Nostro nostro) {
+  static Task see(Task task, Nostro nostro) {
     return task.see("Nostro " + nostro.name(), Address.of(TreasuryPages.NAME, nostro.name()));
   }
 

@@ -1,5 +1,6 @@
 package io.tallystick.nostro.console;
 
+import io.tallystick.nostro.item.ItemDecisions;
 import io.tallystick.nostro.match.DayPart;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
@@ -152,7 +153,11 @@ final class ItemSteps {
 
   private Action assign(String suggested) {
     List<String> owners =
-        Stream.concat(accounts.members(nostro.currency()).stream(), Stream.of(NETWORK))
+        Stream.concat(
+                accounts.members(nostro.currency()).stream(),
+                nostro.sweepAccount().isEmpty()
+                    ? Stream.of(NETWORK)
+                    : Stream.of(NETWORK, ItemDecisions.SWEEP))
             .distinct()
             .toList();
     boolean isCharge = item.kind() == ItemKind.UNIDENTIFIED && item.amount() < 0;

@@ -87,7 +87,7 @@ public enum BankError implements ErrorCode {
       "A credit cannot be returned, because the bank's report lacks a detail of its payer."),
   POSSIBLE_DUPLICATE(
       UNPROCESSABLE,
-      "The bank's credit may be a payment that was already recorded as a manual pay-in."),
+      "The bank's entry may be booked already: as a manual pay-in, an order, a draw or a notice."),
   REPORTED_BY_BANK(
       CONFLICT,
       "The bank has already reported this payment, so a manual pay-in would credit it twice."),
@@ -103,6 +103,8 @@ public enum BankError implements ErrorCode {
       "The entries of a bank statement do not lead from its opening to its closing balance."),
   STATEMENTS_NOT_NAMED(
       UNPROCESSABLE, "The command must name the statements that make up the booking day."),
+  SWEEP_ACCOUNT_USED(
+      UNPROCESSABLE, "The `sweep_account` of a nostro is also a member's or a nostro account."),
   TOO_MANY_ITEMS(UNPROCESSABLE, "The command names more open items than one approval can cover.");
 
   private final ErrorKind kind;

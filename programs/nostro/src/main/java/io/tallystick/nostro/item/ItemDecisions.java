@@ -44,6 +44,9 @@ public final class ItemDecisions {
 
   private static final String NETWORK = "NETWORK";
 
+  /** Stands for the sweep account where a command expects a member. */
+  public static final String SWEEP = "SWEEP";
+
   private final OpenItems items;
   private final BankLedger bank;
   private final MemberMoney money;
@@ -63,12 +66,12 @@ public final class ItemDecisions {
     this.isFurther = isFurther;
   }
 
-  /** Returns a copy that assigns a credit in addition to the member's equal manual pay-ins. */
+  /** Returns a copy that assigns an item although the member may have its money already. */
   public ItemDecisions further() {
     return new ItemDecisions(items, requests, /* isFurther= */ true);
   }
 
-  /** Books a credit or a debit to a member, or to {@code NETWORK}. */
+  /** Books a credit or a debit to a member, to {@code NETWORK}, or as a {@code SWEEP}. */
   public PaymentOutcome assign(String name, String member) {
     Finding finding =
         item(bank.standing(), name, UNIDENTIFIED, HELD_LINE, HELD_NOTICE, GAP, DIFFERENCE);
@@ -77,7 +80,7 @@ public final class ItemDecisions {
           "the gap %s nets to zero: assign each missing credit with --amount, then dismiss the item"
               .formatted(name));
     }
-    Placement to = owner(member.toUpperCase(Locale.ROOT));
+    Placement to = owner(member.toUpperCase(Locale.ROOT), finding.item().amount());
     return requests.submit(
         decided(Kind.ASSIGN, finding.item().name(), member.toUpperCase(Locale.ROOT)),
         assignment(finding, member, finding.item().amount()),
@@ -111,8 +114,8 @@ public final class ItemDecisions {
     if (finding.payment().filter(payment -> !payment.isStated()).isPresent()) {
       throw BankError.ITEM_NOT_ON_STATEMENT.error(name + " can be split once a statement has it");
     }
-    Placement to = owner(member.toUpperCase(Locale.ROOT));
     long signed = item.amount() < 0 ? -part : part;
+    Placement to = owner(member.toUpperCase(Locale.ROOT), signed);
     return requests.submit(
         decided(Kind.ASSIGN_PART, item.name(), member.toUpperCase(Locale.ROOT)),
         assignment(finding, member, signed).typed("Amount", text(part), ENTRY, text(item.amount())),
@@ -134,6 +137,9 @@ public final class ItemDecisions {
   private Evidence assignment(Finding finding, String member, long amount) {
     OpenItem item = items.worded(finding);
     String owner = member.toUpperCase(Locale.ROOT);
+    if (!isFurther) {
+      new BookedAlready(bank).refuse(item, owner, amount);
+    }
     return bank.warnIfBooked(
         (item.kind() == GAP ? gap(finding, owner) : original(item))
             .typed("Member", owner, ENTRY, item.member()),
@@ -144,16 +150,7 @@ public final class ItemDecisions {
   /** The notices of a lost statement have credited their members already. */
   private Evidence gap(Finding gap, String member) {
     Evidence evidence = gap.item().amount() == 0 ? statement(gap) : original(gap.item());
-    long noticed =
-        bank.register().books().awaitingStatement().stream()
-            .filter(
-                one ->
-                    one.place().isOfMember()
-                        && one.placement().subject().equals(member)
-                        && !one.day().isAfter(gap.item().day()))
-            .mapToLong(BankPayment::amount)
-            .filter(amount -> amount > 0)
-            .sum();
+    long noticed = new BookedAlready(bank).noticed(gap.item(), member);
     return noticed == 0
         ? evidence
         : evidence.and(
@@ -177,6 +174,11 @@ public final class ItemDecisions {
 
   private String text(long amount) {
     return money.text(Math.abs(amount), bank.nostro().currency());
+  }
+
+  private Placement owner(String name, long amount) {
+    boolean isSweep = name.equals(SWEEP) && !bank.tables().members().contains(SWEEP);
+    return isSweep ? bank.sweep(amount) : owner(name);
   }
 
   private Placement owner(String member) {

@@ -3,32 +3,43 @@ package io.tallystick.nostro.match;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One way in which a booking day may yet change, as its stored statements stand.
+ * One way in which an open item may yet change what is booked.
  *
+ * @param item the item's key
  * @param toReverse payments that hold money, and so no batches
  * @param toBook single payments, and batches without details
  */
-public record Correction(LocalDate day, List<BankPayment> toReverse, List<Report> toBook) {
+public record Correction(String item, List<BankPayment> toReverse, List<Report> toBook) {
   /**
-   * What accepting each held statement would change, and what people have approved but is not
-   * booked yet. A day has several if its formats disagree.
+   * What accepting each held statement would change, what people have approved but is not booked
+   * yet, and the credits that statements lack. A day has several if its formats disagree.
    */
   public static List<Correction> all(NostroBooks books) {
     List<Correction> all = new ArrayList<>();
     for (BookingDay day : books.days().all()) {
-      books.days().question(day.date()).ifPresent(question -> all.addAll(held(day, question)));
+      books
+          .days()
+          .question(day.date())
+          .ifPresent(question -> all.addAll(held(books, day, question)));
     }
     books.decided().toReverse().values().stream()
         .distinct()
         .forEach(day -> all.add(approved(books, day)));
+    Predicate<BankPayment> isOverdue = books.overdue();
+    books.awaitingStatement().stream()
+        .filter(one -> one.amount() > 0 && one.place().holdsMoney() && isOverdue.test(one))
+        .filter(one -> !mayBeStated(books, one))
+        .forEach(one -> all.add(new Correction(one.key(), List.of(one), List.of())));
     return all;
   }
 
-  private static List<Correction> held(BookingDay day, BookingDay.Question question) {
+  private static List<Correction> held(
+      NostroBooks books, BookingDay day, BookingDay.Question question) {
     return day.parts().stream()
         .filter(
             part ->
@@ -41,7 +52,7 @@ public record Correction(LocalDate day, List<BankPayment> toReverse, List<Report
         .map(
             difference ->
                 new Correction(
-                    day.date(),
+                    books.dayKey(day.date()),
                     difference.toReverse().stream()
                         .flatMap(line -> line.payment().stream())
                         .flatMap(payment -> ReversalRule.holders(payment).stream())
@@ -52,7 +63,7 @@ public record Correction(LocalDate day, List<BankPayment> toReverse, List<Report
 
   private static Correction approved(NostroBooks books, LocalDate day) {
     return new Correction(
-        day,
+        books.dayKey(day),
         books.decided().toReverse().entrySet().stream()
             .filter(one -> one.getValue().equals(day))
             .map(one -> one.getKey())
@@ -61,6 +72,14 @@ public record Correction(LocalDate day, List<BankPayment> toReverse, List<Report
             books.days().due().stream()
                 .filter(due -> due.day().date().equals(day))
                 .flatMap(due -> due.lines().stream())));
+  }
+
+  /** Whether a missing or held statement, or an open line such as a total, may have a notice. */
+  private static boolean mayBeStated(NostroBooks books, BankPayment notice) {
+    return books.days().faults().ceilingKey(notice.day()) != null
+        || books.payments().stream()
+            .filter(one -> one.place().isOpen() && one.isStated())
+            .anyMatch(one -> one.amount() >= notice.amount() && !one.day().isBefore(notice.day()));
   }
 
   private static List<Report> reports(Stream<StoredLine> lines) {

@@ -158,6 +158,7 @@ public final class Findings {
       case TYPED -> "matched with a manual pay-in or draw";
       case CLOSED -> "closed by operators";
       case BATCH -> "batch";
+      case SWEEP -> isCredit ? "swept back" : "swept out";
       case VOID -> "dismissed, but a statement has it";
       case HELD -> "possible duplicate of another report";
       case SUSPENSE -> {

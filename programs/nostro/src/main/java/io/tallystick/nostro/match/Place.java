@@ -22,7 +22,9 @@ public enum Place {
   /** Nowhere: its parts are payments of their own. */
   BATCH,
   /** Nowhere: operators decided that the bank never booked it. */
-  VOID;
+  VOID,
+  /** It moves cash to or from the account's sweep account, and changes no member's money. */
+  SWEEP;
 
   /** Whether the ledger's copy of the bank account includes the payment. */
   public boolean isBooked() {

@@ -18,6 +18,7 @@ public record Placement(
   public static final Placement HELD = of(Place.HELD, "");
   public static final Placement VOID = of(Place.VOID, "");
   public static final Placement BATCH = of(Place.BATCH, "");
+  public static final Placement SWEEP = of(Place.SWEEP, "");
 
   /** A placement whose money is there at once. */
   public Placement(Place place, String subject, String remark, boolean isAlarm) {

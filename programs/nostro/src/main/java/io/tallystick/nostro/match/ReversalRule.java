@@ -10,7 +10,8 @@ import java.util.function.Predicate;
 /** Finds the payment that a reversal takes back, in whichever order the two are reported. */
 public final class ReversalRule {
   private static final Set<Place> REVERSIBLE =
-      EnumSet.of(Place.SUSPENSE, Place.PAID_IN, Place.ASSIGNED, Place.NETWORK, Place.TYPED);
+      EnumSet.of(
+          Place.SUSPENSE, Place.PAID_IN, Place.ASSIGNED, Place.NETWORK, Place.TYPED, Place.SWEEP);
 
   /** The total of a batch takes its parts back in one request. */
   private static final int PARTS_MAX = 200;

@@ -59,6 +59,17 @@ public record NostroAccount(MemberMoney money, Nostro nostro) {
     return withHistory(money.program() + "-network:" + nostro.name());
   }
 
+  /** Negative by the cash that is in the sweep account. Opened with the first sweep. */
+  public AccountDraft swept() {
+    return withHistory(money.program() + "-swept:" + nostro.name());
+  }
+
+  /** Minor units that the bank has swept out and not back, at a time in nanoseconds since 1970. */
+  public long sweptAt(long atNs) {
+    String name = swept().name();
+    return -ledger().balances(List.of(name), atNs).get(name).net();
+  }
+
   /** Opens the accounts that any entry may use. */
   public void open() {
     AccountDraft world = new AccountDraft(world(), nostro.currency(), CODE, Set.of());

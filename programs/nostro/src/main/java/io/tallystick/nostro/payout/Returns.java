@@ -124,9 +124,7 @@ public final class Returns {
       if (bank.register().disputed().credits().keySet().stream()
           .anyMatch(one -> bank.name(one).equals(name))) {
         throw BankError.CREDIT_DISPUTED.error(
-            "the bank has corrected the credit "
-                + name
-                + ": decide its day first, see bank item list");
+            "the bank disputes the credit " + name + ": decide that first, see bank item list");
       }
     }
 

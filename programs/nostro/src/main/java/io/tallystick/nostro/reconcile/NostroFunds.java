@@ -16,6 +16,7 @@ import io.tallystick.nostro.register.Register;
 import io.tallystick.nostro.register.Registers;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.currency.MinorUnits;
+import io.tallystick.program.ledger.Ledger;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongUnaryOperator;
@@ -52,6 +53,11 @@ public final class NostroFunds {
     return funds.held - funds.suspense;
   }
 
+  /** Minor units that the {@link #cash} lacks until the bank's corrections are decided. */
+  public long disputed(Nostro nostro, BankTables tables) {
+    return read(nostro, tables).disputed;
+  }
+
   /**
    * Refuses an order above the {@link #cash} and the account's credit line. Only the return of a
    * credit may draw on suspense.
@@ -78,8 +84,16 @@ public final class NostroFunds {
                           ? ""
                           : " and without the disputed "
                               + money.text(funds.disputed, nostro.currency()))
-              + " bank's latest statement");
+              + " bank's latest statement"
+              + swept(nostro));
     }
+  }
+
+  private String swept(Nostro nostro) {
+    long swept = new NostroAccount(money, nostro).sweptAt(Ledger.NOW);
+    return swept > 0
+        ? ". " + money.text(swept, nostro.currency()) + " is in its sweep account"
+        : "";
   }
 
   private Funds read(Nostro nostro, BankTables tables) {

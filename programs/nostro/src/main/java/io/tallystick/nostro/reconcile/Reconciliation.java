@@ -20,6 +20,7 @@ import java.util.List;
  * @param onlyLedger orders that the bank has not executed, pay-ins that it has not reported
  * @param inDoubt open items that neither balance includes, such as a conflicting statement
  * @param forward credits that still wait for their value date; they explain no difference
+ * @param swept cash that is in the sweep account at the end of the day; neither balance includes it
  */
 public record Reconciliation(
     String nostro,
@@ -32,7 +33,8 @@ public record Reconciliation(
     List<Line> onlyBank,
     List<Line> onlyLedger,
     List<Line> inDoubt,
-    List<Line> forward) {
+    List<Line> forward,
+    long swept) {
   public Reconciliation {
     matched = List.copyOf(matched);
     onlyBank = List.copyOf(onlyBank);

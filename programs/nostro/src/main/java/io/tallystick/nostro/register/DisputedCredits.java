@@ -7,6 +7,7 @@ import io.tallystick.nostro.match.Payer;
 import io.tallystick.nostro.match.Place;
 import io.tallystick.nostro.match.Placement;
 import io.tallystick.nostro.match.Report;
+import io.tallystick.nostro.order.PaymentOrder;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,7 +39,7 @@ public final class DisputedCredits {
     this.today = today;
     for (Correction correction : Correction.all(books)) {
       byItem
-          .computeIfAbsent(books.dayKey(correction.day()), any -> new ArrayList<>())
+          .computeIfAbsent(correction.item(), any -> new ArrayList<>())
           .add(new Outcome(correction));
     }
   }
@@ -93,6 +94,11 @@ public final class DisputedCredits {
     Placement at = payment.placement();
     if (at.place() == Place.TYPED) {
       return Optional.of(ManualPayIn.member(at)).filter(member -> !member.isEmpty());
+    }
+    if (at.place() == Place.ORDER && payment.amount() > 0 && !at.isForward()) {
+      // A returned order has refunded the member with which its key begins.
+      return Optional.of(at.subject().substring(0, at.subject().indexOf('/')))
+          .filter(member -> !member.equals(PaymentOrder.PAYER));
     }
     return at.place().isOfMember() && !at.isForward()
         ? Optional.of(at.subject())

@@ -139,6 +139,7 @@ public final class MoneyRows {
       case SUSPENSE -> account.suspense();
       case ASSIGNED -> account.money().account(placement.subject(), account.nostro());
       case NETWORK -> account.network().name();
+      case SWEEP -> account.swept().name();
       default -> account.world();
     };
   }

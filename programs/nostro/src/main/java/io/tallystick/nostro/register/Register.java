@@ -32,6 +32,7 @@ import io.tallystick.nostro.money.MemberMoney.Typed;
 import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.program.event.Event;
 import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.program.ledger.Settled;
@@ -156,6 +157,15 @@ public final class Register implements Projection.State {
       item = item.disputing(loss.getKey(), account.money().text(loss.getValue(), currency));
     }
     return new Finding(item, finding.key(), finding.payment(), finding.statement());
+  }
+
+  /** Minor units of swept cash that no credit has brought back, or will on its value date. */
+  public long returnableSweeps() {
+    return account.sweptAt(Ledger.NOW)
+        - books.payments().stream()
+            .filter(one -> one.place() == Place.SWEEP && one.placement().isForward())
+            .mapToLong(BankPayment::amount)
+            .sum();
   }
 
   public DisputedCredits disputed() {

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
  * these tables together with its others.
  */
 public record BankRow(BankRow.Fields fields) {
+  public static final String SWEEP_ACCOUNT = "sweep_account";
   public static final List<String> NOSTRO_COLUMNS =
       List.of(
           "nostro",
@@ -30,7 +31,8 @@ public record BankRow(BankRow.Fields fields) {
           "from",
           "opening_balance",
           HabitColumns.STATEMENTS,
-          HabitColumns.DUE);
+          HabitColumns.DUE,
+          SWEEP_ACCOUNT);
   public static final List<String> INSTRUCTION_COLUMNS =
       List.of("member", "currency", "bic", "agent", "account", "intermediary");
 
@@ -66,7 +68,7 @@ public record BankRow(BankRow.Fields fields) {
         capitals("currency"),
         use(),
         bic("bic"),
-        account(),
+        account("account"),
         bic("own_bic"),
         fields.text("service"),
         zone(),
@@ -74,7 +76,8 @@ public record BankRow(BankRow.Fields fields) {
         openingBalance(scale),
         /* creditLine= */ 0,
         HabitColumns.read(fields),
-        ReceiptTerms.NONE);
+        ReceiptTerms.NONE,
+        fields.text(SWEEP_ACCOUNT).isEmpty() ? "" : account(SWEEP_ACCOUNT));
   }
 
   /** A member's settlement instruction. */
@@ -84,7 +87,7 @@ public record BankRow(BankRow.Fields fields) {
         capitals("currency"),
         bic("bic"),
         fields.text("agent").isEmpty() ? "" : bic("agent"),
-        account(),
+        account("account"),
         intermediary());
   }
 
@@ -116,18 +119,18 @@ public record BankRow(BankRow.Fields fields) {
     return matching(column, BIC, "a BIC of 8 or 11 characters, such as DEUTDEFF");
   }
 
-  private String account() {
-    String account = DIGIT_GROUPS.matcher(fields.text("account")).replaceAll("");
+  private String account(String column) {
+    String account = DIGIT_GROUPS.matcher(fields.text(column)).replaceAll("");
     String iban = account.replace(" ", "").toUpperCase(Locale.ROOT);
     if (LIKE_IBAN.matcher(iban).matches()) {
       if (!Iban.isValid(iban)) {
-        throw fields.malformed("account", "the check digits of this IBAN are wrong");
+        throw fields.malformed(column, "the check digits of this IBAN are wrong");
       }
       return iban;
     }
     if (!ACCOUNT.matcher(account).matches()) {
       throw fields.malformed(
-          "account",
+          column,
           "an IBAN, or an account number of up to 34 letters, digits, dots, slashes and hyphens");
     }
     return account;

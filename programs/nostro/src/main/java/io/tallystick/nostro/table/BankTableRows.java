@@ -46,6 +46,7 @@ public final class BankTableRows {
       case "currency" -> Column.currency(name);
       case "from" -> Column.date(name);
       case "account" -> Column.name(name);
+      case BankRow.SWEEP_ACCOUNT -> Column.name(name).optional();
       case "service", "zone", "agent", "intermediary", HabitColumns.STATEMENTS, HabitColumns.DUE ->
           Column.text(name).optional();
       default -> Column.text(name);

@@ -112,6 +112,7 @@ final class Notes {
           case ORDER -> "matched with the payment order " + placement.subject();
           case OFFSET -> "offset against other entries";
           case TYPED -> "matched with a manual pay-in or a draw of collateral";
+          case SWEEP -> "a sweep";
           case CLOSED -> "closed";
           case BATCH -> "a total of payments that are booked separately";
           case VOID -> "discarded";

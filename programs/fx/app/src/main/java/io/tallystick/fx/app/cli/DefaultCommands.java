@@ -17,9 +17,12 @@ import io.tallystick.fx.club.report.NextSteps.Step;
 import io.tallystick.fx.trades.currency.CurrencyPair;
 import io.tallystick.fx.trades.load.DeskRules;
 import io.tallystick.fx.trades.report.Amounts;
+import io.tallystick.nostro.money.NostroAccount;
+import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.cli.Listing;
 import io.tallystick.program.cli.ProgramJson;
 import io.tallystick.program.cli.RequestOptions;
+import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import java.math.BigDecimal;
 import java.util.List;
@@ -96,7 +99,23 @@ final class DefaultCommands {
           .filter(date -> defaults.shortfalls(date).stream().noneMatch(Shortfall::keepsOpen))
           .forEach(date -> print("ready to close: ./tallystick fx value-date close " + date));
       for (String currency : missing.keySet()) {
-        String amount = amounts.named(missing.get(currency), currency);
+        long swept =
+            rules
+                .banks()
+                .payingFrom(currency, Nostro.Use.FX)
+                .map(
+                    one ->
+                        new NostroAccount(new ClubBank(desk).money(ledger()), one)
+                            .sweptAt(Ledger.NOW))
+                .map(all -> Math.max(0, Math.min(all, missing.get(currency))))
+                .orElse(0L);
+        if (swept > 0) {
+          print(amounts.named(swept, currency) + " of the members' money is in the sweep account");
+        }
+        if (swept == missing.get(currency)) {
+          continue;
+        }
+        String amount = amounts.named(missing.get(currency) - swept, currency);
         print(
             MissingCash.amongSeveral(rules.banks(), currency, amount)
                 .map(one -> "the nostro account " + one.what() + ". " + one.remedy())

@@ -284,6 +284,18 @@ class ReceiptMatchingTest extends OwnDesk {
     assertThat(pay()).contains(ORDER);
   }
 
+  @Test
+  void onlyTheDifferenceOfACorrectedCreditIsMissing() throws IOException {
+    open("no");
+    String statement =
+        ":20:S\n:25:111111\n:28C:1/1\n:60F:C270113EUR0,\n:61:270113C%1$d,NTRFXT1//BK1\n:62F:C270113EUR%1$d,\n-\n";
+    ok("bank import " + file(statement.formatted(1000)));
+    assertThat(ok("bank import " + file(statement.formatted(900))))
+        .contains("100.00 EUR of C is disputed");
+    assertThat(pay()).isEmpty();
+    assertThat(json("fixing run").toString()).contains("EUR 100.00 of the credit");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "C-N270113-1, 400, C/N270113-1 EUR 400 received",

@@ -52,19 +52,24 @@ public record Receipt(
   }
 
   /**
-   * The applied parts that would lack their money if the credit were smaller, last first. What is
-   * not applied is lost before them.
+   * The applied parts that would lack their money if the credit were smaller, last first. The rest
+   * and the ended part are lost before them.
    *
    * @param lost minor units
    */
   public List<Part> uncovered(long lost) {
     List<Part> parts = new ArrayList<>();
-    long left = lost - rest().size();
+    long left = lost - rest().size() - ended;
     for (int at = applied.size() - 1; at >= 0 && left > 0; at--) {
       parts.add(new Part(applied.get(at).fixing, Math.min(left, applied.get(at).size)));
       left -= applied.get(at).size;
     }
     return parts;
+  }
+
+  /** Minor units of such a loss that fall on the ended part, such as a repayment. */
+  public long lostOfEnded(long lost) {
+    return Math.max(0, Math.min(ended, lost - rest().size()));
   }
 
   /** Whether it is in the currency and the direction of a payable or receivable. */

@@ -86,12 +86,16 @@ final class Exposures {
       }
     }
     for (Receipt credit : disputed.keySet()) {
+      if (credit.lostOfEnded(disputed.get(credit)) > 0) {
+        late.add(credit.amount().sized(credit.lostOfEnded(disputed.get(credit))));
+      }
       for (Receipt.Part part : credit.uncovered(disputed.get(credit))) {
         Fixing fixing = book.fixing(part.fixing()).orElseThrow();
         counted.add(fixing);
         Amount amount = credit.amount().sized(part.size());
         addReceivable(owed, Deal.of(fixing), amount);
-        if (now.isAfter(timetable.deadline(fixing, amount.currency()))) {
+        // What has funded a payment already stops further ones at once.
+        if (fixing.isPaidOut() || now.isAfter(timetable.deadline(fixing, amount.currency()))) {
           late.add(amount);
         }
       }

@@ -191,7 +191,7 @@ public final class PaymentRules {
         counterparty,
         any ->
             fixings.book().of(counterparty).receipts().stream()
-                .filter(one -> !one.applied().isEmpty() && doubts.disputed(one) > 0)
+                .filter(one -> doubts.disputed(one) > one.rest().size())
                 .collect(
                     Collectors.toMap(one -> one, doubts::disputed, Long::sum, LinkedHashMap::new)));
   }

@@ -1,6 +1,7 @@
 package io.tallystick.fx.trades.load;
 
 import io.tallystick.fx.trades.currency.Scales;
+import io.tallystick.nostro.table.BankRow;
 import io.tallystick.nostro.table.BankTableRows;
 import io.tallystick.nostro.table.HabitColumns;
 import io.tallystick.program.calendar.HolidayTable;
@@ -103,7 +104,13 @@ final class TableColumns {
           "currencies",
           Set.of("due_at", PaymentTimes.RUNS_AT, PaymentTimes.ORDERS_AT),
           TableFiles.NOSTROS,
-          Set.of(CREDIT_LINE, SHARED, CLAIM_TOLERANCE, HabitColumns.STATEMENTS, HabitColumns.DUE),
+          Set.of(
+              CREDIT_LINE,
+              SHARED,
+              CLAIM_TOLERANCE,
+              HabitColumns.STATEMENTS,
+              HabitColumns.DUE,
+              BankRow.SWEEP_ACCOUNT),
           TableFiles.MATCHING,
           Set.of("tolerance"),
           TableFiles.FIX_SESSIONS,

@@ -18,6 +18,7 @@ import io.tallystick.fx.trades.book.TradeId;
 import io.tallystick.fx.trades.book.TradeView;
 import io.tallystick.fx.trades.load.Member;
 import io.tallystick.nostro.console.BankTasks;
+import io.tallystick.nostro.console.CashTasks;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.Debts;
 import io.tallystick.nostro.table.Nostro;
@@ -224,7 +225,17 @@ final class DeskTasks {
   private List<Task> cash() {
     List<Task> tasks = new ArrayList<>();
     for (var missing : day.desk().defaults().payOuts().missing().entrySet()) {
-      String amount = day.named(missing.getValue(), missing.getKey());
+      CashTasks.Explained swept =
+          new CashTasks(day.nostros()).swept(missing.getKey(), Nostro.Use.FX, missing.getValue());
+      if (!swept.tasks().isEmpty()
+          && day.desk().defaults().payOuts().payable(List.of(missing.getKey())).stream()
+              .anyMatch(one -> one.unfunded() > 0)) {
+        tasks.addAll(swept.tasks());
+      }
+      if (swept.rest() == 0) {
+        continue;
+      }
+      String amount = day.named(swept.rest(), missing.getKey());
       String why =
           "The nostro account holds that much less than the members' money, so pay-outs are shared."
               + " Assign the credit to the network when the bank reports it; the rest is then paid.";
