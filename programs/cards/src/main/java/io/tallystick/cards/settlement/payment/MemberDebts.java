@@ -11,6 +11,8 @@ import io.tallystick.cards.scheme.table.Catalogue;
 import io.tallystick.cards.scheme.table.Member;
 import io.tallystick.cards.scheme.table.MemberAccounts;
 import io.tallystick.cards.scheme.window.FourEyes;
+import io.tallystick.cards.scheme.window.Funds;
+import io.tallystick.cards.scheme.window.WindowReads;
 import io.tallystick.cards.settlement.payment.CardPayments.Payment;
 import io.tallystick.client.Balances;
 import io.tallystick.nostro.event.DebtRepaid;
@@ -57,7 +59,8 @@ public final class MemberDebts {
       return PaymentOutcome.DONE_BEFORE;
     }
     Evidence debt = requireOwed(drawn);
-    long collateral = ledger.balance(Accounts.collateral(member, currency)).available();
+    Funds own = new WindowReads(ledger).funds(List.of(member), currency).get(member);
+    long collateral = Math.max(0, own.collateral().available());
     if (collateral < drawn.amount()) {
       throw CardError.NOTHING_TO_DRAW.error(
           member + " has collateral of " + Money.named(collateral, currency));
