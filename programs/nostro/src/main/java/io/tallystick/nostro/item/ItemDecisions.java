@@ -178,7 +178,7 @@ public final class ItemDecisions {
 
   private Placement owner(String name, long amount) {
     boolean isSweep = name.equals(SWEEP) && !bank.tables().members().contains(SWEEP);
-    return isSweep ? bank.sweep(amount) : owner(name);
+    return isSweep ? SweepAssignment.place(bank.register(), amount) : owner(name);
   }
 
   private Placement owner(String member) {

@@ -19,6 +19,7 @@ import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.book.TradeState;
 import io.tallystick.fx.trades.calendar.CutOff;
 import io.tallystick.fx.trades.calendar.DayHours;
+import io.tallystick.fx.trades.ledger.Accounts;
 import io.tallystick.fx.trades.ledger.Ids;
 import io.tallystick.fx.trades.load.DeskRules;
 import io.tallystick.fx.trades.load.DeskTables;
@@ -39,6 +40,12 @@ import io.tallystick.program.cli.Failures;
 import io.tallystick.program.event.standing.DefaultOrder;
 import io.tallystick.program.file.OrderNotWritten;
 import io.tallystick.program.forgotten.ForgottenPayOuts;
+import io.tallystick.program.ledger.AccountDraft;
+import io.tallystick.program.ledger.AccountKind;
+import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.Movement;
+import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Reserves;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
@@ -136,6 +143,30 @@ class ScheduledDayTest extends DeskCase implements DayEvents {
   private void fund() {
     payIn("A", "USD", 11_000);
     payIn("B", "EUR", 10_000);
+  }
+
+  @Test
+  void theCloseWaitsWithOneAlarmWhileATradeLacksADisputedCredit() throws IOException {
+    capture(TRADE);
+    fund();
+    String reserve = Reserves.FX.account(Accounts.balance("A", "USD"));
+    Movement disputed = new Movement(Reserves.FX.total("USD"), reserve, 1_00, "USD");
+    ledger.open(
+        Stream.of(disputed.debit(), reserve)
+            .map(
+                name ->
+                    new AccountDraft(name, "USD", AccountKind.DESK_BANKS.code(), Set.of("history")))
+            .toList());
+    ledger.submit(List.of(Posting.of(new Ids().of("reserved"), Codes.BANK_MONEY, disputed))).join();
+
+    at("17:00");
+    assertThat(at("17:00:03")).singleElement().asString().startsWith("credit_disputed");
+    assertThat(at("17:01")).isEmpty();
+
+    ledger
+        .submit(List.of(Posting.of(new Ids().of("released"), Codes.BANK_MONEY, disputed.back())))
+        .join();
+    assertThat(at("17:02")).contains("closed, 0 failed");
   }
 
   @Test
