@@ -49,7 +49,8 @@ final class ModelRun implements BankModelTest.Run {
   private static final int PAUSE_DAYS = 49;
 
   private static final int STEPS_A_DAY = 7;
-  private static final Set<String> LACKING = Set.of("funds_missing", "member_owes", "nostro_short");
+  private static final Set<String> LACKING =
+      Set.of("funds_missing", "member_owes", "nostro_short", "credit_disputed");
 
   private final Path folder;
   private final int days;
@@ -351,7 +352,9 @@ final class ModelRun implements BankModelTest.Run {
               order.order().reference());
       long before = worth(books, payOut.member());
       OrderState state = program.find(payOut).state();
-      if (before < 0 && program.find(payOut).progress().mayBeUnsent()) {
+      program.reserveDisputed(books.ledger);
+      long disputed = books.ledger.net("cards-reserved:set:" + payOut.member() + ":EUR");
+      if (before < disputed && program.find(payOut).progress().mayBeUnsent()) {
         // The bank may lack the first file, so a copy could pay a debtor.
         assertThatThrownBy(() -> program.pay(payOut)).hasMessageContaining("not written again");
         continue;

@@ -158,7 +158,7 @@ final class SweptOperator {
     String member = credit.party().name();
     account.decide(
         "assign %s %s %d".formatted(item.name(), member, credit.amount() / 100),
-        by -> by.assign(item.name(), member, credit.amount()));
+        by -> by.further().assign(item.name(), member, credit.amount()));
   }
 
   private void dismiss(OpenItem item) {

@@ -78,7 +78,7 @@ final class EntryBook {
     this.today = today;
     this.former = new FormerPayments(account, tables, register.firstNs());
     this.reversals = new ReversalRule(register.books());
-    this.classifier = new EntryClassifier(account, duplicates, reversals);
+    this.classifier = new EntryClassifier(register, duplicates, reversals);
     this.forgotten = new ForgottenEntries(account, tables);
     this.moves = new PaymentMoves(batch, new MoneyRows(account, debts, guard));
     this.valueDates = new ValueDates(batch, moves, classifier, suspended, today);

@@ -104,6 +104,10 @@ public final class NostroAccounts {
     return money;
   }
 
+  BankTables tables() {
+    return tables;
+  }
+
   ProgramTerms terms() {
     return terms;
   }

@@ -59,7 +59,8 @@ public final class NostroChanges {
    *
    * @param version differs for each time that either table came into force, so that an approval
    *     cannot be used again after the table has changed back
-   * @throws TallystickException {@code nostro_lost}, {@code nostro_shared}
+   * @throws TallystickException {@code nostro_lost}, {@code nostro_shared}, {@code
+   *     sweep_account_used}
    */
   public GuardedChange check(BankTables inForce, BankTables next, String version) {
     List<Nostro> before = inForce.nostros();
@@ -79,6 +80,7 @@ public final class NostroChanges {
       }
     }
     new AccountClaims(money).refuseShared(before, after);
+    after.forEach(nostro -> refuseUsedSweepAccount(nostro, next));
     Evidence evidence = Evidence.NONE;
     for (Nostro old : before) {
       String typed = named(after, old).map(this::text).orElse("");
@@ -96,6 +98,30 @@ public final class NostroChanges {
         Stream.concat(lines.stream().map(NostroChangeRequested::text), shown.sentences().stream())
             .toList(),
         () -> Approvals.request(money, rows, shown));
+  }
+
+  /** Swept cash would come back as a member's pay-in, or count on two nostro accounts. */
+  private static void refuseUsedSweepAccount(Nostro nostro, BankTables tables) {
+    Stream<String> nostros =
+        tables.nostros().stream()
+            .filter(
+                one ->
+                    one.currency().equals(nostro.currency())
+                        && nostro.isSweepAccount(one.account()))
+            .map(one -> "the nostro account " + one.name());
+    Stream<String> members =
+        tables.instructions().stream()
+            .filter(
+                one ->
+                    one.currency().equals(nostro.currency())
+                        && nostro.isSweepAccount(one.account()))
+            .map(one -> "the account of " + one.member() + " in settlement-instructions");
+    Optional<String> user = Stream.concat(nostros, members).findFirst();
+    if (user.isPresent()) {
+      throw BankError.SWEEP_ACCOUNT_USED.error(
+          "nostros: the sweep_account of %s is %s: name an account that has no other use, or leave it empty"
+              .formatted(nostro.name(), user.get()));
+    }
   }
 
   /** BIC, agent and account by member and currency. Without a nostro account none is in use. */
@@ -178,6 +204,7 @@ public final class NostroChanges {
             nostro.creditLine() == 0 ? "" : MinorUnits.format(nostro.creditLine(), scale))
         + labelled("statements", HabitColumns.statementsText(nostro.habits()))
         + labelled("statement due", HabitColumns.dueText(nostro.habits()))
+        + labelled("sweep account", nostro.sweepAccount())
         + labelled("shared", nostro.receipts().isShared() ? "with other business" : "")
         + labelled("claim tolerance", tolerance == 0 ? "" : MinorUnits.format(tolerance, scale));
   }

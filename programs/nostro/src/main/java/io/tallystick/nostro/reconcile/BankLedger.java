@@ -221,10 +221,11 @@ public final class BankLedger {
 
   /** Members' net inflow to an account since its first day, including orders in flight. */
   private long ofMembers(Nostro one, List<InFlight> orders) {
+    NostroAccount account = new NostroAccount(money, one);
     return register(one).books().attributed()
         + orders.stream().mapToLong(InFlight::amount).sum()
         - one.openingBalance()
-        - net(List.of(new NostroAccount(money, one).network().name()), register().atNs());
+        - net(List.of(account.network().name(), account.swept().name()), register().atNs());
   }
 
   private Finding finding(InFlight order) {

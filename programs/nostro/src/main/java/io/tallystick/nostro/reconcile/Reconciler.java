@@ -6,6 +6,7 @@ import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.Finding;
 import io.tallystick.nostro.match.Findings;
 import io.tallystick.nostro.match.OpenItem;
+import io.tallystick.nostro.match.Place;
 import io.tallystick.nostro.match.SplitKeys;
 import io.tallystick.nostro.match.Statement;
 import io.tallystick.nostro.money.MemberMoney.Typed;
@@ -115,7 +116,17 @@ public final class Reconciler {
         inDoubt,
         lines(
             standing,
-            one -> one.placement().isForward() && (isLatest || !one.reported().isAfter(day))));
+            one -> one.placement().isForward() && (isLatest || !one.reported().isAfter(day))),
+        swept(standing, period));
+  }
+
+  private long swept(Standing standing, StatementPeriod period) {
+    return bank.account().sweptAt(bank.register().atNs())
+        + standing.books().payments().stream()
+            .filter(one -> one.place() == Place.SWEEP && !one.placement().isForward())
+            .filter(one -> !period.isStatedByThen(one))
+            .mapToLong(BankPayment::amount)
+            .sum();
   }
 
   private List<Line> lines(Standing standing, Predicate<BankPayment> which) {

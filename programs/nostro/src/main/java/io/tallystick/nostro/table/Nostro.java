@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
  * @param from the first day whose entries count
  * @param openingBalance minor units at the beginning of that day
  * @param creditLine minor units by which orders may overdraw it during the day
+ * @param sweepAccount the own account to and from which the bank sweeps its cash; empty for none
  */
 public record Nostro(
     String name,
@@ -37,12 +38,16 @@ public record Nostro(
     long openingBalance,
     long creditLine,
     StatementHabits habits,
-    ReceiptTerms receipts) {
+    ReceiptTerms receipts,
+    String sweepAccount) {
   /** The part of a BIC before the branch. */
   public static final int BANK_LENGTH = 8;
 
   /** The release of CBPR+ that is in force, for an account that does not state its service. */
   public static final String USUAL_SERVICE = "swift.cbprplus.03";
+
+  /** How many of the last columns a table may leave out. */
+  public static final int LATE_COLUMNS = 3;
 
   /** Purpose of the money; each bank account has one. */
   public enum Use {
@@ -76,7 +81,8 @@ public record Nostro(
         openingBalance,
         0,
         StatementHabits.UNDECLARED,
-        ReceiptTerms.NONE);
+        ReceiptTerms.NONE,
+        /* sweepAccount= */ "");
   }
 
   public Nostro withCreditLine(long minorUnits) {
@@ -93,7 +99,8 @@ public record Nostro(
         openingBalance,
         minorUnits,
         habits,
-        receipts);
+        receipts,
+        sweepAccount);
   }
 
   public Nostro withHabits(StatementHabits declared) {
@@ -110,7 +117,8 @@ public record Nostro(
         openingBalance,
         creditLine,
         declared,
-        receipts);
+        receipts,
+        sweepAccount);
   }
 
   public Nostro withReceipts(ReceiptTerms terms) {
@@ -127,7 +135,8 @@ public record Nostro(
         openingBalance,
         creditLine,
         habits,
-        terms);
+        terms,
+        sweepAccount);
   }
 
   /**
@@ -148,7 +157,16 @@ public record Nostro(
         from.toString(),
         MinorUnits.format(openingBalance, scale),
         HabitColumns.statementsText(habits),
-        HabitColumns.dueText(habits));
+        HabitColumns.dueText(habits),
+        sweepAccount);
+  }
+
+  /** How many of its last cells a stored table leaves out. Both habits go together. */
+  public int unusedColumns() {
+    if (!sweepAccount.isEmpty()) {
+      return 0;
+    }
+    return habits.equals(StatementHabits.UNDECLARED) ? LATE_COLUMNS : 1;
   }
 
   /**
@@ -156,8 +174,18 @@ public record Nostro(
    * currency.
    */
   public boolean isAccount(String stated) {
+    return isStatedAs(account, stated);
+  }
+
+  /** The same for the account that its cash is swept to. */
+  public boolean isSweepAccount(String stated) {
+    return !sweepAccount.isEmpty() && isStatedAs(sweepAccount, stated);
+  }
+
+  private boolean isStatedAs(String number, String stated) {
     String whole = stated.replace(" ", "");
-    return isNumber(whole) || isNumber(whole.replaceFirst("(?i)[/.-]?" + currency + "$", ""));
+    return isNumber(number, whole)
+        || isNumber(number, whole.replaceFirst("(?i)[/.-]?" + currency + "$", ""));
   }
 
   /** Identifies the bank account: an IBAN by itself, another number together with its bank. */
@@ -195,7 +223,8 @@ public record Nostro(
         openingBalance,
         creditLine,
         habits,
-        receipts);
+        receipts,
+        sweepAccount);
   }
 
   /** The bank's day at a time in nanoseconds since 1970. */
@@ -208,9 +237,9 @@ public record Nostro(
     return TimeUnit.SECONDS.toNanos(day.atStartOfDay(zone).toEpochSecond());
   }
 
-  private boolean isNumber(String other) {
-    return other.equalsIgnoreCase(account)
-        || other.substring(other.lastIndexOf('/') + 1).equalsIgnoreCase(account);
+  private static boolean isNumber(String number, String other) {
+    return other.equalsIgnoreCase(number)
+        || other.substring(other.lastIndexOf('/') + 1).equalsIgnoreCase(number);
   }
 
   /** Stands for the account of a currency that has no row in the table. */

@@ -14,6 +14,7 @@ import io.tallystick.cards.settlement.payment.CardPayments;
 import io.tallystick.cards.settlement.payment.CollateralReturns;
 import io.tallystick.cards.settlement.payment.PayOutGate;
 import io.tallystick.client.Balances;
+import io.tallystick.nostro.console.CashTasks;
 import io.tallystick.nostro.console.TreasuryPages;
 import io.tallystick.nostro.money.Debts;
 import io.tallystick.nostro.table.Nostro;
@@ -209,8 +210,8 @@ final class MemberTasks {
   }
 
   /**
-   * Drawn collateral is the scheme's own cash on another account, and open items may cancel out, so
-   * the network owes only the rest.
+   * Drawn collateral and swept cash are the scheme's own on another account, and open items may be
+   * dismissed or cancel out, so the network owes only the rest.
    */
   private List<Task> cashMissing(PayOutPlan.Plan plan) {
     String currency = plan.currency();
@@ -223,7 +224,12 @@ final class MemberTasks {
               "Transfer " + Money.named(drawn, currency) + " of drawn collateral",
               "Pay-outs wait for it. Have the bank transfer it from the collateral account to the settlement account, and match both entries with the draw."));
     }
-    long rest = plan.missing() - drawn;
+    CashTasks cash = new CashTasks(day.nostros());
+    CashTasks.Explained swept = cash.swept(currency, Nostro.Use.SETTLEMENT, plan.missing() - drawn);
+    CashTasks.Explained disputed = cash.disputed(currency, Nostro.Use.SETTLEMENT, swept.rest());
+    tasks.addAll(swept.tasks());
+    tasks.addAll(disputed.tasks());
+    long rest = disputed.rest();
     long open = rest > 0 ? Math.min(rest, day.nostros().offsettingItems(currency)) : 0;
     if (open > 0) {
       tasks.add(

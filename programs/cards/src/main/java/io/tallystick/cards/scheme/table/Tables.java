@@ -6,7 +6,6 @@ import io.tallystick.iso8583.Dialect;
 import io.tallystick.nostro.table.BankTableRows;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
-import io.tallystick.nostro.table.StatementHabits;
 import io.tallystick.program.calendar.Calendars;
 import io.tallystick.program.currency.Money;
 import java.time.Instant;
@@ -379,9 +378,7 @@ public final class Tables {
               instructions.stream().allMatch(one -> one.intermediary().isEmpty()) ? 1 : 0;
           case LINKS -> links.stream().allMatch(LinkRow::hasDefaults) ? 2 : 0;
           case NOSTROS ->
-              nostros.stream().map(Nostro::habits).allMatch(StatementHabits.UNDECLARED::equals)
-                  ? 2
-                  : 0;
+              nostros.stream().mapToInt(Nostro::unusedColumns).min().orElse(Nostro.LATE_COLUMNS);
           default -> 0;
         };
     return Plain.table(table, table.columns().size() - unused, rows);

@@ -104,7 +104,8 @@ class CollateralDrawTest {
             ShownPage.text(new CardsPages(ledger, new CardBank(), folder, () -> NOW).all(), "now"))
         .contains("If it is the collateral drawn from B as draw-1");
     while (entry.find()) {
-      run(0, "bank", "assign", entry.group(1), "B");
+      assertThat(run(1, "bank", "assign", entry.group(1), "B")).contains("possible_duplicate");
+      run(0, "bank", "assign", entry.group(1), "B", "--further");
       assertThat(ledger.awaitingApproval())
           .anyMatch(row -> row.note().contains("may be the draw B/draw-1"));
       ledger.declineAll();

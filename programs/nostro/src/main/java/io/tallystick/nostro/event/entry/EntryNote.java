@@ -63,7 +63,8 @@ public record EntryNote(
     /** Possibly booked under another report, so it moves no money yet. */
     HELD,
     /** A pay-in or an order's return that waits for its value date. */
-    FORWARD_DATED
+    FORWARD_DATED,
+    SWEEP
   }
 
   /**
