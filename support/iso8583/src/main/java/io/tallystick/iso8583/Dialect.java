@@ -95,11 +95,6 @@ public final class Dialect {
     return step;
   }
 
-  /** Whether it has {@code step=} or {@code binary=}. */
-  public boolean hasForwardingSettings() {
-    return words.contains("step=") || !binaryElements.isEmpty();
-  }
-
   /** Whether an element that arrived in another dialect can be written without a loss. */
   boolean carries(int element, byte[] value, Dialect source) {
     return !displaces(element)

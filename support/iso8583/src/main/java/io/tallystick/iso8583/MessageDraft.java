@@ -74,7 +74,7 @@ public final class MessageDraft {
 
   /**
    * The message after its length and header. It omits an element that the dialect cannot carry,
-   * such as spaces in BCD: see {@link ReceivedMessage#isPortable}.
+   * such as spaces in BCD: see {@link CopiedElements#lostIn}.
    */
   public byte[] frame(Dialect dialect) {
     byte[][] all = values;

@@ -86,18 +86,6 @@ public final class ReceivedMessage {
     return length(element) > 0 && Digits.areDecimal(values[element], 0);
   }
 
-  /** Whether every dialect can carry an element. True for an absent one. */
-  public boolean isPortable(int element) {
-    byte[] value = value(element);
-    return switch (Elements.content(element)) {
-      case TEXT -> true;
-      case DIGITS, CURRENCY -> Digits.areDecimal(value, 0);
-      case SIGNED -> Digits.areDecimal(value, 1);
-      case TRACK -> Packed.PADDED_LEFT.carries(value, 0);
-      case BINARY, BITMAP -> Packed.BINARY.carries(value, 0);
-    };
-  }
-
   /** An element in ISO 8859-1; empty if it is absent. */
   public String text(int element) {
     Checks.that(element != Elements.CARD_NUMBER, "a card number never becomes a string");

@@ -130,7 +130,8 @@ class DialectTest {
   @CsvSource({"55,9F2", "55,9G", "23,1", "35,;41=29?", "28,D1"})
   void whatIsNotPortableIsOmittedFromPackedBytes(int element, String value) {
     MessageDraft draft = new MessageDraft(100).set(element, value);
-    assertThat(read(draft.frame(), Dialect.DEFAULT).isPortable(element)).isFalse();
+    assertThat(CopiedElements.of(element, value).lostIn(Dialect.parse(BCD)))
+        .containsExactly(element);
     assertThat(draft.frame(Dialect.parse(BCD))).isEqualTo(hex("000A 0100 0000000000000000"));
   }
 

@@ -22,11 +22,6 @@ enum Bank {
     this.dialect = dialect;
   }
 
-  /** One acquirer and one issuer have chosen to have their messages forwarded. */
-  boolean forwards() {
-    return this == ACQ2 || this == ISS2;
-  }
-
   /** The first 12 digits of all its cards. A token shows only 8 of them. */
   String cardPrefix() {
     return bin + "587391";

@@ -74,8 +74,9 @@ final class RoutedDayTest {
         scheme = started;
         ledger = new RemoteLedger(client, Code::isOurs);
         authorise(group);
-        assertThat(scheme.issuersThatGotSteps()).containsExactly(Bank.ISS2);
-        assertThat(scheme.routesOfSecurityCode()).containsExactly(Bank.ACQ2.bin + " to ISS2");
+        assertThat(scheme.issuersThatGotSteps()).containsExactlyInAnyOrderElementsOf(Bank.ISSUERS);
+        assertThat(scheme.routesOfSecurityCode())
+            .hasSize(Bank.ACQUIRERS.size() * Bank.ISSUERS.size());
         clear();
         assertPositions();
         assertThat(holdsInFiles(Bank.ISS1)).isEmpty();

@@ -69,12 +69,12 @@ final class Scheme implements AutoCloseable {
     this.folder = folder;
     this.tallystick = tallystick;
     tallystick.line("tls create --out tls --nodes 5").ok();
-    List<String> members = new ArrayList<>(List.of("member,currencies,messages"));
+    List<String> members = new ArrayList<>(List.of("member,currencies"));
     List<String> bins = new ArrayList<>(List.of("from,to,member,country,routed"));
     List<String> links = new ArrayList<>(List.of("member,certificate,role,dialect"));
     for (Bank bank : Bank.values()) {
       boolean issues = Bank.ISSUERS.contains(bank);
-      members.add(bank + ",EUR," + (bank.forwards() ? "forwarded" : ""));
+      members.add(bank + ",EUR");
       bins.add(String.join(",", bank.bin, bank.bin, bank.name(), "AT", issues ? "yes" : ""));
       links.add(
           String.join(

@@ -14,7 +14,6 @@ import io.tallystick.cards.scheme.table.Bins;
 import io.tallystick.cards.scheme.table.Catalogue;
 import io.tallystick.cards.scheme.table.HoldTerms;
 import io.tallystick.cards.scheme.table.LinkRow;
-import io.tallystick.cards.scheme.table.ReleaseGate;
 import io.tallystick.cards.scheme.table.TableName;
 import io.tallystick.cards.scheme.table.Tables;
 import io.tallystick.cards.scheme.window.Suspensions;
@@ -60,7 +59,6 @@ public final class CardDirectory {
   private final IssuerLimits limits;
   private final WrongExpiries wrongExpiries;
   private final AcquirerShares shares;
-  private final ReleaseGate gate;
   private final Projection<KnownCards> states;
   private volatile KnownCards cards;
   private volatile Tables tables;
@@ -73,7 +71,6 @@ public final class CardDirectory {
     this.ledger = ledger;
     this.clock = clock;
     this.catalogue = new Catalogue(ledger);
-    this.gate = new ReleaseGate(ledger);
     this.limits = new IssuerLimits(ledger);
     this.shares = new AcquirerShares(ledger, alarms);
     this.wrongExpiries = new WrongExpiries(ledger, clock, alarms);
@@ -112,7 +109,6 @@ public final class CardDirectory {
         Tables latest = catalogue.latest(TABLES);
         // Read later and published sooner, so that it has every range that the tables route.
         routedEver = catalogue.routedEver();
-        pollGate(toNs);
         tables = latest;
       }
       suspended = Suspensions.at(ledger, tables.members().keySet(), Ledger.NOW);
@@ -121,19 +117,7 @@ public final class CardDirectory {
       // Last, since its cursor stands for all of these.
       cards = states.catchUp(toNs);
     }
-    pollGate(toNs);
     refreshed = clock.instant();
-  }
-
-  private void pollGate(long newestNs) {
-    if (hasRouted()) {
-      gate.poll(clock.instant(), newestNs);
-    }
-  }
-
-  /** See {@link ReleaseGate}. */
-  public boolean isUpgraded() {
-    return gate.isOpen();
   }
 
   public Tables tables() {

@@ -18,7 +18,7 @@ final class Codec {
       "2 LLVAR 0;3 NUMERIC 6;4 NUMERIC 12;7 NUMERIC 10;11 NUMERIC 6;12 NUMERIC 6;13 NUMERIC 4;"
           + "14 NUMERIC 4;18 NUMERIC 4;22 NUMERIC 3;32 LLVAR 0;37 ALPHA 12;38 ALPHA 6;39 ALPHA 2;"
           + "41 ALPHA 8;42 ALPHA 15;43 ALPHA 40;44 LLVAR 0;48 LLLVAR 0;49 NUMERIC 3;54 LLLVAR 0;"
-          + "55 LLLVAR 0;63 LLLVAR 0;70 NUMERIC 3;90 ALPHA 42;95 ALPHA 42";
+          + "55 LLLVAR 0;63 LLLVAR 0;70 NUMERIC 3;90 ALPHA 42;95 ALPHA 42;119 LLLVAR 0";
 
   private final MessageFactory<IsoMessage> factory = new MessageFactory<>();
   private final Map<Integer, FieldParseInfo> formats = new HashMap<>();

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 final class IssuerBook {
   private final Map<String, Hold> holds = new LinkedHashMap<>();
 
-  /** One authorisation. Its messages are told apart by their trace numbers. */
+  /** One authorisation. Its messages are told apart by their steps. */
   static final class Hold {
     final String sale;
     final String networkId;
@@ -34,9 +34,9 @@ final class IssuerBook {
     private void approve(Message request, long amount) {
       total += amount;
       if (request.get(90).isEmpty()) {
-        first = request.get(11);
+        first = request.step();
       } else {
-        increments.put(request.get(11), amount);
+        increments.put(request.step(), amount);
       }
     }
 
@@ -44,7 +44,7 @@ final class IssuerBook {
       total = advice.amount(4);
       increments.clear();
       if (first.isEmpty()) {
-        first = advice.get(11);
+        first = advice.step();
       }
     }
 
@@ -65,19 +65,19 @@ final class IssuerBook {
 
   /** The answer that an earlier copy of a message got. */
   Optional<Message> answerTo(Message message) {
-    return Optional.ofNullable(hold(message).answers.get(message.get(11)));
+    return Optional.ofNullable(hold(message).answers.get(message.step()));
   }
 
   boolean hasReversalOf(Message request) {
-    return hold(request).reversed.contains(request.get(11));
+    return hold(request).reversed.contains(request.step());
   }
 
   /** Books a message that has no answer yet. */
   void enter(Message message, Message answer) {
     Hold hold = hold(message);
-    hold.answers.put(message.get(11), answer);
+    hold.answers.put(message.step(), answer);
     if (message.is(0x420)) {
-      hold.reverse(message.get(90).substring(4, 10), message.amount(95));
+      hold.reverse(message.get(119).substring(6, 12), message.amount(95));
     } else if (message.is(0x120) && (message.get(39).isEmpty() || message.isApproval())) {
       hold.advise(message);
     } else if (message.is(0x100) && answer.isApproval()) {

@@ -35,6 +35,11 @@ record Message(int type, Map<Integer, String> elements) {
     return get(32) + '/' + get(37);
   }
 
+  /** Tells the messages of an authorisation apart at its issuer. */
+  String step() {
+    return get(119).substring(0, 6);
+  }
+
   Message as(int otherType) {
     return new Message(otherType, elements);
   }
@@ -49,14 +54,14 @@ record Message(int type, Map<Integer, String> elements) {
 
   Message response(String code) {
     Map<Integer, String> echoed = new TreeMap<>(elements);
-    echoed.keySet().retainAll(Set.of(3, 4, 7, 11, 32, 37, 41, 49, 63));
+    echoed.keySet().retainAll(Set.of(3, 4, 7, 11, 32, 37, 41, 49, 63, 119));
     return new Message((type & ~1) + 0x10, echoed).with(39, code);
   }
 
   @Override
   public String toString() {
     Map<Integer, String> shown = new TreeMap<>(elements);
-    shown.keySet().retainAll(Set.of(11, 38, 39, 48, 63, 90, 95));
+    shown.keySet().retainAll(Set.of(11, 38, 39, 48, 63, 90, 95, 119));
     shown.computeIfPresent(90, (element, text) -> text.substring(4, 10));
     shown.computeIfPresent(95, (element, text) -> Long.toString(amount(95)));
     return "%04x of %d %s".formatted(type, amount(4), shown);

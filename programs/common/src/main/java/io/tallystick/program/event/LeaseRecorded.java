@@ -53,8 +53,8 @@ public record LeaseRecorded(int code, LeaseNote content) implements Event {
   }
 
   /**
-   * The id of the probe that a card server books before its first lease. A server of 0.7 books
-   * none, and accepts no mark in the lease itself.
+   * The id of the probe that a card server books before its first lease. An acceptor of 0.8 stops
+   * forwarding if a lease lacks it.
    */
   public static Id announcement(LeaseNote.Server server) {
     return IDS.of("announcement/" + server.host() + '/' + server.nonce());

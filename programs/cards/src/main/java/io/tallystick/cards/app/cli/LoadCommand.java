@@ -70,7 +70,9 @@ final class LoadCommand extends LedgerCommand {
     List<String> names = Arrays.stream(TableName.values()).map(TableName::fileName).toList();
     require(!files.isEmpty(), folder + " contains none of " + String.join(", ", names));
     boolean first = new Catalogue(ledger).inForce(Long.MAX_VALUE).isEmpty();
+    IssuerSwitch issuers = new IssuerSwitch(ledger);
     TableLoading.Result result = new CardBank().load(ledger, files, who());
+    issuers.notice(files.containsKey(TableName.MEMBERS)).ifPresent(this::warn);
     files.getOrDefault(TableName.NOSTROS, List.of()).stream()
         .flatMap(row -> BankTableRows.warnings(row::text).stream())
         .forEach(context.err()::println);

@@ -175,6 +175,9 @@ final class RoutedIssuers {
   List<Task> tasks() {
     List<Task> tasks = new ArrayList<>();
     for (Issuer issuer : issuers.values()) {
+      if (isRouted(issuer.code) && !day.tables().members().get(issuer.code).hasSwitched()) {
+        tasks.add(notSwitched(issuer.code));
+      }
       if (issuer.links() == 0 && isRouted(issuer.code)) {
         tasks.add(
             new Task(
@@ -206,6 +209,14 @@ final class RoutedIssuers {
         .values()
         .forEach(own -> tasks.add(undelivered(own)));
     return tasks;
+  }
+
+  private static Task notSwitched(String issuer) {
+    return new Task(
+            Tone.BAD,
+            issuer + " has not switched to forwarded messages",
+            "Requests for its routed cards get 91. Once the issuer confirms that its host takes forwarded messages, import the table members again, even unchanged. That switches every issuer.")
+        .command("To switch them", List.of("cards", "table", "import", "DIR"));
   }
 
   private static Task undelivered(List<OwedMessages.SetAside> oldestFirst) {

@@ -34,12 +34,12 @@ final class DemoNetwork {
       Map.of(
           TableName.MEMBERS,
           """
-          member,name,bic,currencies,messages
-          ALPHA,Alpha Bank,ALPHATWW,EUR,forwarded
-          BRAVO,Bravo Bank,BRAVDEFF,EUR,forwarded
-          CEDAR,Cedar Bank,CEDAATWW,EUR,forwarded
-          DELTA,Delta Bank,DELTFRPP,EUR,forwarded
-          NETWORK,The network,,EUR,
+          member,name,bic,currencies
+          ALPHA,Alpha Bank,ALPHATWW,EUR
+          BRAVO,Bravo Bank,BRAVDEFF,EUR
+          CEDAR,Cedar Bank,CEDAATWW,EUR
+          DELTA,Delta Bank,DELTFRPP,EUR
+          NETWORK,The network,,EUR
           """,
           TableName.INTERCHANGE,
           """

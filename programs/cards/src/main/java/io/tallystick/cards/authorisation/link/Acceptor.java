@@ -204,8 +204,7 @@ public final class Acceptor implements AutoCloseable {
                 new SecureRandom().nextInt(),
                 keys,
                 name(settings.address()),
-                settings.issuerTimeOut(),
-                directory::isUpgraded));
+                settings.issuerTimeOut()));
     Runnable poll =
         () -> {
           try {

@@ -15,7 +15,7 @@ import io.tallystick.cards.authorisation.routed.Router;
 import io.tallystick.cards.scheme.card.CardRequest;
 import io.tallystick.cards.scheme.card.CardResponse;
 import io.tallystick.cards.scheme.event.cardholder.ResponseCode;
-import io.tallystick.cards.scheme.event.route.Way;
+import io.tallystick.cards.scheme.table.BinRange;
 import io.tallystick.cards.scheme.table.LinkRow;
 import io.tallystick.cards.scheme.table.Tables;
 import io.tallystick.cards.scheme.token.CardKeys;
@@ -23,6 +23,7 @@ import io.tallystick.iso8583.Dialect;
 import io.tallystick.iso8583.Elements;
 import io.tallystick.iso8583.FrameDecoder;
 import io.tallystick.iso8583.Management;
+import io.tallystick.iso8583.MessageDraft;
 import io.tallystick.iso8583.ReceivedMessage;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -171,12 +172,13 @@ final class Link extends ChannelInboundHandlerAdapter {
       refuseEarly(context, draft);
       return;
     }
-    OptionalInt fault = RequestRules.fault(message, Way.REBUILT);
+    OptionalInt keptFault = RequestRules.fault(message, RequestRules.Card.KEPT);
     boolean isManagement = RequestRules.type(message) == Management.REQUEST;
     if (!isManagement && !isSignedOn) {
       respond(context, draft, CardResponse.of(ResponseCode.ACQUIRER_NOT_PERMITTED));
-    } else if (fault.isPresent() && RequestRules.fault(message, Way.FORWARDED).isPresent()) {
-      refuseFormat(context, draft, RequestRules.fault(message, chosenWay()).orElseThrow());
+    } else if (keptFault.isPresent()
+        && RequestRules.fault(message, RequestRules.Card.ROUTED).isPresent()) {
+      refuseFormat(context, draft, RequestRules.fault(message, card(message)).orElseThrow());
     } else if (isManagement) {
       int code = (int) message.number(Elements.MANAGEMENT_CODE);
       send(context, draft.frame(CardResponse.of(manage(code))));
@@ -184,16 +186,17 @@ final class Link extends ChannelInboundHandlerAdapter {
         signOnIssuers(context, message);
       }
     } else {
-      authorise(context, message, draft, fault);
+      authorise(context, message, draft, keptFault);
     }
   }
 
-  private Way chosenWay() {
-    Tables tables = directory.tables();
-    return tables.links(certificate).stream()
-            .anyMatch(row -> row.isAcquirer() && tables.members().get(row.member()).forwards())
-        ? Way.FORWARDED
-        : Way.REBUILT;
+  /** By the range of element 2, in a message that may be malformed. */
+  private RequestRules.Card card(ReceivedMessage message) {
+    long first = message.number(Elements.CARD_NUMBER, 0, BinRange.DIGITS_MAX);
+    return first >= 0
+            && directory.tables().bins().isRouted(MessageDraft.digits(first, BinRange.DIGITS_MAX))
+        ? RequestRules.Card.ROUTED
+        : RequestRules.Card.KEPT;
   }
 
   private ResponseCode manage(int code) {
@@ -282,14 +285,16 @@ final class Link extends ChannelInboundHandlerAdapter {
       ChannelHandlerContext context,
       ReceivedMessage message,
       ResponseDraft draft,
-      OptionalInt unlessForwarded) {
+      OptionalInt keptFault) {
     Tables tables = directory.tables();
     Optional<LinkRow> link =
         RequestReader.acquirer(message, tables.links(certificate), tables.bins());
     if (link.isEmpty()) {
-      unlessForwarded.ifPresentOrElse(
-          element -> refuseFormat(context, draft, element),
-          () -> respond(context, draft, CardResponse.of(ResponseCode.ACQUIRER_NOT_PERMITTED)));
+      if (keptFault.isPresent() && card(message) == RequestRules.Card.KEPT) {
+        refuseFormat(context, draft, keptFault.getAsInt());
+      } else {
+        respond(context, draft, CardResponse.of(ResponseCode.ACQUIRER_NOT_PERMITTED));
+      }
       return;
     }
     CardRequest request =
@@ -297,8 +302,8 @@ final class Link extends ChannelInboundHandlerAdapter {
             message, link.get(), tables, LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC));
     Optional<String> issuer = directory.everRoutedTo(request);
     boolean isRouted = issuer.isPresent() && tables.bins().isRouted(request.first());
-    if (issuer.isEmpty() && unlessForwarded.isPresent()) {
-      refuseFormat(context, draft, unlessForwarded.getAsInt());
+    if (issuer.isEmpty() && keptFault.isPresent()) {
+      refuseFormat(context, draft, keptFault.getAsInt());
       return;
     }
     AtomicInteger unanswered =
@@ -319,10 +324,7 @@ final class Link extends ChannelInboundHandlerAdapter {
     unanswered.incrementAndGet();
     deadlines.respond(
         request,
-        kept ->
-            issuer.isPresent()
-                ? router.decider(new Payload(message, unlessForwarded, isRouted), kept)
-                : kept,
+        kept -> issuer.isPresent() ? router.decider(new Payload(message, keptFault), kept) : kept,
         response -> {
           unanswered.decrementAndGet();
           if (isRequest) {

@@ -1,7 +1,6 @@
 package io.tallystick.cards.authorisation.link;
 
 import io.tallystick.cards.scheme.card.ProcessingCode;
-import io.tallystick.cards.scheme.event.route.Way;
 import io.tallystick.cards.scheme.file.Kind;
 import io.tallystick.iso8583.Elements;
 import io.tallystick.iso8583.Management;
@@ -94,6 +93,12 @@ final class RequestRules {
           Elements.MERCHANT_NAME,
           Elements.NETWORK_ID);
 
+  /** An issuer's host accepts more than the acceptor can decide for a kept card. */
+  enum Card {
+    KEPT,
+    ROUTED
+  }
+
   private RequestRules() {}
 
   /** The type of a message, with a repeat counted as its original. */
@@ -112,10 +117,8 @@ final class RequestRules {
     }
   }
 
-  /**
-   * The first element that is missing or malformed. Kept cards have the rules of {@code REBUILT}.
-   */
-  static OptionalInt fault(ReceivedMessage message, Way way) {
+  /** The first element that is missing or malformed. */
+  static OptionalInt fault(ReceivedMessage message, Card card) {
     List<Integer> mandatory = MANDATORY.get(type(message));
     if (mandatory == null) {
       return OptionalInt.of(Elements.TYPE);
@@ -125,8 +128,8 @@ final class RequestRules {
     }
     for (int element : mandatory) {
       if (message.has(element)
-          ? !isValid(message, element, way)
-          : !mayLack(message, element, way)) {
+          ? !isValid(message, element, card)
+          : !mayLack(message, element, card)) {
         return OptionalInt.of(element);
       }
     }
@@ -139,14 +142,14 @@ final class RequestRules {
         : OptionalInt.empty();
   }
 
-  private static boolean mayLack(ReceivedMessage message, int element, Way way) {
+  private static boolean mayLack(ReceivedMessage message, int element, Card card) {
     return switch (element) {
       case Elements.EXPIRY ->
           !message.expiry().isEmpty()
-              || (way == Way.FORWARDED
+              || (card == Card.ROUTED
                   && (message.length(Elements.TRACK_1) > 0 || type(message) == ADVICE));
-      case Elements.AMOUNT -> way == Way.FORWARDED && isEnquiry(message);
-      case Elements.AUTHORISATION_CODE -> way == Way.FORWARDED || isDeclineAdvice(message);
+      case Elements.AMOUNT -> card == Card.ROUTED && isEnquiry(message);
+      case Elements.AUTHORISATION_CODE -> card == Card.ROUTED || isDeclineAdvice(message);
       default -> false;
     };
   }
@@ -192,12 +195,12 @@ final class RequestRules {
             && !isEnquiry(message);
   }
 
-  private static boolean isValid(ReceivedMessage message, int element, Way way) {
+  private static boolean isValid(ReceivedMessage message, int element, Card card) {
     int length = message.length(element);
     return switch (element) {
       case Elements.CARD_NUMBER ->
           message.isDigits(element) && length >= CARD_DIGITS_MIN && length <= CARD_DIGITS_MAX;
-      case Elements.PROCESSING_CODE -> message.isDigits(element) && isKnownCode(message, way);
+      case Elements.PROCESSING_CODE -> message.isDigits(element) && isKnownCode(message, card);
       case Elements.LOCAL_DATE -> localDate(message).isPresent();
       case Elements.ACQUIRER -> !acquirerDigits(message).isEmpty();
       case Elements.ORIGINAL -> message.number(element, 0, ORIGINAL_STAN_TO) >= 0;
@@ -214,9 +217,9 @@ final class RequestRules {
     };
   }
 
-  private static boolean isKnownCode(ReceivedMessage message, Way way) {
+  private static boolean isKnownCode(ReceivedMessage message, Card card) {
     // As a completion, an enquiry would lower its original to 0.
-    return way == Way.FORWARDED
+    return card == Card.ROUTED
         ? kind(message).isPresent() && !(type(message) == ADVICE && isEnquiry(message))
         : ProcessingCode.isBasic(message.text(Elements.PROCESSING_CODE));
   }

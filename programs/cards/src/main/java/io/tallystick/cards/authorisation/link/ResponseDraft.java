@@ -59,7 +59,7 @@ final class ResponseDraft {
     List<Integer> lost = response.elements().lostIn(dialect);
     response.elements().copyTo(message, element -> !lost.contains(element));
     if (response.networkId() != 0) {
-      if (!response.isForwarded() || !response.authorisationCode().isEmpty()) {
+      if (!response.isOfIssuer() || !response.authorisationCode().isEmpty()) {
         message.set(Elements.AUTHORISATION_CODE, response.authorisationCode());
       }
       message.set(Elements.NETWORK_ID, Long.toString(response.networkId()));

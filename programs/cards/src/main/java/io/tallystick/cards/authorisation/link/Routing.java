@@ -10,11 +10,9 @@ import io.tallystick.cards.authorisation.routed.log.OwedMessages;
 import io.tallystick.cards.authorisation.routed.log.RoutedAuthorisation;
 import io.tallystick.cards.scheme.card.Acceptance;
 import io.tallystick.cards.scheme.card.CardRequest;
-import io.tallystick.cards.scheme.error.CardError;
 import io.tallystick.cards.scheme.event.cardholder.MessageType;
 import io.tallystick.cards.scheme.event.cardholder.ResponseCode;
 import io.tallystick.cards.scheme.event.route.RouteKey;
-import io.tallystick.cards.scheme.event.route.Way;
 import io.tallystick.cards.scheme.table.BinRange;
 import io.tallystick.cards.scheme.table.HoldTerms;
 import io.tallystick.cards.scheme.table.LinkRow;
@@ -47,10 +45,6 @@ final class Routing implements RouterHost {
   private final FailureLog failures;
   private final OwedLimits limits;
   private final Router router;
-  private final boolean hasLongerTimeOut;
-
-  /** Confined to the polling thread. */
-  private boolean isGateReported;
 
   Routing(
       RoutingCalls calls,
@@ -66,7 +60,6 @@ final class Routing implements RouterHost {
     this.events = events;
     this.failures = new FailureLog(events::failure);
     this.limits = settings.limits();
-    this.hasLongerTimeOut = settings.hasLongerTimeOut();
     this.router = new Router(directory.ledger(), this, settings);
   }
 
@@ -77,22 +70,8 @@ final class Routing implements RouterHost {
   /** See {@link Router#poll}. It reads nothing in a network that has never routed. */
   void poll(Executor folderThread) {
     if (directory.hasRouted()) {
-      reportGate();
       router.poll(folderThread);
     }
-  }
-
-  private void reportGate() {
-    boolean waits =
-        !directory.isUpgraded()
-            && (hasLongerTimeOut
-                || directory.tables().members().values().stream().anyMatch(Member::forwards));
-    if (waits && !isGateReported) {
-      alarm(
-          CardError.EARLIER_RELEASE_RUNS.code(),
-          "an acceptor or server of 0.7 ran recently: forwarded messages and a longer --issuer-time-out begin 150 seconds after the last one has stopped");
-    }
-    isGateReported = waits;
   }
 
   RoutingFigures figures() {
@@ -145,14 +124,9 @@ final class Routing implements RouterHost {
   }
 
   @Override
-  public Function<String, Way> ways(String acquirer) {
-    Map<String, Member> members = directory.tables().members();
-    boolean isUpgraded = directory.isUpgraded();
-    Way chosen = members.get(acquirer).forwards() ? Way.FORWARDED : Way.STEPPED;
-    return issuer ->
-        isUpgraded && members.containsKey(issuer) && members.get(issuer).forwards()
-            ? chosen
-            : Way.REBUILT;
+  public boolean hasSwitched(String issuer) {
+    Member member = directory.tables().members().get(issuer);
+    return member != null && member.hasSwitched();
   }
 
   @Override

@@ -14,16 +14,13 @@ import io.tallystick.cards.scheme.file.WireNames;
 import io.tallystick.cards.scheme.ledger.Ids;
 import io.tallystick.cards.scheme.table.HoldTerms;
 import io.tallystick.protocol.Id;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** One copy of an acquirer's message, while it is being decided. */
 final class Arrival {
   private final CardRequest request;
-  private final Function<String, Way> ways;
   private final Payload payload;
   private final NumberMemory numbers;
   private final Supplier<CompletableFuture<CardResponse>> unrouted;
@@ -32,12 +29,10 @@ final class Arrival {
 
   Arrival(
       CardRequest request,
-      Function<String, Way> ways,
       Payload payload,
       NumberMemory numbers,
       Supplier<CompletableFuture<CardResponse>> unrouted) {
     this.request = request;
-    this.ways = ways;
     this.payload = payload;
     this.numbers = numbers;
     this.unrouted = unrouted;
@@ -80,7 +75,10 @@ final class Arrival {
   /** The step that adds it to a log, whose way it keeps. */
   Change.Received received(RoutedAuthorisation log, String issuer, String refusal, Router router) {
     HoldTerms terms = router.host().terms(request.acceptance());
-    Way way = log.hasMessage() ? log.first().way() : ways.apply(issuer);
+    // An advice cannot be declined, so an issuer that has not switched gets it in the form it
+    // knows.
+    Way ofIssuer = router.host().hasSwitched(issuer) ? Way.FORWARDED : Way.REBUILT;
+    Way way = log.hasMessage() ? log.first().way() : ofIssuer;
     return new Change.Received(
         payload.stored(request, id, issuer),
         refusal,
@@ -89,11 +87,6 @@ final class Arrival {
         way,
         (int) router.settings().extraTime().toSeconds(),
         payload.details(way));
-  }
-
-  /** The way of an authorisation that it begins with an issuer, as of its arrival. */
-  Way way(String issuer) {
-    return ways.apply(issuer);
   }
 
   /**
@@ -114,7 +107,7 @@ final class Arrival {
   Arrival as(MessageType type) {
     return type == request.type()
         ? this
-        : new Arrival(request.as(type), ways, payload, numbers, unrouted);
+        : new Arrival(request.as(type), payload, numbers, unrouted);
   }
 
   /** Runs a step that may come to owe a message, once the card number is stored. */
@@ -130,9 +123,6 @@ final class Arrival {
 
   /** Hands it over: its range is no longer routed, and it continues nothing that was. */
   CompletableFuture<CardResponse> decideUnrouted() {
-    return payload
-        .refusal(Way.REBUILT, List.of())
-        .map(CompletableFuture::completedFuture)
-        .orElseGet(unrouted);
+    return payload.keptRefusal().map(CompletableFuture::completedFuture).orElseGet(unrouted);
   }
 }

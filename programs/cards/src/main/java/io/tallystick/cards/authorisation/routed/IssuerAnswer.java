@@ -7,7 +7,6 @@ import io.tallystick.cards.scheme.event.cardholder.MessageType;
 import io.tallystick.cards.scheme.event.cardholder.ResponseCode;
 import io.tallystick.cards.scheme.event.route.Change;
 import io.tallystick.cards.scheme.event.route.RoutedMessage;
-import io.tallystick.cards.scheme.event.route.Way;
 import io.tallystick.cards.scheme.file.CardNumbers;
 import io.tallystick.iso8583.CopiedElements;
 import io.tallystick.iso8583.Elements;
@@ -24,7 +23,7 @@ final class IssuerAnswer {
   private static final Pattern RESPONSE_CODE = Pattern.compile("[0-9A-Z]{2}");
   private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
-  /** No reason to decline: an approval only of a forwarded request for an amount of 0. */
+  /** No reason to decline: an approval only of a request for an amount of 0. */
   private static final String VERIFIED = "85";
 
   /** The card number, the expiry and the tracks. */
@@ -38,8 +37,7 @@ final class IssuerAnswer {
   private final String authorisationCode;
   private final OptionalLong amount;
   private final String currency;
-  private final CopiedElements chipData;
-  private final CopiedElements all;
+  private final CopiedElements elements;
 
   IssuerAnswer(ReceivedMessage message) {
     response = message.text(Elements.RESPONSE_CODE);
@@ -49,9 +47,8 @@ final class IssuerAnswer {
             ? OptionalLong.of(message.number(Elements.AMOUNT))
             : OptionalLong.empty();
     currency = message.text(Elements.CURRENCY);
-    chipData = CopiedElements.of(Elements.CHIP_DATA, message.text(Elements.CHIP_DATA));
     // In a malformed message, any element may have a part of another.
-    all =
+    elements =
         CopiedElements.of(
             message,
             element ->
@@ -76,22 +73,18 @@ final class IssuerAnswer {
   }
 
   private boolean declines(RoutedRequest request) {
-    return isDecline()
-        && !(response.equals(VERIFIED)
-            && request.way() == Way.FORWARDED
-            && request.message().amount() == 0);
+    return isDecline() && !(response.equals(VERIFIED) && request.message().amount() == 0);
   }
 
   /** Those that the acquirer gets. */
-  CopiedElements elements(Way way) {
-    return way == Way.FORWARDED ? all : chipData;
+  CopiedElements elements() {
+    return elements;
   }
 
   /** What may be stored of element 44. */
-  private String result(Way way) {
+  private String result() {
     String text =
-        CardNumbers.maskAll(
-            CONTROL.matcher(elements(way).text(Elements.RESPONSE_DATA)).replaceAll(" "));
+        CardNumbers.maskAll(CONTROL.matcher(elements.text(Elements.RESPONSE_DATA)).replaceAll(" "));
     return text.substring(0, Math.min(text.length(), Change.Decided.RESULT_LENGTH_MAX));
   }
 
@@ -102,7 +95,7 @@ final class IssuerAnswer {
   /** What it means for a request, of which a copy waits for it. */
   Change.Decided decision(RoutedRequest request, OptionalLong cashback, int copy) {
     if (declines(request)) {
-      return Change.Decided.declined(request.step(), response).withResult(result(request.way()));
+      return Change.Decided.declined(request.step(), response).withResult(result());
     }
     if (failure(request, cashback).isPresent()) {
       return Change.Decided.failed(request.step(), Change.Outcome.INVALID);
@@ -115,7 +108,7 @@ final class IssuerAnswer {
         authorisationCode,
         approved,
         copy,
-        result(request.way()));
+        result());
   }
 
   /**

@@ -4,6 +4,8 @@ package io.tallystick.cards.authorisation.routed;
 public record IssuerFailure(String issuer, Cause cause, long count) {
   /** Why a request got 91 or 96 although the ledger was available. */
   public enum Cause {
+    NOT_SWITCHED(
+        "it has not switched to forwarded messages: once its host takes them, import the table members again"),
     NO_LINK("it has no link to this acceptor"),
     SILENT("it has stopped answering, and gets only probes"),
     TOO_MANY_WAITING("too many requests are waiting for it"),

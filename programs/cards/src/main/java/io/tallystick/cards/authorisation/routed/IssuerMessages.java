@@ -7,7 +7,6 @@ import io.tallystick.cards.scheme.event.route.Details;
 import io.tallystick.cards.scheme.event.route.MessageOwed;
 import io.tallystick.cards.scheme.event.route.RouteKey;
 import io.tallystick.cards.scheme.event.route.RoutedMessage;
-import io.tallystick.cards.scheme.event.route.Way;
 import io.tallystick.iso8583.Elements;
 import io.tallystick.iso8583.MessageDraft;
 import java.time.Instant;
@@ -32,7 +31,7 @@ final class IssuerMessages {
   static MessageDraft request(
       RoutedAuthorisation found, RoutedRequest request, Arrival arrival, boolean isRepeat) {
     MessageDraft draft = new MessageDraft(REQUEST + (isRepeat ? 1 : 0));
-    arrival.payload().copyTo(draft, request.way());
+    arrival.payload().copyTo(draft);
     identify(draft, found.key(), request.stan(found.key()), request.message());
     String named = "";
     long quoted = arrival.request().original().networkId();
@@ -46,7 +45,7 @@ final class IssuerMessages {
               first.transmitted(),
               first.bin()));
       named = step(0);
-    } else if (quoted != 0 && request.way() == Way.FORWARDED) {
+    } else if (quoted != 0) {
       named = step(0) + MessageDraft.digits(quoted, 15);
     }
     if (request.way().hasSteps()) {

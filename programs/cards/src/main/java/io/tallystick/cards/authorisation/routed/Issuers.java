@@ -93,6 +93,9 @@ public final class Issuers {
 
   /** Why an issuer cannot take a further request. Call it once for each, since it admits probes. */
   Optional<IssuerFailure.Cause> obstacle(String issuer) {
+    if (!host.hasSwitched(issuer)) {
+      return Optional.of(IssuerFailure.Cause.NOT_SWITCHED);
+    }
     if (!isLinked(issuer)) {
       return Optional.of(IssuerFailure.Cause.NO_LINK);
     }

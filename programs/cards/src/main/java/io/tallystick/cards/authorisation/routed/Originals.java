@@ -11,7 +11,6 @@ import io.tallystick.cards.scheme.event.cardholder.MessageType;
 import io.tallystick.cards.scheme.event.route.Change;
 import io.tallystick.cards.scheme.event.route.RouteKey;
 import io.tallystick.cards.scheme.event.route.RoutedMessage;
-import io.tallystick.cards.scheme.event.route.Way;
 import io.tallystick.cards.scheme.ledger.Ids;
 import io.tallystick.protocol.Id;
 import java.time.Instant;
@@ -70,8 +69,7 @@ final class Originals {
 
   /** The advice of a subscription's next payment must not complete its first. */
   private boolean isOnlyQuoted(RoutedAuthorisation log) {
-    return (log.first().way() == Way.FORWARDED || arrival.way(log.issuer()) == Way.FORWARDED)
-        && arrival.isPaymentAfter(log);
+    return arrival.isPaymentAfter(log);
   }
 
   /** After a search in vain: the keys under which the original could still arrive. */

@@ -44,67 +44,31 @@ public final class Payload {
   private static final String PRE_AUTHORISED = "06";
   private static final String MAIL_ORDER_OR_RECURRING = "08";
 
-  /** All that travels unless both members have chosen forwarding. */
-  private static final List<Integer> BASIC =
-      List.of(
-          Elements.CARD_NUMBER,
-          Elements.PROCESSING_CODE,
-          Elements.AMOUNT,
-          Elements.TRANSMITTED,
-          Elements.LOCAL_TIME,
-          Elements.LOCAL_DATE,
-          Elements.EXPIRY,
-          Elements.MCC,
-          Elements.ACQUIRER_COUNTRY,
-          Elements.ENTRY_MODE,
-          Elements.CARD_SEQUENCE,
-          Elements.CONDITION_CODE,
-          Elements.TRACK_2,
-          Elements.SERVICE_CODE,
-          Elements.TERMINAL,
-          Elements.MERCHANT,
-          Elements.MERCHANT_NAME,
-          Elements.TRACK_1,
-          Elements.PRIVATE_DATA,
-          Elements.CURRENCY,
-          Elements.CHIP_DATA);
-
   private final CopiedElements elements;
   private final Dialect dialect;
   private final boolean hasPin;
-  private final String expiry;
   private final String response;
-  private final OptionalInt basicFault;
+  private final OptionalInt keptFault;
 
   /**
-   * Copies from a message that is well-formed if it is forwarded.
+   * Copies from a message that is well-formed for a routed card.
    *
-   * @param unlessForwarded the element for which it is otherwise refused
-   * @param isRouted whether its range is routed now
+   * @param keptFault the element for which it is refused if its card turns out to be kept
    */
-  public Payload(ReceivedMessage message, OptionalInt unlessForwarded, boolean isRouted) {
+  public Payload(ReceivedMessage message, OptionalInt keptFault) {
     elements = CopiedElements.of(message, Payload::travels);
     dialect = message.dialect();
     hasPin = message.has(Elements.PIN_BLOCK);
-    expiry = message.expiry();
     response = message.text(Elements.RESPONSE_CODE);
-    basicFault =
-        unlessForwarded.isPresent() || !isRouted
-            ? unlessForwarded
-            : BASIC.stream()
-                .mapToInt(element -> element)
-                .filter(element -> !message.isPortable(element))
-                .findFirst();
+    this.keptFault = keptFault;
   }
 
   static boolean travels(int element) {
     return !NEVER_COPIED.contains(element);
   }
 
-  /**
-   * The format error of a message that cannot travel in a way, to a link of one of some dialects.
-   */
-  Optional<CardResponse> refusal(Way way, List<Dialect> receivers) {
+  /** The format error of a request that a link of one of these dialects cannot carry. */
+  Optional<CardResponse> refusal(List<Dialect> receivers) {
     List<Integer> faults = new ArrayList<>();
     for (Dialect receiver : receivers) {
       faults.addAll(elements.lostIn(receiver));
@@ -112,11 +76,16 @@ public final class Payload {
         faults.add(receiver.stepElement());
       }
     }
-    if (way != Way.FORWARDED) {
-      faults.retainAll(BASIC);
-      basicFault.ifPresent(element -> faults.add(0, element));
-    }
-    return faults.stream().findFirst().map(dialect::renumbered).map(CardResponse::formatError);
+    return faults.stream().findFirst().map(this::formatError);
+  }
+
+  /** The format error by the rules of kept cards. */
+  Optional<CardResponse> keptRefusal() {
+    return keptFault.stream().mapToObj(this::formatError).findFirst();
+  }
+
+  private CardResponse formatError(int element) {
+    return CardResponse.formatError(dialect.renumbered(element));
   }
 
   /** Whether element 48 begins with the word {@code PA}. The rest never becomes a string. */
@@ -172,11 +141,8 @@ public final class Payload {
     return elements.bytes(Elements.CARD_NUMBER);
   }
 
-  void copyTo(MessageDraft draft, Way way) {
-    elements.copyTo(draft, element -> way == Way.FORWARDED || BASIC.contains(element));
-    if (way != Way.FORWARDED && !expiry.isEmpty()) {
-      draft.set(Elements.EXPIRY, expiry);
-    }
+  void copyTo(MessageDraft draft) {
+    elements.copyTo(draft, element -> true);
   }
 
   /** The part of a request or an advice that is stored. */

@@ -4,7 +4,6 @@ import io.tallystick.cards.authorisation.routed.log.RoutedAuthorisation;
 import io.tallystick.cards.authorisation.routed.log.RoutedRequest;
 import io.tallystick.cards.scheme.card.CardResponse;
 import io.tallystick.cards.scheme.event.route.Change;
-import io.tallystick.cards.scheme.event.route.Way;
 import java.util.Optional;
 
 /** One copy's decision on a request, which competes with those of other copies and acceptors. */
@@ -21,11 +20,11 @@ record ProposedDecision(Change.Decided decision, Optional<IssuerAnswer> answer) 
   }
 
   /** Adds the issuer's elements if the response passes its answer on. */
-  CardResponse withElements(CardResponse response, Way way) {
+  CardResponse withElements(CardResponse response) {
     return answer.isPresent()
             && decision.outcome() != Change.Outcome.INVALID
             && response.digits().equals(decision.response())
-        ? response.with(answer.get().elements(way))
+        ? response.with(answer.get().elements())
         : response;
   }
 }

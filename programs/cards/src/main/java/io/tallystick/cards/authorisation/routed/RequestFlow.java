@@ -202,6 +202,9 @@ final class RequestFlow {
     if (first.get().decision().isPresent()) {
       return completedFuture(RESPOND);
     }
+    if (!host.hasSwitched(found.issuer())) {
+      return decline(DONE, ResponseCode.LEDGER_UNAVAILABLE);
+    }
     return arrival.payload().hasPin()
         ? decline(DONE, ResponseCode.UNVERIFIED_DATA)
         : completedFuture(CHECK_LIMIT);
@@ -370,7 +373,7 @@ final class RequestFlow {
     RoutedRequest decided = found.request(recorded.step()).orElseThrow();
     response = RoutingRules.response(found, decided, request.copy());
     if (proposal.isPresent() && proposal.get().hasWon(found)) {
-      response = proposal.get().withElements(response, decided.way());
+      response = proposal.get().withElements(response);
     }
     ApprovedCopies copies = decided.copies();
     if (!response.code().isApproval() || !found.isOpen() || copies.isKeptFor(request.copy())) {

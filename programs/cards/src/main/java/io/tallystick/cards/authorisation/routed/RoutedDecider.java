@@ -23,7 +23,10 @@ final class RoutedDecider implements Decider {
   /** Set by {@link #respond}. */
   private StepWriter steps;
 
-  /** The message as its way reads it. Set before any step is submitted. */
+  /**
+   * The message with the type that {@link ArrivalCheck} has found. Set before any step is
+   * submitted.
+   */
   private CardRequest judged;
 
   RoutedDecider(Router router, Payload payload, Decider unrouted) {
@@ -38,15 +41,14 @@ final class RoutedDecider implements Decider {
     Arrival arrival =
         new Arrival(
             request,
-            router.host().ways(request.acquirer()),
             payload,
             router.numbers(),
             () -> {
               isHandedOver = true;
               return unrouted.respond(request, isLate);
             });
-    return completedFuture(new WayCheck(router.host(), steps, arrival))
-        .thenCompose(WayCheck::judge)
+    return completedFuture(new ArrivalCheck(router.host(), steps, arrival))
+        .thenCompose(ArrivalCheck::judge)
         .thenCompose(
             verdict ->
                 verdict

@@ -5,7 +5,6 @@ import io.tallystick.cards.scheme.card.Acceptance;
 import io.tallystick.cards.scheme.card.CardRequest;
 import io.tallystick.cards.scheme.event.cardholder.ResponseCode;
 import io.tallystick.cards.scheme.event.route.RouteKey;
-import io.tallystick.cards.scheme.event.route.Way;
 import io.tallystick.cards.scheme.table.HoldTerms;
 import io.tallystick.client.RowResult;
 import io.tallystick.iso8583.Dialect;
@@ -54,10 +53,8 @@ public interface RouterHost {
   /** The members with a routed range, except those that have left. */
   Set<String> routedIssuers();
 
-  /**
-   * By issuer, the way of an acquirer's new authorisations. Later changes do not affect the result.
-   */
-  Function<String, Way> ways(String acquirer);
+  /** Whether the operator has confirmed that an issuer's host takes forwarded messages. */
+  boolean hasSwitched(String issuer);
 
   /** Those of an issuer's links. */
   List<Dialect> dialects(String issuer);

@@ -4,14 +4,12 @@ import io.tallystick.cards.authorisation.routed.log.CardNumberStore;
 import io.tallystick.cards.authorisation.routed.log.OwedLimits;
 import io.tallystick.cards.scheme.token.CardKeys;
 import java.time.Duration;
-import java.util.function.BooleanSupplier;
 
 /**
  * @param deadline after which the acquirer gets 91, with the default time-out
  * @param acceptor tells this acceptor's reports from those of others
  * @param address names this acceptor on pages; may be empty
- * @param chosenTimeOut for an issuer's answer
- * @param isUpgraded false while a program of 0.7 runs
+ * @param issuerTimeOut for an issuer's answer
  */
 public record RouterSettings(
     CardNumberStore numbers,
@@ -20,9 +18,8 @@ public record RouterSettings(
     int acceptor,
     CardKeys keys,
     String address,
-    Duration chosenTimeOut,
-    BooleanSupplier isUpgraded) {
-  /** With the default time-out, among programs of this release. */
+    Duration issuerTimeOut) {
+  /** With the default time-out. */
   public RouterSettings(
       CardNumberStore numbers,
       Duration deadline,
@@ -30,7 +27,7 @@ public record RouterSettings(
       int acceptor,
       CardKeys keys,
       String address) {
-    this(numbers, deadline, limits, acceptor, keys, address, defaultTimeOut(deadline), () -> true);
+    this(numbers, deadline, limits, acceptor, keys, address, defaultTimeOut(deadline));
   }
 
   /** Leaves time for the ledger's calls before and after. */
@@ -39,26 +36,16 @@ public record RouterSettings(
     return Duration.ofNanos(deadline.toNanos() * 3 / 5);
   }
 
-  public boolean hasLongerTimeOut() {
-    return chosenTimeOut.compareTo(defaultTimeOut(deadline)) > 0;
-  }
-
-  Duration issuerTimeOut() {
-    return hasLongerTimeOut() && !isUpgraded.getAsBoolean()
-        ? defaultTimeOut(deadline)
-        : chosenTimeOut;
-  }
-
   /** What a longer time-out adds to the deadline, with the longer wait of an increment. */
   Duration extraTime() {
-    return hasLongerTimeOut()
-        ? issuerTimeOut().minus(defaultTimeOut(deadline)).multipliedBy(4).dividedBy(3)
+    return issuerTimeOut.compareTo(defaultTimeOut(deadline)) > 0
+        ? issuerTimeOut.minus(defaultTimeOut(deadline)).multipliedBy(4).dividedBy(3)
         : Duration.ZERO;
   }
 
   /** How long an increment waits for the earlier messages of its authorisation. */
   Duration incrementWait() {
-    return issuerTimeOut().dividedBy(3);
+    return issuerTimeOut.dividedBy(3);
   }
 
   /**

@@ -9,7 +9,6 @@ import io.tallystick.cards.scheme.event.cardholder.MessageType;
 import io.tallystick.cards.scheme.event.cardholder.ResponseCode;
 import io.tallystick.cards.scheme.event.route.Change;
 import io.tallystick.cards.scheme.event.route.RoutedMessage;
-import io.tallystick.cards.scheme.event.route.Way;
 import io.tallystick.cards.scheme.file.Tcf;
 import io.tallystick.iso8583.CopiedElements;
 import io.tallystick.iso8583.Elements;
@@ -55,7 +54,6 @@ final class RoutingRules {
     Change.Decided decided = request.decision().orElseThrow();
     String digits = decided.response();
     CopiedElements result = CopiedElements.of(Elements.RESPONSE_DATA, decided.result());
-    boolean isForwarded = request.way() == Way.FORWARDED;
     if (decided.outcome() != Change.Outcome.APPROVED) {
       return new CardResponse(
           ResponseCode.of(digits).orElse(ResponseCode.ISSUER_OVER_LIMIT),
@@ -64,7 +62,7 @@ final class RoutingRules {
           0,
           digits,
           result,
-          isForwarded);
+          true);
     }
     boolean isExpired = found.status() == RoutedAuthorisation.Status.EXPIRED;
     if (!stands(found, request) || (isExpired && !request.copies().lists(copy))) {
@@ -77,7 +75,7 @@ final class RoutingRules {
         decided.amount(),
         digits,
         result,
-        isForwarded);
+        true);
   }
 
   private static boolean stands(RoutedAuthorisation found, RoutedRequest request) {

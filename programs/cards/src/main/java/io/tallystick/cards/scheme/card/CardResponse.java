@@ -13,7 +13,7 @@ import io.tallystick.iso8583.MessageDraft;
  * @param amount minor units that a partial approval has approved
  * @param digits element 39. An issuer may send any, and {@code code} is then the nearest
  * @param elements further ones, such as the issuer's chip data
- * @param isForwarded whether an approval without a code lacks element 38, instead of having blanks
+ * @param isOfIssuer whether it passes an issuer's decision on, which may lack element 38
  */
 public record CardResponse(
     ResponseCode code,
@@ -22,7 +22,7 @@ public record CardResponse(
     long amount,
     String digits,
     CopiedElements elements,
-    boolean isForwarded) {
+    boolean isOfIssuer) {
   /** Element 39 of an approval without the cashback. */
   public static final String PURCHASE_ONLY = "87";
 
@@ -31,7 +31,7 @@ public record CardResponse(
   }
 
   public CardResponse with(CopiedElements data) {
-    return new CardResponse(code, networkId, authorisationCode, amount, digits, data, isForwarded);
+    return new CardResponse(code, networkId, authorisationCode, amount, digits, data, isOfIssuer);
   }
 
   /** Without the further elements, which are never logged. */

@@ -31,7 +31,7 @@ public enum ProcessingCode {
     return Arrays.stream(values()).filter(one -> one.includes(element)).findFirst();
   }
 
-  /** Whether kept cards and rebuilt messages may have it. */
+  /** Whether a kept card's message may have it. */
   public static boolean isBasic(String element) {
     return element.startsWith("00") || element.startsWith("01") || element.startsWith("20");
   }

@@ -74,9 +74,6 @@ public enum CardError implements ErrorCode {
   CREDIT_NOT_FOUND(
       NOT_FOUND, "The id is not that of a credit which `cards posting check` lists as unbacked."),
   CURRENCY_NOT_CLEARED(INVALID, "The issuer or the acquirer does not clear this currency."),
-  EARLIER_RELEASE_RUNS(
-      UNPROCESSABLE,
-      "An acceptor or server of 0.7 ran recently, so forwarded messages and longer time-outs have to wait."),
   EXPIRY_GUESSED(
       UNPROCESSABLE,
       "Alarm: an acquirer has tried several wrong expiry dates for one card, and is locked out of"

@@ -228,8 +228,9 @@ public final class Catalogue {
 
   private static List<Row> parse(TableName table, String text) {
     try {
-      return TableFiles.read(
-          table, new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+      List<Row> rows =
+          TableFiles.read(table, new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+      return table == TableName.MEMBERS ? rows.stream().map(Member::stored).toList() : rows;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -6,9 +6,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -27,7 +29,8 @@ import java.util.stream.Stream;
  * @param currencies in which it clears
  * @param left whether it has left the scheme; its open windows still settle
  * @param arnDigits six digits for its ARNs in place of those of its BINs; see {@link ArnDigits}
- * @param forwards whether it has chosen forwarded messages for all its links
+ * @param hasSwitched false only in a table that a release up to 0.8 stored without {@code
+ *     forwarded}: its host may still expect rebuilt messages
  */
 public record Member(
     String code,
@@ -36,8 +39,18 @@ public record Member(
     SortedSet<String> currencies,
     boolean left,
     Optional<String> arnDigits,
-    boolean forwards) {
+    boolean hasSwitched) {
+  /**
+   * Marks the members that have switched in the stored text, where an acceptor of 0.8 reads it too.
+   * A file need not have this column.
+   */
+  private static final String MESSAGES = "messages";
+
   private static final String FORWARDED = "forwarded";
+
+  /** No column, so only {@link #stored} can set it. */
+  private static final String NOT_SWITCHED = "not switched";
+
   private static final String LEFT = "left";
 
   private static final Pattern BIC =
@@ -66,9 +79,10 @@ public record Member(
     if (arnDigits.isPresent() && !ARN_DIGITS.matcher(arnDigits.get()).matches()) {
       throw row.malformed("arn_digits", "empty, or 6 digits, with the zeros in front");
     }
-    String messages = row.text("messages").toLowerCase(Locale.ROOT);
-    if (!List.of("", "rebuilt", FORWARDED).contains(messages)) {
-      throw row.malformed("messages", "forwarded, rebuilt, or empty for rebuilt");
+    if (!List.of("", FORWARDED).contains(row.text(MESSAGES).toLowerCase(Locale.ROOT))) {
+      throw row.malformed(
+          MESSAGES,
+          "messages are always forwarded, never rebuilt: remove this column once every issuer's host follows docs/cards/specification/issuers.md");
     }
     return new Member(
         row.member("member"),
@@ -77,7 +91,16 @@ public record Member(
         currencies,
         !state.isEmpty(),
         arnDigits,
-        messages.equals(FORWARDED));
+        !row.texts().containsKey(NOT_SWITCHED));
+  }
+
+  /** A row of the stored text. Unlike a row of a file, it has switched only if it says so. */
+  static Row stored(Row row) {
+    Map<String, String> texts = new HashMap<>(row.texts());
+    if (!row.text(MESSAGES).equals(FORWARDED)) {
+      texts.put(NOT_SWITCHED, "");
+    }
+    return new Row(row.file(), row.line(), Map.copyOf(texts));
   }
 
   /** The names of some kinds of accounts, of these members in all their currencies. */
@@ -116,15 +139,7 @@ public record Member(
       String.join(" ", currencies),
       left ? LEFT : "",
       arnDigits.orElse(""),
-      forwards ? FORWARDED : ""
+      hasSwitched ? FORWARDED : ""
     };
-  }
-
-  /** How many of the table's last columns are empty in its row, of those that may be left out. */
-  int unusedColumns() {
-    if (forwards) {
-      return 0;
-    }
-    return arnDigits.isEmpty() ? 2 : 1;
   }
 }

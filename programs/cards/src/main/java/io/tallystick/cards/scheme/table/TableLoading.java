@@ -80,9 +80,6 @@ public final class TableLoading {
     }
     tables.refuseUnpayableDisputeFees();
     tables.arnDigits().refuseTaken();
-    if (changes.containsKey(TableName.LINKS)) {
-      ReleaseGate.refuseUnreadable(ledger, tables.links());
-    }
     if (changes.containsKey(TableName.BINS) && !tables.bins().routedIssuers().isEmpty()) {
       refuseRoutingOfKeptCards(before.bins(), tables.bins());
     }

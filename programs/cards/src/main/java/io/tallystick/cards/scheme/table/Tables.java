@@ -134,7 +134,7 @@ public final class Tables {
     SortedSet<String> currencies = new TreeSet<>();
     members.forEach(member -> currencies.addAll(member.currencies()));
     return new Member(
-        MemberName.NETWORK, "The network", "", currencies, false, Optional.empty(), false);
+        MemberName.NETWORK, "The network", "", currencies, false, Optional.empty(), true);
   }
 
   private static List<Row> rows(Map<TableName, List<Row>> rows, TableName name) {
@@ -371,8 +371,6 @@ public final class Tables {
     // Without its last columns while they are unused, a table keeps its version.
     int unused =
         switch (table) {
-          case MEMBERS ->
-              members.values().stream().mapToInt(Member::unusedColumns).min().orElseThrow();
           case BINS -> bins.routedIssuers().isEmpty() ? 1 : 0;
           case SETTLEMENT_INSTRUCTIONS ->
               instructions.stream().allMatch(one -> one.intermediary().isEmpty()) ? 1 : 0;

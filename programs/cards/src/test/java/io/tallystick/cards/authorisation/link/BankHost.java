@@ -23,7 +23,7 @@ final class BankHost implements AutoCloseable {
           + "14 NUMERIC 4;18 NUMERIC 4;22 NUMERIC 3;23 NUMERIC 3;32 DIGITS;35 DIGITS;37 ALPHA 12;"
           + "38 ALPHA 6;39 ALPHA 2;41 ALPHA 8;42 ALPHA 15;43 ALPHA 40;44 LLVAR;48 LLLVAR;"
           + "49 NUMERIC 3;54 LLLVAR;55 LLLBIN;62 LLLVAR;63 LLLVAR;70 NUMERIC 3;90 NUMERIC 42;"
-          + "95 ALPHA 42;120 LLLVAR";
+          + "95 ALPHA 42;119 LLLVAR;120 LLLVAR";
 
   /** Dialects that j8583 can speak. */
   enum Speech {

@@ -1,7 +1,6 @@
 package io.tallystick.cards.authorisation.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.cards.scheme.event.CardEvents;
 import io.tallystick.cards.scheme.file.Samples;
@@ -10,7 +9,6 @@ import io.tallystick.program.event.Event;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -36,14 +34,6 @@ class ForwardingRulesTest {
       an element that one of the issuer's dialects cannot carry gets 30
       table LINKS A,,/B,,,issuer/B,CERTIFICATE,,issuer,numbers=bcd/C,,,both
       a 0100 500 26=?? -> 30 44=026; reserved 0; approved a 500 26=12
-
-      an old issuer gets what it got
-      forwarding A; a 0100 500 60=SECRET 48=PA1; issuer 0100 60= 119= -> 00 44=N 119=000009; a gets 00 44=
-      b 0100 500 3=090000 -> 30 44=003; r 0420 500 of=a 39=34 25=08 -> 00; issuer 0420 of=1 39=17 25= 119= -> 00
-
-      an old acquirer gets what it got, and its new issuer gets steps
-      forwarding B; a 0100 500 60=SECRET 119=SECRET; issuer 0100 11=000001 60= 119=000000 -> 00 44=N; a gets 00 44=
-      b 0100 0; issuer 0100 -> 85; b gets 85 63=; c 0100 500 3=310000 -> 30 44=003
 
       only the amount of a debit is reserved
       approved a 500 3=030000; approved b 70 3=090000 28=D00000250; approved c 9 3=260000; reserved 570
@@ -86,20 +76,11 @@ class ForwardingRulesTest {
       c 0100 2 id=a 22=102 25=06; issuer 0100 of=1 -> 00; c gets 00
       d 0100 4 id=a 22=102 3=030000; issuer 0100 of=1 -> 00; d gets 00; reserved 507
 
-      an old acquirer's stored card still raises and completes what it quotes
-      forwarding B; approved a 500; b 0100 70 id=a 22=102 25=08; issuer 0100 of=1 -> 00; b gets 00
-      c 0120 9 id=a 22=102 -> 00; issuer 0120 of=1 -> 00; d 0100 70 id=x 22=102 -> 25; reserved 9
-
-      an absent authorisation code stays absent, and old members get blanks
+      an absent authorisation code stays absent
       a 0100 0; issuer 0100 -> 85 -38; a gets 85 -38; a 0101 0 @2 -> 85 -38
-      forwarding B; b 0100 5; issuer 0100 -> 00 -38; b gets 00 38=
 
-      an approval without an authorisation code is completed without one, except by old members
+      an approval without an authorisation code is completed without one
       a 0100 500; issuer 0100 -> 00 -38; a gets 00 -38; b 0120 200 of=a -38 -> 00; issuer 0120 of=1 -38 -> 00; reserved 200
-      forwarding B; c 0120 9 -38 -> 30 44=038
-
-      an old member's reversal of a request that got 30 gets 30 too
-      forwarding B; a 0100 500 3=090000 -> 30 44=003; r 0420 500 of=a 3=090000 -> 30 44=003; reserved 0; owed 0
 
       a subscription whose approval is recorded too late is withdrawn
       approved a 0; b 0100 500 id=a; issuer 0100; stall; answer 2 00; wait 5; b gets 91; resume
@@ -122,17 +103,35 @@ class ForwardingRulesTest {
       a 0100 500; issuer 0100; wait 3; a gets 91; issuer 0420 of=1 39=68 119=000001000000 -> 00
       answer 1 00; issuer 0420 of=1 119=000002000000 -> 00
 
-      an authorisation stays forwarded
-      approved a 500 3=030000; forwarding -; a 0101 500 3=030000 -> 00; n 0100 5 3=030000 -> 30
-      b 0100 70 id=a 3=030000 60=SECRET; issuer 0100 of=1 11=000003 60=SECRET -> 00; b gets 00
-      r 0400 570 of=a 3=030000 39=34 -> 00; issuer 0420 of=1 39=34 -> 00; reserved 0
+      a recorded decision stands when a dialect changes
+      approved a 500 26=??; table LINKS A,,/B,,,issuer/B,CERTIFICATE,,issuer,numbers=bcd/C,,,both
+      a 0101 500 26=?? -> 00 38=ISS1; b 0100 70 id=a 26=?? -> 30 44=026; reserved 500
 
-      an authorisation stays rebuilt
-      forwarding -; approved a 500; forwarding AB; b 0100 70 id=a 60=SECRET; issuer 0100 of=1 60= 119= -> 00; b gets 00
-      r 0400 570 of=a 39=34 -> 00; issuer 0420 of=1 39=17 119= -> 00
+      a format error names the first fault by the rules of the card's range
+      a 0100 500 3=090000 -42 -> 30 44=042; b 0100 500 2=5413330000000001 3=090000 -42 -> 30 44=003
+      c 0100 500 3=090000 32=999999 -> 58; d 0100 500 2=5413330000000001 3=090000 32=999999 -> 30 44=003
 
-      the reversal of a request that the issuer declined is owed once, on every link
-      forwarding -; a 0100 500; issuer 0100 -> 91; a gets 91; r 0400 500 of=a -> 00; issuer 0420 of=1 95= -> 00
+      a range that is no longer routed has the rules of kept cards, except for its authorisations
+      approved a 500 3=030000; table BINS 541333,541333,A,,AT/411111,411111,B,,AT; n 0100 5 3=030000 -> 30 44=003
+      s 0120 5 -38 -> 30 44=038; a 0101 500 3=030000 -> 00; b 0100 70 id=a 3=030000; issuer 0100 of=1 -> 00; b gets 00
+      r 0400 570 of=a 3=030000 -> 00; issuer 0420 of=1 -> 00; reserved 0
+
+      an issuer that has not switched gets no request until the members are imported, even unchanged
+      unswitched AB; a 0100 500 -> 91; failed B:NOT_SWITCHED:1; reserved 0; owed 0
+      c 0100 1 2=5200000000000007 60=SECRET; issuer 0100 60=SECRET 119=000000 -> 00 by=C; c gets 00
+      table LINKS A,,/B,,,issuer; b 0100 70 -> 91; switch; a 0101 500; issuer 0100 119=000000 -> 00; a gets 00
+
+      nor does it get an increment or an undecided repeat, but a recorded answer is repeated
+      approved a 500; b 0100 9 2=4111110000000005; issuer 0100; unswitched B; a 0101 500 -> 00
+      i 0100 70 id=a -> 91; b 0101 9 2=4111110000000005 @2 -> 91; answer 2 00; b gets 00; reserved 509
+
+      its advices have no step, and their authorisations continue so after the switch
+      unswitched B; a 0120 500 -> 00; issuer 0120 119= -> 00; switch
+      b 0100 70 id=a 60=SECRET; issuer 0100 of=1 60=SECRET 119= -> 00 44=N; b gets 00 44=N
+      r 0400 570 of=a 39=34 -> 00; issuer 0420 of=1 39=17 119= -> 00; reserved 0; owed 0
+
+      the reversal of a request that the issuer declined is owed once
+      a 0100 500; issuer 0100 -> 91; a gets 91; r 0400 500 of=a -> 00; issuer 0420 of=1 95= -> 00
       r 0401 500 of=a @2 -> 00; s 0420 500 of=a -> 00; owed 0
 
       the reversal of a declined increment leaves the rest
@@ -155,15 +154,6 @@ class ForwardingRulesTest {
 
       other cards keep their deadline
       time-out 30; table BINS 541333,541333,A,,AT/411111,411111,B,,AT; stall; a 0100 500; wait 5; a gets 91
-
-      nothing new begins beside an acceptor of 0.7
-      old-acceptor; time-out 30; wait 1; alarm earlier_release_runs; alarm earlier_release_runs
-      a 0100 500; issuer 0100 119=; wait 3; a gets 91; issuer 0420 119= -> 00
-      wait 140; b 0100 500 3=030000 -> 30; wait 10; b 0100 500 3=030000; issuer 0100 119=000000; wait 12; answer 3 00; b gets 00
-
-      nor beside its server, and a jump of the clock is no silence
-      old-server; wait 1; alarm earlier_release_runs; alarm earlier_release_runs
-      pass PT1H; a 0100 500 3=030000 -> 30; wait 150; approved a 500 3=030000
       """;
 
   static Stream<Arguments> rules() {
@@ -175,19 +165,11 @@ class ForwardingRulesTest {
   @MethodSource("rules")
   void holdsAndStoresNoPrivateData(String rule, String lines) {
     RoutingScript script = new RoutingScript();
-    script.play("forwarding AB; " + lines.replace("CERTIFICATE", "a".repeat(64)));
+    script.play(lines.replace("CERTIFICATE", "a".repeat(64)));
 
     for (Settled row : script.ledger.find(Query.of(Code.MESSAGE))) {
       assertThat(CardEvents.read(row).map(Event::note)).as(rule).contains(row.note());
       assertThat(row.note()).doesNotContain(Samples.CARD, "SECRET", "|2912|");
     }
-  }
-
-  @Test
-  void aDialectThatTheEarlierReleaseCannotReadWaitsForItsEnd() {
-    RoutingScript script = new RoutingScript();
-    assertThatThrownBy(() -> script.play("old-acceptor; table LINKS A,,,,step=62"))
-        .hasMessageContaining("0.7 cannot read step=");
-    script.play("wait 240; table LINKS A,,,,step=62");
   }
 }

@@ -88,7 +88,8 @@ class RoutedDialectsTest {
         Map<Integer, String> forwarded = issuer.read();
         assertThat(forwarded)
             .containsAllEntriesOf(unchanged)
-            .containsEntry(14, "2912")
+            .doesNotContainKey(14)
+            .containsEntry(119, "000000")
             .containsEntry(32, "541333");
 
         String networkId = forwarded.get(ofIssuer.networkId);

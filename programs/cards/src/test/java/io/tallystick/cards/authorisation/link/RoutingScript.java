@@ -16,6 +16,7 @@ import io.tallystick.cards.authorisation.routed.log.OwedLimits;
 import io.tallystick.cards.authorisation.routed.log.OwedMessages;
 import io.tallystick.cards.clearing.booking.Clearer;
 import io.tallystick.cards.scheme.ledger.Code;
+import io.tallystick.cards.scheme.table.FormerMembers;
 import io.tallystick.cards.scheme.table.TableName;
 import io.tallystick.cards.scheme.table.TableSamples;
 import io.tallystick.client.RowResult;
@@ -61,7 +62,7 @@ import java.util.stream.IntStream;
  * stray (restart with another folder) | unmount | mount | ready BOOLEAN | failed ISSUER:CAUSE:COUNT...
  * deaf (a further link of B that never answers) | swallowed COUNT | stall-reads | resume-reads
  * block | unblock (the folder) | aside COUNT (of authorisations) | searches COUNT | lookups COUNT
- * forwarding MEMBERS | time-out SECONDS (restarts) | old-acceptor | old-server (0.7 writes a row)
+ * unswitched MEMBERS (as 0.8 stored them) | switch (imports the members) | time-out SECONDS (restarts)
  * stall-searches | resume-searches | overloads {CAUSE=COUNT}
  * </pre>
  */
@@ -150,8 +151,7 @@ final class RoutingScript implements AcceptorEvents {
                   number,
                   Clearer.KEYS.with("B", new byte[32]),
                   "",
-                  timeOut,
-                  directory::isUpgraded));
+                  timeOut));
       deadlines =
           new Deadlines(
               new Authoriser(this, directory, clock, events),
@@ -317,18 +317,12 @@ final class RoutingScript implements AcceptorEvents {
       case "deaf" -> node.routing.router().issuers().signOn("B", message -> ++swallowed > 0);
       case "wait" -> IntStream.range(0, 2 * Integer.parseInt(subject)).forEach(tick -> pass(TICK));
       case "pass" -> pass(Duration.parse(subject));
-      case "forwarding" ->
-          Clearer.load(
-              ledger,
-              Map.of(
-                  TableName.MEMBERS,
-                  TableSamples.MEMBERS.replaceAll("(?m)^[" + subject + "],.*", "$0,,,forwarded")));
+      case "unswitched" -> FormerMembers.store(ledger, subject);
+      case "switch" -> Clearer.load(ledger, Map.of(TableName.MEMBERS, TableSamples.MEMBERS));
       case "time-out" -> {
         timeOut = Duration.ofSeconds(Long.parseLong(subject));
         nodes.set(nodes.indexOf(node), start(5));
       }
-      case "old-acceptor" -> EarlierRelease.reportFolder(ledger, now);
-      case "old-server" -> EarlierRelease.renewLease(ledger, now);
       case "kill" -> node.isDead = true;
       case "restart" -> nodes.set(nodes.indexOf(node), start(3));
       case "unlink" -> node.links.get("B").finishAndReleaseAll();

@@ -111,12 +111,4 @@ class ArnDigitsTest {
         .isInstanceOfSatisfying(
             TallystickException.class, e -> assertThat(e.code()).isEqualTo(code));
   }
-
-  @Test
-  void theStoredTableHasTheColumnOnlyIfItIsUsed() {
-    assertThat(tables().text(TableName.MEMBERS))
-        .startsWith("member,name,bic,currencies,state\nA,,,EUR,\n");
-    give("541333", "000007");
-    assertThat(tables().text(TableName.MEMBERS)).contains("state,arn_digits\n", ",000007\n");
-  }
 }

@@ -31,7 +31,7 @@ public sealed interface Change {
       int extraSeconds,
       Details details)
       implements Change {
-    /** A rebuilt message with the default time-out. */
+    /** What a note without the last three fields means. */
     public Received(RoutedMessage message, String refusal, int holdSeconds, int tolerancePpm) {
       this(message, refusal, holdSeconds, tolerancePpm, Way.REBUILT, 0, Details.NONE);
     }

@@ -17,13 +17,8 @@ public record FolderReported(Id folder) implements Event {
 
   private static final String WORD = "folder";
 
-  /** In {@code user_data_32}: the acceptor knows every {@link Way}. */
+  /** In {@code user_data_32}. An acceptor of 0.8 stops forwarding if a report lacks it. */
   private static final int FORWARDS = 1;
-
-  /** Whether an acceptor of 0.7 wrote a report. */
-  public static boolean isOfEarlierRelease(TransferRow report) {
-    return report.data().data32() < FORWARDS;
-  }
 
   public static Optional<FolderReported> read(TransferRow row) {
     return Fields.read(row, WORD, in -> new FolderReported(in.id()));

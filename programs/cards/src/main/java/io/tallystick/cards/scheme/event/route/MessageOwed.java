@@ -18,7 +18,8 @@ import java.util.Optional;
  * @param original the step whose message element 90 names; {@code step} itself for none
  * @param originalTransmitted element 7 of that message
  * @param message the advice, or the message that is reversed
- * @param forwardedStan the acquirer's element 11 of the original; empty if that was rebuilt
+ * @param forwardedStan the acquirer's element 11 of the original; empty if the issuer knows that by
+ *     the switch's own
  */
 public record MessageOwed(
     RouteKey key,

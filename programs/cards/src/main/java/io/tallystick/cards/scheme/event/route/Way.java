@@ -1,12 +1,15 @@
 package io.tallystick.cards.scheme.event.route;
 
-/** How the messages of an authorisation travel. Its first step decides. */
+/**
+ * How the issuer identifies the messages of an authorisation. Its first step decides, so that an
+ * issuer's book always finds the original. The names are stored.
+ */
 public enum Way {
-  /** A fixed list of elements travels, and the switch's own element 11 identifies a message. */
+  /** By the switch's own element 11. Begun up to 0.8, or for an issuer that has not switched. */
   REBUILT,
-  /** Only the issuer has chosen forwarding: the same list, but the step identifies a message. */
+  /** By the step. Only 0.8 began such authorisations. */
   STEPPED,
-  /** Both members have chosen it: every element travels, and the step identifies a message. */
+  /** By the step. */
   FORWARDED;
 
   public boolean hasSteps() {
