@@ -113,7 +113,7 @@ class ReleasedDataTest {
     for (JsonNode added : now.stream().filter(transfer -> !before.contains(transfer)).toList()) {
       if (storesStatement(added) || storesSettlementTerms(added)) {
         assertThat(added.required("amount").asText()).as("%s", added).isEqualTo("0");
-      } else {
+      } else if (!switchesMembers(added)) {
         assertThat(added.required("ledger").asText()).as("%s", added).isEqualTo("OPS");
         assertThat(usedCodes).as("%s", added).doesNotContain(added.required("code"));
       }
@@ -126,6 +126,14 @@ class ReleasedDataTest {
    */
   private static boolean storesSettlementTerms(JsonNode transfer) {
     return transfer.path("note").asText().startsWith("terms-stated ");
+  }
+
+  /** Even an unchanged table of members gets a new version, which marks them as forwarded. */
+  private static boolean switchesMembers(JsonNode transfer) {
+    int code = transfer.required("code").asInt();
+    String note = transfer.path("note").asText();
+    return (code == Codes.CARD_TABLE && note.startsWith("members "))
+        || (code == Codes.CARD_TABLE_PART && note.contains("forwarded"));
   }
 
   /** Releases up to 0.7 stored neither a statement's format nor its entries. */
