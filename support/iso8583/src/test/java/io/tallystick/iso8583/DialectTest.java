@@ -130,8 +130,8 @@ class DialectTest {
   @CsvSource({"55,9F2", "55,9G", "23,1", "35,;41=29?", "28,D1"})
   void whatIsNotPortableIsOmittedFromPackedBytes(int element, String value) {
     MessageDraft draft = new MessageDraft(100).set(element, value);
-    assertThat(CopiedElements.of(element, value).lostIn(Dialect.parse(BCD)))
-        .containsExactly(element);
+    CopiedElements copy = CopiedElements.of(read(draft.frame(), Dialect.DEFAULT), any -> true);
+    assertThat(copy.lostIn(Dialect.parse(BCD))).containsExactly(element);
     assertThat(draft.frame(Dialect.parse(BCD))).isEqualTo(hex("000A 0100 0000000000000000"));
   }
 
