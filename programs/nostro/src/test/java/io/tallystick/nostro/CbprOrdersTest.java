@@ -45,7 +45,7 @@ final class CbprOrdersTest {
   @BeforeEach
   void open() {
     bank = new TestBank(folder);
-    program = new PayingBank(bank, folder);
+    program = new PayingBank(bank, folder.resolve("bank"));
   }
 
   private void credit(String debtor) throws IOException {

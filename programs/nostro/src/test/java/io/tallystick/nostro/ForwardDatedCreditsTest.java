@@ -56,7 +56,7 @@ final class ForwardDatedCreditsTest {
   @BeforeEach
   void open(@TempDir Path folder) {
     bank = new TestBank(folder);
-    program = new PayingBank(bank, folder);
+    program = new PayingBank(bank, folder.resolve("bank"));
   }
 
   private static String line(int valueDay, String markAndEuros, String references) {

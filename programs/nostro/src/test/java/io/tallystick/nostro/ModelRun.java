@@ -15,7 +15,6 @@ import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.orderbook.OrderBook.InFlight;
 import io.tallystick.nostro.orderbook.OrderBook.Placed;
 import io.tallystick.nostro.orderbook.OrderRequests;
-import io.tallystick.nostro.payout.PayOutFolders;
 import io.tallystick.nostro.payout.PayOuts.Paid;
 import io.tallystick.nostro.payout.Returns;
 import io.tallystick.nostro.reconcile.Reconciliation;
@@ -113,13 +112,12 @@ final class ModelRun implements BankModelTest.Run {
     this.isInOrder = random.nextInt(3) == 0;
     this.usesSnapshots = usesSnapshots;
     this.books = books;
-    this.program = new PayingBank(books, folder);
+    this.program = new PayingBank(books, folder.resolve("bank"));
     this.bank = new ModelBank(habits, random);
     this.items = new OpenItems(books.money, books.tables, TestBank.NOSTRO);
     this.orders = program.orders();
     this.returns =
-        new Returns(
-            books.ledger, program, books.tables, PayOutFolders.of(program.out), Booker.OPERATOR);
+        new Returns(books.ledger, program, books.tables, program.folders, Booker.OPERATOR);
     this.operator = new ModelOperator(books, bank, items, command -> log.add(() -> command));
     log.add(() -> habits + (isInOrder ? " in order" : " in any order"));
   }

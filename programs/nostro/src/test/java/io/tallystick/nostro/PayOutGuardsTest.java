@@ -58,7 +58,7 @@ final class PayOutGuardsTest {
   void payIn() {
     bank = new TestBank(folder);
     bank.money.type("NORTH", 100_00, "EUR", "in-1");
-    program = new PayingBank(bank, folder);
+    program = new PayingBank(bank, folder.resolve("bank"));
   }
 
   private static String refusal(ThrowingCallable call) {
@@ -361,6 +361,7 @@ final class PayOutGuardsTest {
   @Test
   void anOrderThatCannotBeWrittenIsReportedAsBookedAndARepeatWritesIt() throws IOException {
     program.approve(PAY_OUT);
+    Files.createDirectories(program.out.getParent());
     Files.createFile(program.out);
     assertThatThrownBy(() -> program.pay(PAY_OUT)).hasCauseInstanceOf(OrderNotWritten.class);
     Files.delete(program.out);

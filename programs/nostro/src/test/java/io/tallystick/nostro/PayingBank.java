@@ -44,6 +44,9 @@ final class PayingBank implements PrefundedProgram, BankDesk.Results, PayOutLog 
 
   final Path out;
 
+  /** Of its commands. */
+  PayOutFolders folders;
+
   /** Codes of the refusals that the server has reported. */
   final List<String> refusals = new ArrayList<>();
 
@@ -66,17 +69,18 @@ final class PayingBank implements PrefundedProgram, BankDesk.Results, PayOutLog 
   PayingBank(TestBank bank, Path folder) {
     this.bank = bank;
     this.out = folder.resolve("out");
+    this.folders = new PayOutFolders(out, out, folder, Optional.empty());
     InstantSource clock = () -> Instant.ofEpochSecond(0, bank.ledger.newestNs());
     this.server = new BankDesk(bank.ledger, this, folder, clock, this);
     this.runner = new PayOutRunner(bank.ledger, this, folder, clock, this, "serve");
   }
 
   PayOuts payOuts() {
-    return new PayOuts(bank.ledger, this, bank.tables, PayOutFolders.of(out), Booker.OPERATOR);
+    return new PayOuts(bank.ledger, this, bank.tables, folders, Booker.OPERATOR);
   }
 
   Returns returns() {
-    return new Returns(bank.ledger, this, bank.tables, PayOutFolders.of(out), Booker.OPERATOR);
+    return new Returns(bank.ledger, this, bank.tables, folders, Booker.OPERATOR);
   }
 
   Paid pay(PayOut payOut) {

@@ -41,7 +41,7 @@ final class PaymentOrdersTest {
   void payIn() {
     bank = new TestBank(folder);
     bank.money.type("NORTH", 100_00, "EUR", "in-1");
-    program = new PayingBank(bank, folder);
+    program = new PayingBank(bank, folder.resolve("bank"));
     out = program.out;
   }
 

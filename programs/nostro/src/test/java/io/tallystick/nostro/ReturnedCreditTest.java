@@ -36,7 +36,7 @@ final class ReturnedCreditTest {
   @BeforeEach
   void receiveCredit() throws IOException {
     bank = new TestBank(folder);
-    program = new PayingBank(bank, folder);
+    program = new PayingBank(bank, folder.resolve("bank"));
     bank.load(mt940("1", "100,", "125,", ":61:DAYC25,NTRFNONREF"));
     item = bank.item(25_00).name();
   }
@@ -139,7 +139,7 @@ final class ReturnedCreditTest {
     bank.ledger.approveAll();
     bank.ledger.recover(bank.ledger.newestNs(), 0);
     bank.restart();
-    program = new PayingBank(bank, folder);
+    program = new PayingBank(bank, folder.resolve("bank"));
     program.serve();
     bank.ledger.confirmRestore();
     bank.load(mt940("2", "125,", "150,", ":61:DAYC25,NTRFNONREF//B-2"));

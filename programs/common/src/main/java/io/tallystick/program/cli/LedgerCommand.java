@@ -29,6 +29,7 @@ public abstract class LedgerCommand extends ProgramCommand {
   @Override
   public final Integer call() throws Exception {
     WatchedLedger ledger = new WatchedLedger(context.connect().apply(connection));
+    DrillFolders.prepare(spec, ledger);
     int exitCode;
     try {
       exitCode = run(new RequestingLedger(ledger, requester()));

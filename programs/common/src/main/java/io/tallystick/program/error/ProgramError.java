@@ -85,7 +85,13 @@ public enum ProgramError implements ErrorCode {
           + " 10](exit-codes.md#commands)."),
   FOLDER_DIFFERS(
       CONFLICT,
-      "A [standby](../operate/standby.md#faults) does not see the folder of the active server."),
+      "A [standby](../operate/standby.md#faults) does not see the folder of the active server, or"
+          + " a command would write an order outside [the program's"
+          + " folder](../banks/payment-orders.md#the-folder-of-orders)."),
+  FOLDER_OF_DRILL(
+      CONFLICT,
+      "A command against [a drill](../operate/backup.md#rehearse-a-restore) names a live folder, or"
+          + " one against the live ledger names a drill's folder."),
   FUNDS_MISSING(UNPROCESSABLE, "The pay-out is more than the member may take out."),
   HOST_REFUSED(FORBIDDEN, "The console was opened under a host name that it does not serve."),
   INTERNAL_ERROR(

@@ -14,14 +14,16 @@ import java.util.stream.Stream;
  * name of the only file in the subfolder {@code .id}: a rename cannot replace a folder that has a
  * file, so servers that start together get the same number.
  */
-final class FolderId {
+public final class FolderId {
+  /** Stands for the number of a folder that has none. */
+  public static final int NONE = 0;
+
   private static final String NAME = ".id";
-  private static final int NONE = 0;
 
   private FolderId() {}
 
   /** Creates the folder and its number if they are missing, and may be created. */
-  static int of(Path folder) {
+  public static int of(Path folder) {
     Path marker = folder.resolve(NAME);
     try {
       if (!Files.isDirectory(marker)) {
@@ -31,6 +33,16 @@ final class FolderId {
     } catch (IOException unwritable) { // A server needs to write only in the subfolders.
       return NONE;
     }
+  }
+
+  /** Whether it is a program's folder. */
+  public static boolean exists(Path folder) {
+    return Files.isDirectory(folder.resolve(NAME));
+  }
+
+  /** Creates nothing. */
+  public static int find(Path folder) {
+    return exists(folder) ? of(folder) : NONE;
   }
 
   private static int read(Path marker) throws IOException {

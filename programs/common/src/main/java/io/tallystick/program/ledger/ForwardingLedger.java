@@ -54,6 +54,11 @@ public class ForwardingLedger implements Ledger {
   }
 
   @Override
+  public LedgerIdentity identity() {
+    return ledger.identity();
+  }
+
+  @Override
   public long epoch() {
     return ledger.epoch();
   }

@@ -7,6 +7,9 @@ import java.util.SortedMap;
 
 /** Reports whether the ledger went back in time, and what it lost. */
 public interface LedgerRecoveries {
+  /** Asks the node each time. */
+  LedgerIdentity identity();
+
   /** Increases whenever the ledger is restored or rebuilt, which may discard transfers. */
   long epoch();
 

@@ -1,5 +1,7 @@
 package io.tallystick.program.remote;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tallystick.base.Lazy;
 import io.tallystick.client.Balances;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Pages;
@@ -20,6 +22,7 @@ import io.tallystick.program.ledger.ForeignActivity;
 import io.tallystick.program.ledger.HistoryRead;
 import io.tallystick.program.ledger.HoldRoom;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.LedgerIdentity;
 import io.tallystick.program.ledger.Lookup;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
@@ -53,7 +56,7 @@ public final class RemoteLedger implements Ledger {
   private final LedgerClient client;
   private final Predicate<Settled> isOurs;
   private final Consumer<String> warnings;
-  private final Optional<Path> snapshotFolder;
+  private final Lazy<Optional<Path>> snapshotFolder;
   private final OwnAccounts own;
   private final Authorship authorship;
   private final ForeignMoney foreign;
@@ -84,7 +87,8 @@ public final class RemoteLedger implements Ledger {
       Consumer<String> warnings,
       Optional<Path> snapshotFolder) {
     this.isOurs = isOurs;
-    this.snapshotFolder = snapshotFolder;
+    // A drill would replace the live snapshots.
+    this.snapshotFolder = new Lazy<>(() -> snapshotFolder.filter(any -> !identity().isDrill()));
     this.client = client;
     this.warnings = warnings;
     this.own = new OwnAccounts(client, warnings);
@@ -158,13 +162,19 @@ public final class RemoteLedger implements Ledger {
   }
 
   @Override
+  public LedgerIdentity identity() {
+    JsonNode node = client.api().get("/v1/identity");
+    return new LedgerIdentity(node.path("cluster_id").asText(), node.path("drill").asBoolean());
+  }
+
+  @Override
   public long epoch() {
     return client.api().get("/v1/ledgers").path("epoch").asLong();
   }
 
   @Override
   public Optional<Path> snapshotFolder() {
-    return snapshotFolder;
+    return snapshotFolder.get();
   }
 
   @Override

@@ -15,6 +15,7 @@ import io.tallystick.ledger.Grants;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.AccountKind;
 import io.tallystick.program.ledger.ForeignTransfer;
+import io.tallystick.program.ledger.LedgerIdentity;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
@@ -38,6 +39,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -78,6 +80,8 @@ public final class InMemoryLedger extends ProgramReads {
   private final ControlAccount control = new ControlAccount(node);
   private final MemoryGuard guard = control.guard();
   private boolean isPolicyLost;
+  private LedgerIdentity identity =
+      new LedgerIdentity(UUID.randomUUID().toString(), /* isDrill= */ false);
   private final SortedMap<Long, List<Settled>> discarded = new TreeMap<>();
   private Optional<Restore> restore = Optional.empty();
   private Optional<Path> snapshotFolder = Optional.empty();
@@ -347,6 +351,24 @@ public final class InMemoryLedger extends ProgramReads {
             .filter(transfer -> Restores.isListedForPrograms(transfer.code()))
             .map(InMemoryLedger::asListed)
             .toList());
+  }
+
+  /** Goes back without a recovery, as a node that is started on an old copy of its folder. */
+  public synchronized void startOldCopy(long copiedNs) {
+    node.rewind(copiedNs);
+    guard.waiting().forEach(guard::drop);
+    restore = restore.filter(last -> !last.covers(copiedNs));
+  }
+
+  /** As {@code recover --drill} with all transfers. */
+  public synchronized void becomeDrill() {
+    recover(newestNs(), newestNs());
+    identity = new LedgerIdentity(identity.clusterId(), /* isDrill= */ true);
+  }
+
+  @Override
+  public synchronized LedgerIdentity identity() {
+    return identity;
   }
 
   /** The fields that {@code GET /v1/discarded} has. */

@@ -74,22 +74,20 @@ final class ReturnCommand extends BankCommand {
 
   @Override
   protected int run(Ledger ledger) throws IOException {
-    Path folder =
-        payments != null
-            ? payments
-            : context.invocation().path("data/" + program.money(ledger).program() + "/bank/out");
+    Path bank = context.invocation().path("data/" + program.money(ledger).program() + "/bank");
+    PayOutFolders folders = PayOutFolders.ofCommand(Optional.ofNullable(payments), bank);
 
     PostalAddress address = new PostalAddress(street, postCode, town, country);
     Counterparty payer = new Counterparty(account, "", name, bic, address, /* isCompany= */ false);
     Paid paid =
-        new Returns(
-                ledger, program, program.tables(ledger), PayOutFolders.of(folder), Booker.OPERATOR)
+        new Returns(ledger, program, program.tables(ledger), folders, Booker.OPERATOR)
             .giveBack(item, payer, who());
     printJson(
         new Answer(
             ProgramJson.code(paid.outcome()), paid.state().map(OrderState::text), paid.file()));
     print(sentence(paid.outcome(), "the return of " + item + " is ordered"));
     paid.file().ifPresent(file -> print("payment file for the settlement bank: " + file));
+    paid.remark().ifPresent(this::print);
     if (paid.outcome().isWaiting()) {
       print("once it is approved, serve pays it; or run this command again");
     }

@@ -4,6 +4,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.event.BankEvents;
 import io.tallystick.nostro.event.entry.ItemDecided;
+import io.tallystick.nostro.event.order.BookingMissed;
 import io.tallystick.nostro.event.order.OrderApproved;
 import io.tallystick.nostro.item.OpenItems;
 import io.tallystick.nostro.match.BookingDay;
@@ -20,6 +21,7 @@ import io.tallystick.nostro.orderbook.OrderLine;
 import io.tallystick.nostro.orderbook.OrderRequests;
 import io.tallystick.nostro.orderbook.OrderRequests.Stage;
 import io.tallystick.nostro.orderbook.OrderRequests.Unpaid;
+import io.tallystick.nostro.payout.BookingMarks;
 import io.tallystick.nostro.payout.PayOutFolders;
 import io.tallystick.nostro.payout.UnwrittenFiles;
 import io.tallystick.nostro.reconcile.Backlog;
@@ -124,6 +126,10 @@ public final class NostroAccounts {
   /** The arguments of a command below {@code bank}. */
   List<String> command(String... words) {
     return Stream.concat(Stream.of(money.program(), "bank"), Stream.of(words)).toList();
+  }
+
+  Optional<BookingMissed> missedBooking() {
+    return BookingMarks.missed(money);
   }
 
   PayOutFolders folders() {

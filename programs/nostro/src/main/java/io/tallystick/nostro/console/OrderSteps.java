@@ -1,5 +1,6 @@
 package io.tallystick.nostro.console;
 
+import io.tallystick.nostro.event.order.BookingMissed;
 import io.tallystick.nostro.order.OrderState;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.order.PaymentOrder;
@@ -50,6 +51,7 @@ final class OrderSteps {
   /** The tasks of pay-outs that the bank lacks, other than those that wait for approval. */
   List<Task> unsent() {
     List<Task> tasks = new ArrayList<>();
+    accounts.missedBooking().ifPresent(missed -> tasks.add(stopped(missed)));
     accounts.unwritten().all().forEach(one -> tasks.add(unwritten(one)));
     for (Unpaid one : accounts.unpaid()) {
       if (accounts.terms().explainsUnbookedOrders() && !one.order().isToPayer()) {
@@ -62,6 +64,14 @@ final class OrderSteps {
       }
     }
     return tasks.stream().limit(TASKS_MAX).toList();
+  }
+
+  private static Task stopped(BookingMissed missed) {
+    return new Task(
+        Tone.BAD,
+        "Pay-outs have stopped",
+        missed.text()
+            + " Its node runs on an old copy of the data folder. Put the current folder back, or recover the ledger with ./tallystick recover.");
   }
 
   private Task unwritten(UnwrittenFiles.Unwritten one) {
@@ -120,7 +130,11 @@ final class OrderSteps {
 
   private Action requestAgain(PaymentOrder order) {
     String effect = "Asks the approvers again for the order " + name(order) + '.';
-    return new Action("Request again", effect, repeat(PayOut.of(order), amount(order)))
+    Action again = new Action("Request again", effect, repeat(PayOut.of(order), amount(order)));
+    if (accounts.terms() instanceof PrefundedTerms) {
+      again.asks(PrefundedTerms.FURTHER);
+    }
+    return again
         .then(List.of("--again"))
         .then(options(order.nostro().use(), accounts.folders().orders()))
         .concerns(order.payOut())

@@ -3,11 +3,16 @@ package io.tallystick.nostro.console;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.console.action.Field;
 import java.math.BigDecimal;
 import java.util.List;
 
 /** The terms of a program whose members pay in first. */
 public record PrefundedTerms(String program) implements ProgramTerms {
+  /** In the dialog of a manual pay-out. */
+  public static final Field FURTHER =
+      Field.flag("--further", "A further payment, besides a recent one of the same amount", false);
+
   @Override
   public List<String> payingCommand(PayOut payOut, BigDecimal amount) {
     return List.of(

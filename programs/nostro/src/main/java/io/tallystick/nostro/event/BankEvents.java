@@ -1,6 +1,9 @@
 package io.tallystick.nostro.event;
 
 import io.tallystick.nostro.event.entry.EntryEvents;
+import io.tallystick.nostro.event.order.BookingMissed;
+import io.tallystick.nostro.event.order.FolderClaimed;
+import io.tallystick.nostro.event.order.FurtherPayOutStated;
 import io.tallystick.nostro.event.order.OrderApproved;
 import io.tallystick.nostro.event.order.OrderChanged;
 import io.tallystick.nostro.event.order.OrderRefunded;
@@ -8,6 +11,7 @@ import io.tallystick.nostro.event.order.OrderRequested;
 import io.tallystick.nostro.event.order.OrderStateEntered;
 import io.tallystick.nostro.event.order.OrderTurnTaken;
 import io.tallystick.nostro.event.order.OrderWithdrawn;
+import io.tallystick.nostro.event.order.PayOutFileBegun;
 import io.tallystick.nostro.event.order.PayOutFileDue;
 import io.tallystick.nostro.event.order.PayOutFileWritten;
 import io.tallystick.program.event.Event;
@@ -37,7 +41,13 @@ public final class BankEvents {
               .<Event>map(claim -> claim)
               .or(() -> NostroChangeRequested.read(row));
       case Codes.PAY_OUT_FILE ->
-          PayOutFileDue.read(row).map(Event.class::cast).or(() -> PayOutFileWritten.read(row));
+          PayOutFileDue.read(row)
+              .map(Event.class::cast)
+              .or(() -> PayOutFileBegun.read(row))
+              .or(() -> PayOutFileWritten.read(row))
+              .or(() -> FolderClaimed.read(row))
+              .or(() -> BookingMissed.read(row))
+              .or(() -> FurtherPayOutStated.read(row));
       case Codes.BANK_DEBT -> DebtRepaid.read(row).map(repaid -> repaid);
       default -> EntryEvents.read(row, payer -> payer);
     };

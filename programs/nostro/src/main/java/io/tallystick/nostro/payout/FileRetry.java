@@ -49,15 +49,23 @@ final class FileRetry {
     if (all.isEmpty() || money.ledger().holdsPayOuts()) {
       return;
     }
+    PayOutFiles files = new PayOutFiles(money, program, folders);
+    if (files.isElsewhere()) {
+      return;
+    }
+    files.requireBookings();
     for (Unwritten one : all) {
       PayOut payOut = one.payOut();
       if (list.leavesFileToOperator(one)) {
         if (warned.add(payOut)) {
           money.ledger().warn(leftToOperator(payOut));
         }
-      } else if (failures.containsKey(payOut) || !one.isLeftToBooker(clock.instant())) {
+        continue;
+      }
+      boolean isFirst = !failures.containsKey(payOut) && list.begin(one);
+      if (isFirst || failures.containsKey(payOut) || !one.isLeftToBooker(clock.instant())) {
         try {
-          write(money, one);
+          write(money, files, one, isFirst);
           failures.remove(payOut);
         } catch (OrderNotWritten e) {
           failed(payOut, e);
@@ -66,16 +74,16 @@ final class FileRetry {
     }
   }
 
-  private void write(MemberMoney money, Unwritten one) throws IOException {
+  private void write(MemberMoney money, PayOutFiles files, Unwritten one, boolean isFirst)
+      throws IOException {
     PayOut payOut = one.payOut();
-    PayOutFiles files = new PayOutFiles(money, program, folders);
     if (one.file().isAdvice()) {
       log.ordered(payOut, files.writeAdvice(payOut));
       return;
     }
     Placed placed = OrderBook.of(money).find(payOut.key()).orElseThrow();
     if (placed.progress().mayBeUnsent()) {
-      log.ordered(payOut, files.writeOrder(placed, /* isRepeated= */ true));
+      log.ordered(payOut, files.writeOrder(placed, /* isRepeated= */ !isFirst));
     } else {
       new UnwrittenFiles(money).remove(payOut);
     }

@@ -3,6 +3,7 @@ package io.tallystick.nostro.payout;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.WholeFile;
 import io.tallystick.nostro.desk.BankProgram;
+import io.tallystick.nostro.desk.Booker;
 import io.tallystick.nostro.event.BankIds;
 import io.tallystick.nostro.event.order.OrderStateEntered;
 import io.tallystick.nostro.money.MemberMoney;
@@ -31,6 +32,8 @@ final class PayOutFiles {
   private final BankProgram program;
   private final PayOutFolders folders;
   private final UnwrittenFiles unwritten;
+  private final FolderCheck folder;
+  private final BookingMarks marks;
 
   PayOutFiles(MemberMoney money, BankProgram program, PayOutFolders folders) {
     this.ledger = money.ledger();
@@ -38,10 +41,38 @@ final class PayOutFiles {
     this.program = program;
     this.folders = folders;
     this.unwritten = new UnwrittenFiles(money);
+    this.folder = new FolderCheck(money, folders);
+    this.marks = new BookingMarks(money, folders);
+  }
+
+  /** See {@link BookingMarks#requireBookings}. */
+  void requireBookings() throws IOException {
+    marks.requireBookings();
+  }
+
+  /** Whether this process must not write files, since the program has another folder. */
+  boolean isElsewhere() {
+    return folder.isElsewhere();
+  }
+
+  /**
+   * Refuses a pay-out whose file would not reach the bank.
+   *
+   * @return whether the file is left to the server
+   */
+  boolean prepare(Booker booker, boolean isAdvice) throws IOException {
+    if (folder.leavesFileToServer(booker)) {
+      return true;
+    }
+    marks.requirePlace();
+    if (!isAdvice) {
+      requireOrderFolder();
+    }
+    return false;
   }
 
   /** An order is dated by its booking, so it is not booked while it could not be sent. */
-  void requireOrderFolder() throws OrderNotWritten {
+  private void requireOrderFolder() throws OrderNotWritten {
     try {
       if (!Files.isDirectory(folders.orders())) {
         Files.createDirectories(folders.orders());
@@ -84,6 +115,7 @@ final class PayOutFiles {
       // The booker has stalled, and another process has written the order in its place.
       return file;
     }
+    mark(PayOut.of(order));
     try {
       WholeFile.write(
           file, out -> OrderFile.write(out, order, placed.name(), ordered, day, isRepeated));
@@ -96,10 +128,19 @@ final class PayOutFiles {
 
   Path writeAdvice(PayOut payOut) throws IOException {
     Settled booking = program.booking(ledger, payOut).orElseThrow();
+    mark(payOut);
     Path file =
         Pacs009.write(folders.advices(), payOut.member(), program.advice(ledger, payOut, booking));
     recordWritten(payOut);
     return file;
+  }
+
+  private void mark(PayOut payOut) throws OrderNotWritten {
+    try {
+      marks.mark(payOut);
+    } catch (IOException e) {
+      throw new OrderNotWritten(e);
+    }
   }
 
   /** The pay-out is complete without this record, so its failure must not read as "not paid". */
@@ -107,6 +148,7 @@ final class PayOutFiles {
     try {
       if (unwritten.contains(payOut)) {
         unwritten.remove(payOut);
+        folder.claimIfUnknown();
       }
     } catch (TallystickException | CompletionException e) {
       ledger.warn(

@@ -115,6 +115,7 @@ public final class PayOutRunner {
     files.requireWritable();
     long newestNs = ledger.newestNs();
     if (newestNs != checkedNs) {
+      new BookingMarks(money, folders).requireBookings();
       checkedNs = payApproved(money, tables, isBookedHere) ? newestNs : 0;
     }
   }

@@ -53,9 +53,22 @@ public final class PayOuts {
    *
    * @param file the order or advice; empty while it waits, and once the bank is known to have it
    * @param progress of the order; empty while it waits, and if the money left without an order
+   * @param isElsewhere whether no file was written because this is not the program's folder
    */
   public record Paid(
-      PaymentOutcome outcome, Optional<Path> file, Optional<OrderProgress> progress) {
+      PaymentOutcome outcome,
+      Optional<Path> file,
+      Optional<OrderProgress> progress,
+      boolean isElsewhere) {
+    public Paid(PaymentOutcome outcome, Optional<Path> file, Optional<OrderProgress> progress) {
+      this(outcome, file, progress, /* isElsewhere= */ false);
+    }
+
+    private static Paid elsewhere(PaymentOutcome outcome, Optional<Placed> order) {
+      return new Paid(
+          outcome, Optional.empty(), order.map(Placed::progress), /* isElsewhere= */ true);
+    }
+
     private static Paid withoutOrder(PaymentOutcome outcome) {
       return new Paid(outcome, Optional.empty(), Optional.empty());
     }
@@ -107,8 +120,14 @@ public final class PayOuts {
       throw code.error("this order was " + state + ", " + next);
     }
 
-    /** Explains a repeat that wrote no file. */
-    private Optional<String> remark() {
+    /** Explains why no file was written. */
+    public Optional<String> remark() {
+      if (isElsewhere) {
+        return Optional.of(
+            outcome == PaymentOutcome.DONE
+                ? "this is not the program's folder, so the server writes the file in its own"
+                : "this is not the program's folder, so no file was written. For a copy, repeat the command there");
+      }
       return file.isEmpty() ? progress.map(Paid::whyUnwritten) : Optional.empty();
     }
 
@@ -163,7 +182,8 @@ public final class PayOuts {
     if (guard.isPaidElseFree(payOut, use, who)) {
       return Paid.withoutOrder(PaymentOutcome.DONE_BEFORE);
     }
-    Posting entry = fileDue(payOut, /* isAdvice= */ true, newWriter());
+    boolean isLeft = files.prepare(booker, /* isAdvice= */ true);
+    Posting entry = fileDue(payOut, /* isAdvice= */ true, newWriter(), isLeft);
     try {
       program.requirePayable(ledger, payOut.member());
       program.payment(ledger, payOut, booker, who).move(List.of(entry));
@@ -172,6 +192,9 @@ public final class PayOuts {
     }
     if (!isOwn(entry)) {
       return repeat(payOut).orElseThrow();
+    }
+    if (isLeft) {
+      return Paid.elsewhere(PaymentOutcome.DONE, Optional.empty());
     }
     // If this process has stalled, a server has written the advice in its place.
     return new UnwrittenFiles(money).contains(payOut)
@@ -202,6 +225,7 @@ public final class PayOuts {
 
   /** Places the return of a credit. */
   Paid placeReturn(PaymentOrder order, MemberPayment payment) throws IOException {
+    files.requireBookings();
     return guard.isPaidElseFree(order)
         ? Paid.withoutOrder(PaymentOutcome.DONE_BEFORE)
         : place(order, payment);
@@ -215,8 +239,8 @@ public final class PayOuts {
       // Taken before the checks, so that an order which is placed meanwhile fails this attempt.
       List<Posting> rows =
           new ArrayList<>(requests.placing(order, writer, payment.settlementDate()));
-      rows.add(fileDue(payOut, /* isAdvice= */ false, writer));
       Posting turn = rows.get(0);
+      boolean isLeft = false;
       try {
         if (order.isToPayer()) {
           program.requireReturnable(ledger, order.payee());
@@ -231,15 +255,14 @@ public final class PayOuts {
         if (!requests.isApproved(order, payment.evidence())) {
           return Paid.withoutOrder(PaymentOutcome.WAITING);
         }
-        files.requireOrderFolder();
+        isLeft = files.prepare(booker, /* isAdvice= */ false);
+        rows.add(fileDue(payOut, /* isAdvice= */ false, writer, isLeft));
         payment.move(rows);
       } catch (TallystickException e) {
         requireOvertaken(payOut, turn, e);
       }
       if (isOwn(turn)) {
-        Placed placed = orders.find(payOut.key()).orElseThrow();
-        Path file = files.writeOrder(placed, /* isRepeated= */ false);
-        return Paid.of(PaymentOutcome.DONE, Optional.of(file), placed);
+        return send(orders.find(payOut.key()).orElseThrow(), isLeft);
       }
       Optional<Paid> repeated = repeat(payOut);
       if (repeated.isPresent()) {
@@ -250,13 +273,21 @@ public final class PayOuts {
         "other orders from " + order.nostro().name() + " were first: run the command again");
   }
 
+  private Paid send(Placed placed, boolean isLeftToServer) throws IOException {
+    if (isLeftToServer) {
+      return Paid.elsewhere(PaymentOutcome.DONE, Optional.of(placed));
+    }
+    Path file = files.writeOrder(placed, /* isRepeated= */ false);
+    return Paid.of(PaymentOutcome.DONE, Optional.of(file), placed);
+  }
+
   /** Any value serves, as long as another process has another. */
   private static long newWriter() {
     return new SecureRandom().nextLong() >>> 1;
   }
 
-  private Posting fileDue(PayOut payOut, boolean isAdvice, long writer) {
-    return new PayOutFileDue(payOut, isAdvice, writer).posting(money.ids(), money.none());
+  private Posting fileDue(PayOut payOut, boolean isAdvice, long writer, boolean isLeft) {
+    return new PayOutFileDue(payOut, isAdvice, writer, isLeft).posting(money.ids(), money.none());
   }
 
   /** Whether this process has booked the row, and not another one under the same id. */
@@ -284,6 +315,7 @@ public final class PayOuts {
   /** The result of a pay-out that was booked before; empty if it was not. */
   Optional<Paid> repeat(PayOut payOut) throws IOException {
     ledger.requirePayOutsAllowed();
+    files.requireBookings();
     // Read first, or an order that is booked in between would pass for an advice.
     boolean isBooked =
         !payOut.member().equals(PaymentOrder.PAYER) && program.booking(ledger, payOut).isPresent();
@@ -307,6 +339,9 @@ public final class PayOuts {
       if (!placed.get().order().isToPayer()) {
         requireStillPayable(payOut.member());
       }
+      if (files.isElsewhere()) {
+        return Optional.of(repeatElsewhere(payOut, placed));
+      }
       file = Optional.of(files.writeOrder(placed.get(), /* isRepeated= */ true));
     }
     return Optional.of(Paid.of(PaymentOutcome.DONE_BEFORE, file, placed.get()));
@@ -318,7 +353,21 @@ public final class PayOuts {
     if (booker == Booker.SERVER || (hasNostro && !new UnwrittenFiles(money).contains(payOut))) {
       return Paid.withoutOrder(PaymentOutcome.DONE_BEFORE);
     }
-    return advise(payOut, PaymentOutcome.DONE_BEFORE);
+    return files.isElsewhere()
+        ? repeatElsewhere(payOut, Optional.empty())
+        : advise(payOut, PaymentOutcome.DONE_BEFORE);
+  }
+
+  /** Fails if the file is missing, and no server will write it. */
+  private Paid repeatElsewhere(PayOut payOut, Optional<Placed> order) throws IOException {
+    if (new UnwrittenFiles(money).contains(payOut)) {
+      try {
+        files.prepare(booker, order.isEmpty());
+      } catch (TallystickException e) {
+        throw e.withMessage("this pay-out is booked, but lacks its file: " + e.getMessage());
+      }
+    }
+    return Paid.elsewhere(PaymentOutcome.DONE_BEFORE, order);
   }
 
   private Paid advise(PayOut payOut, PaymentOutcome outcome) throws IOException {

@@ -1,5 +1,6 @@
 package io.tallystick.nostro.payout;
 
+import io.tallystick.nostro.event.order.PayOutFileBegun;
 import io.tallystick.nostro.event.order.PayOutFileDue;
 import io.tallystick.nostro.event.order.PayOutFileWritten;
 import io.tallystick.nostro.money.Approvals;
@@ -111,6 +112,15 @@ public final class UnwrittenFiles {
     Posting row =
         new PayOutFileDue(payOut, isAdvice, FORMER_BOOKER).posting(money.ids(), money.none());
     Approvals.record(money, row, "the record of an unwritten file");
+  }
+
+  /** Whether this call is the first to begin a file that its booker has left to the server. */
+  boolean begin(Unwritten one) {
+    if (!one.file().isLeftToServer() || isBeforeRecovery(one.entry())) {
+      return false;
+    }
+    Posting row = new PayOutFileBegun(one.payOut()).posting(money.ids(), money.none());
+    return ledger.submit(List.of(row)).join().get(0).isCreated();
   }
 
   void remove(PayOut payOut) {

@@ -133,7 +133,9 @@ public final class BankLedger {
     boolean answersForAll = answersForAll();
     long difference = answersForAll ? difference(inFlight, typed, atNs) : 0;
     List<Finding> findings = new ArrayList<>(register.findings());
-    inFlight.stream().filter(InFlight::isOpenItem).forEach(order -> findings.add(finding(order)));
+    inFlight.stream()
+        .filter(InFlight::isOpenItem)
+        .forEach(order -> findings.add(finding(order, order.what())));
     findings.addAll(overdue(register));
     LocalDate today = nostro.dayAt(atNs);
     if (difference != 0 && !register.books().statements().isEmpty()) {
@@ -163,7 +165,7 @@ public final class BankLedger {
         register.members().isEmpty() ? List.of() : money.debts().of(register.members()));
   }
 
-  /** Reads what is new, and finds the statement and the manual pay-ins that are overdue. */
+  /** Reads what is new, and finds the overdue statement, orders and manual pay-ins. */
   public List<Finding> overdue() {
     return overdue(registers.catchUp(nostro));
   }
@@ -175,6 +177,7 @@ public final class BankLedger {
     List<Finding> findings = new ArrayList<>();
     OverdueStatement.find(money.ids(), tables, nostro, latestClosed(List.of(nostro)), now)
         .ifPresent(findings::add);
+    latestClosed(List.of(nostro)).ifPresent(day -> findings.addAll(overdueOrders(register, day)));
     if (answersForAll()) {
       latestClosed(pool).ifPresent(day -> findings.addAll(overduePayIns(register.atNs(), day)));
     }
@@ -186,6 +189,19 @@ public final class BankLedger {
         .flatMap(one -> register(one).books().statements().stream())
         .map(one -> one.head().closed())
         .max(LocalDate::compareTo);
+  }
+
+  private List<Finding> overdueOrders(Register register, LocalDate latestClosed) {
+    LocalDate reported = Collections.min(List.of(latestClosed, nostro.dayAt(register.atNs())));
+    String what = "no statement up to %s has the debit of the order %s: ask the bank";
+    return OverdueOrders.find(orders, tables, nostro, reported, register.atNs()).stream()
+        // An open debit of the same amount is probably the order's, and leads to their match.
+        .filter(
+            one ->
+                register.findings().stream()
+                    .noneMatch(open -> open.item().amount() == one.amount()))
+        .map(one -> finding(one, what.formatted(reported, one.order().payOut())))
+        .toList();
   }
 
   private List<Finding> overduePayIns(long atNs, LocalDate latestClosed) {
@@ -228,7 +244,7 @@ public final class BankLedger {
         - net(List.of(account.network().name(), account.swept().name()), register().atNs());
   }
 
-  private Finding finding(InFlight order) {
+  private Finding finding(InFlight order, String what) {
     OrderBook.Placed placed = order.order();
     Instruction payee = placed.order().payee();
     OpenItem item =
@@ -239,7 +255,7 @@ public final class BankLedger {
             order.amount(),
             new Counterparty(payee.account(), payee.bic(), payee.member()),
             placed.order().reference(),
-            order.what(),
+            what,
             payee.member(),
             /* isAlarm= */ order.progress().isRefundInDoubt());
     return new Finding(item, placed.payOut(), Optional.empty());

@@ -164,8 +164,10 @@ public final class Reconciler {
     List<Line> lines = new ArrayList<>();
     for (InFlight order : standing.orders()) {
       OrderName name = order.order().name();
-      Line line =
-          new Line(order.isOpenItem() ? name.instruction() : "", order.what(), order.amount());
+      boolean isItem =
+          standing.findings().stream()
+              .anyMatch(one -> one.item().name().equals(name.instruction()));
+      Line line = new Line(isItem ? name.instruction() : "", order.what(), order.amount());
       addIf(order.isOpenItem() || due.contains(name), lines, line);
     }
     for (Typed typed : standing.typed()) {

@@ -85,7 +85,8 @@ final class FileCommands {
       }
       ClearedFile cleared = result.get();
       new LostMessages(ledger, out).run();
-      if (!keep) {
+      // On a drill, it may be a file that the live server has yet to clear.
+      if (!keep && !ledger.identity().isDrill()) {
         Files.delete(file);
       }
       printJson(Summary.of(cleared));

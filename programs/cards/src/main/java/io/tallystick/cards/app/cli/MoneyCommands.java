@@ -11,6 +11,7 @@ import io.tallystick.nostro.desk.Booker;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.payout.EqualPayOuts;
 import io.tallystick.nostro.payout.PayOutFolders;
 import io.tallystick.nostro.payout.PayOuts;
 import io.tallystick.nostro.table.Nostro.Use;
@@ -28,6 +29,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -111,6 +113,11 @@ final class MoneyCommands {
         description = "Return collateral that nothing needs. A second person approves it.")
     boolean collateral;
 
+    @Option(
+        names = "--further",
+        description = "It is a further payment, besides an equal pay-out that is recent or due.")
+    boolean isFurther;
+
     @Override
     PaymentReport move(Ledger ledger, Payment payment) throws IOException {
       int most = CreditTransfer.REFERENCE_MAX;
@@ -121,14 +128,18 @@ final class MoneyCommands {
       CardBank bank = new CardBank();
       BankTables tables = bank.tables(ledger);
       new ForwardCredits(context.clock()).bookDue(bank.money(ledger), tables);
+      new EqualPayOuts(ledger, bank)
+          .check(
+              payment.asPayOut(),
+              new DuePayOuts(ledger).due().stream().map(Payment::asPayOut).toList(),
+              isFurther);
       if (new CollateralReturns(ledger).isApproved(payment) != collateral
           && requestReturn(ledger, bank, payment).isWaiting()) {
         return PaymentReport.of(PaymentOutcome.WAITING);
       }
       PayOutFolders folders =
-          payments == null
-              ? PayOutFolders.ofBank(context.invocation().folder().resolve(BANK))
-              : PayOutFolders.of(payments);
+          PayOutFolders.ofCommand(
+              Optional.ofNullable(payments), context.invocation().folder().resolve(BANK));
       PaymentReport report =
           new PayOuts(ledger, bank, tables, folders, Booker.OPERATOR)
               .pay(payment.asPayOut(), who())

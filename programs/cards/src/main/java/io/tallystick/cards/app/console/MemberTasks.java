@@ -15,6 +15,7 @@ import io.tallystick.cards.settlement.payment.CollateralReturns;
 import io.tallystick.cards.settlement.payment.PayOutGate;
 import io.tallystick.client.Balances;
 import io.tallystick.nostro.console.CashTasks;
+import io.tallystick.nostro.console.PrefundedTerms;
 import io.tallystick.nostro.console.TreasuryPages;
 import io.tallystick.nostro.money.Debts;
 import io.tallystick.nostro.table.Nostro;
@@ -178,6 +179,7 @@ final class MemberTasks {
     Action action = new Action("Return collateral", effect, command("pay-out", member));
     CollateralReturns returns = new CollateralReturns(day.ledger());
     return withAmount(action, free, currency, returns.unusedReference(member, currency))
+        .asks(PrefundedTerms.FURTHER)
         .then(List.of("--collateral", "--out", folder.toString()))
         .concerns(Accounts.collateral(member, currency))
         .drastic();

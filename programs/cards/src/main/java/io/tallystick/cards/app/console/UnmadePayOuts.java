@@ -1,9 +1,11 @@
 package io.tallystick.cards.app.console;
 
+import io.tallystick.cards.scheme.file.MemberName;
 import io.tallystick.cards.scheme.ledger.Accounts;
 import io.tallystick.cards.scheme.table.Member;
 import io.tallystick.cards.settlement.payment.CardPayments.Payment;
 import io.tallystick.cards.settlement.payment.PayOutGate;
+import io.tallystick.nostro.console.PrefundedTerms;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.console.Cell;
@@ -48,7 +50,7 @@ final class UnmadePayOuts {
         String account = Accounts.settlement(member.code(), currency);
         long amount = Math.min(unpaid.getOrDefault(account, 0L), still.getOrDefault(account, 0L));
         long payable = payable(member.code(), currency, amount, underWay);
-        if (payable > 0) {
+        if (payable > 0 && !member.code().equals(MemberName.NETWORK)) {
           tasks.add(unmade(member.code(), currency, payable));
         }
       }
@@ -105,6 +107,7 @@ final class UnmadePayOuts {
         .step(
             "Once the cause is corrected",
             PayInTasks.withAmount(pay, Cell.money(amount, currency), reference)
+                .asks(PrefundedTerms.FURTHER)
                 .then(List.of("--out", folder))
                 .concerns(account)
                 .previewed());

@@ -103,6 +103,8 @@ public final class AutomaticPayOuts implements PayOutSchedule {
   public void run() throws IOException {
     catalogue.inForce(TableName.FUNDING, Long.MAX_VALUE).ifPresent(this::readSince);
     if (!sinceNs.isEmpty()) {
+      // A request that has been made continues like a manual one.
+      payOuts.endOfNetwork();
       if (payOuts.fix(sinceNs)) {
         // A net first repays its member's debt.
         bank.collectDebts(ledger);

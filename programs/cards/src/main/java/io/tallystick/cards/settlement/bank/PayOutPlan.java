@@ -1,6 +1,7 @@
 package io.tallystick.cards.settlement.bank;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.scheme.file.MemberName;
 import io.tallystick.cards.scheme.ledger.Accounts;
 import io.tallystick.cards.scheme.table.Catalogue;
 import io.tallystick.cards.settlement.payment.CardPayments;
@@ -168,6 +169,10 @@ public final class PayOutPlan {
       WithheldNets.Account account, PayOutGate.Standing standing, long promised, long unpaid) {
     String member = account.member();
     String currency = account.currency();
+    if (member.equals(MemberName.NETWORK)) {
+      // Releases up to 0.8 withheld its nets too. The money stays on its settlement account.
+      return new Line(account, 0, account.amount(), 0, 0, "");
+    }
     Balances funds = standing.in(currency).funds();
     long left = Math.max(0, Math.min(account.amount(), funds.net() - Math.min(promised, unpaid)));
     long spent = account.amount() - left;
@@ -232,7 +237,7 @@ public final class PayOutPlan {
     for (OrderBook.Placed placed :
         OrderBook.of(bank.money(ledger)).placed(nostro, 0, Long.MAX_VALUE)) {
       PaymentOrder order = placed.order();
-      if (!order.isToPayer()) {
+      if (!order.isToPayer() && !order.payee().member().equals(MemberName.NETWORK)) {
         String member = order.payee().member();
         long repeated = DuePayOuts.isAutomatic(order.reference()) ? 0 : order.amount();
         long earlier = Math.max(0, refunds.getOrDefault(member, 0L) - repeated);

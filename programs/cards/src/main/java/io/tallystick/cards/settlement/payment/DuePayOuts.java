@@ -4,6 +4,7 @@ import io.tallystick.cards.scheme.event.settlement.PayOutDue;
 import io.tallystick.cards.scheme.event.settlement.PayOutEnded;
 import io.tallystick.cards.scheme.event.settlement.StateChange;
 import io.tallystick.cards.scheme.event.settlement.WindowState;
+import io.tallystick.cards.scheme.file.MemberName;
 import io.tallystick.cards.scheme.ledger.Accounts;
 import io.tallystick.cards.scheme.ledger.Answers;
 import io.tallystick.cards.scheme.ledger.Code;
@@ -67,7 +68,8 @@ public final class DuePayOuts {
   }
 
   /**
-   * Takes in the creditors' nets of new settlements.
+   * Takes in the creditors' nets of new settlements. The network's own money leaves only on
+   * request.
    *
    * @param sinceNs by currency, the time from which settlements are paid out; not empty
    * @return whether there were any
@@ -112,7 +114,7 @@ public final class DuePayOuts {
     nets.byMember()
         .forEach(
             (member, net) -> {
-              if (net > 0) {
+              if (net > 0 && !member.equals(MemberName.NETWORK)) {
                 accounts.add(MemberAccounts.withheld(member, currency));
                 Payment whole = new Payment(member, currency, net, reference(window, 1, member));
                 rows.add(withheld.credit(whole, window, "net-settled"));
@@ -206,6 +208,14 @@ public final class DuePayOuts {
         .filter(payment -> payment.currency().equals(currency) && !payments.isPaidOut(payment))
         .filter(payment -> payments.purpose(payment) == Nostro.Use.SETTLEMENT)
         .toList();
+  }
+
+  /** Ends the pay-outs of the network's nets that releases up to 0.8 made due. */
+  public void endOfNetwork() {
+    due().stream()
+        .filter(payment -> payment.member().equals(MemberName.NETWORK))
+        .filter(payment -> payments.purpose(payment) == Nostro.Use.SETTLEMENT)
+        .forEach(this::end);
   }
 
   /** When a pay-out that {@link #due} has returned was fixed, in nanoseconds since 1970. */

@@ -16,10 +16,16 @@ import java.util.Optional;
  *
  * @param isAdvice whether it is paid without a nostro account, and so has no order
  * @param booker distinguishes two processes that book the same pay-out
+ * @param isLeftToServer whether its booker runs in another folder, and does not write the file
  */
-public record PayOutFileDue(PayOut payOut, boolean isAdvice, long booker) implements Event {
+public record PayOutFileDue(PayOut payOut, boolean isAdvice, long booker, boolean isLeftToServer)
+    implements Event {
   private static final String ORDER = "order due ";
   private static final String ADVICE = "advice due ";
+
+  public PayOutFileDue(PayOut payOut, boolean isAdvice, long booker) {
+    this(payOut, isAdvice, booker, /* isLeftToServer= */ false);
+  }
 
   public static Optional<PayOutFileDue> read(TransferRow row) {
     boolean isAdvice = row.note().startsWith(ADVICE);
@@ -27,7 +33,8 @@ public record PayOutFileDue(PayOut payOut, boolean isAdvice, long booker) implem
       return Optional.empty();
     }
     PayOut payOut = PayOut.ofWords(row.note().substring(prefix(isAdvice).length()));
-    return Optional.of(new PayOutFileDue(payOut, isAdvice, row.data().data64()));
+    return Optional.of(
+        new PayOutFileDue(payOut, isAdvice, row.data().data64(), row.data().data32() == 1));
   }
 
   private static String prefix(boolean isAdvice) {
@@ -40,7 +47,9 @@ public record PayOutFileDue(PayOut payOut, boolean isAdvice, long booker) implem
   }
 
   public Posting posting(BankIds ids, Movement none) {
-    return Posting.of(id(ids), code(), none).with(new UserData(Id.ZERO, booker, 0)).with(note());
+    return Posting.of(id(ids), code(), none)
+        .with(new UserData(Id.ZERO, booker, isLeftToServer ? 1 : 0))
+        .with(note());
   }
 
   @Override

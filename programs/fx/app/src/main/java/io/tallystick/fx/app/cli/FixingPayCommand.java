@@ -50,6 +50,7 @@ final class FixingPayCommand extends DeskCommand {
     printJson(new Answer(ProgramJson.code(paid.outcome()), paid.file().map(Path::toString)));
     print(sentence(paid.outcome(), "the payable is ordered"));
     paid.file().ifPresent(file -> print("payment order for the nostro bank: " + file));
+    paid.remark().ifPresent(this::print);
     return waiting.exitCode(paid.outcome().isWaiting());
   }
 }

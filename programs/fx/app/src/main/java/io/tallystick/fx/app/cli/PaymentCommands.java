@@ -8,10 +8,12 @@ import io.tallystick.fx.club.desk.ClubDesk;
 import io.tallystick.fx.club.funding.DeskPayments;
 import io.tallystick.fx.club.funding.Payment;
 import io.tallystick.fx.club.funding.PaymentResult;
+import io.tallystick.fx.club.scheduled.CloseRecords;
 import io.tallystick.fx.trades.load.DeskRules;
 import io.tallystick.fx.trades.report.Amounts;
 import io.tallystick.nostro.booking.ForwardCredits;
 import io.tallystick.nostro.desk.Booker;
+import io.tallystick.nostro.payout.EqualPayOuts;
 import io.tallystick.nostro.payout.PayOutFolders;
 import io.tallystick.nostro.payout.PayOuts;
 import io.tallystick.program.cli.PaymentCommand;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code pay-in} and {@code pay-out}. */
@@ -103,6 +106,11 @@ final class PaymentCommands {
       },
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} A SGD 100000.00 --reference out-1"})
   static final class PayOut extends Move {
+    @Option(
+        names = "--further",
+        description = "It is a further payment, besides an equal pay-out that is recent or due.")
+    boolean isFurther;
+
     @Override
     PaymentReport move(Ledger ledger, ClubDesk desk, Payment payment) throws IOException {
       int most = CreditTransfer.REFERENCE_MAX;
@@ -113,6 +121,14 @@ final class PaymentCommands {
       ClubBank program = new ClubBank(desk);
       new ForwardCredits(context.clock()).bookDue(program.money(ledger), desk.rules().banks());
       desk.catchUp();
+      new EqualPayOuts(ledger, program)
+          .check(
+              payment.asPayOut(),
+              new CloseRecords(ledger)
+                  .latestPayOuts(desk)
+                  .map(CloseRecords.Fixed::payOuts)
+                  .orElse(List.of()),
+              isFurther);
       PayOutFolders folders = PayOutFolders.ofBank(place.bank());
       PaymentReport report =
           new PayOuts(ledger, program, desk.rules().banks(), folders, Booker.OPERATOR)

@@ -7,6 +7,7 @@ import io.tallystick.fx.club.defaults.Payable;
 import io.tallystick.fx.club.funding.Payment;
 import io.tallystick.fx.trades.book.MatchedTrade;
 import io.tallystick.fx.trades.ledger.Accounts;
+import io.tallystick.nostro.console.PrefundedTerms;
 import io.tallystick.nostro.event.order.OrderApproved;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.PayInTasks;
@@ -128,6 +129,7 @@ final class ManualDay {
     return actions.atDesk(
         new Action("Pay out " + currency + " to " + bank, effect, words)
             .asks(Field.reference(PayInTasks.firstFree(stem, isBooked)))
+            .asks(PrefundedTerms.FURTHER)
             .concerns(Accounts.balance(bank, currency))
             .previewed());
   }
