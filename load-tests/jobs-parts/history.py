@@ -140,7 +140,7 @@ def card_day(commands: Commands, members: network.Network, number: int, day: dat
 def desk_day(commands: Commands, banks: desk.Desk, number: int, day: datetime.date) -> None:
     commands.run('fx capture ' + desk.trades_file(commands.bench, day, banks.next_trades(TRADES)))
     for line in [f'value-date open {day}', 'settle', f'value-date close {day}',
-                 f'pay-out B0 SGD 1.00 --reference out-{number}']:
+                 f'pay-out B0 SGD 0.9{number % 10} --reference out-{number}']:
         commands.run('fx ' + line)
 
 

@@ -32,6 +32,7 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +62,8 @@ final class PayingBank implements PrefundedProgram, BankDesk.Results, PayOutLog 
   /** Minor units of the nostro account that no pay-out may take. */
   long reserved;
 
+  Optional<LocalDate> settlementDate = Optional.empty();
+
   final PayOutRunner runner;
 
   private final TestBank bank;
@@ -89,6 +92,13 @@ final class PayingBank implements PrefundedProgram, BankDesk.Results, PayOutLog 
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** By an order or an advice, as the tables decide. */
+  Paid payWithApproval(PayOut payOut) throws IOException {
+    Paid first = payOuts().pay(payOut, "anna");
+    bank.ledger.approveAll();
+    return first.outcome().isWaiting() ? payOuts().pay(payOut, "anna") : first;
   }
 
   void approve(PayOut payOut) {
@@ -170,6 +180,11 @@ final class PayingBank implements PrefundedProgram, BankDesk.Results, PayOutLog 
       @Override
       public long freeCash(long cash) {
         return cash - reserved;
+      }
+
+      @Override
+      public Optional<LocalDate> settlementDate() {
+        return settlementDate;
       }
 
       @Override

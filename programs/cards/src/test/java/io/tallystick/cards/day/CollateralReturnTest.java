@@ -168,7 +168,7 @@ class CollateralReturnTest {
   void aReferenceServesOnePayment() {
     day.payIn("A EUR 300");
     day.run("member pay-out A EUR 100 --reference funds");
-    day.approved(RETURN.formatted(100));
+    day.approved(RETURN.formatted(100) + " --further");
 
     assertThat(
             Stream.of(

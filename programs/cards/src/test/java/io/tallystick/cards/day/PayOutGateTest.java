@@ -100,7 +100,7 @@ class PayOutGateTest {
 
     day.scheme.passTo(Instant.parse("2026-12-22T13:00:00Z"));
     day.payIn("B EUR 999");
-    assertThat(day.run("member pay-out B USD 1 --reference late"))
+    assertThat(day.run("member pay-out B USD 1 --reference late --further"))
         .contains("overdue with 1.00 EUR");
     day.payIn("B EUR 1");
     assertThat(day.run("member pay-out B EUR 1 --reference back")).contains("window_unfunded");
@@ -322,7 +322,9 @@ class PayOutGateTest {
     BankDay bank = fundAtTheBank();
     day.settle();
     day.serve();
-    day.run("member pay-out C EUR 250 --reference manual");
+    assertThat(day.run("member pay-out C EUR 250 --reference manual"))
+        .contains("possible_duplicate", "out-1-C");
+    day.run("member pay-out C EUR 250 --reference manual --further");
     day.ledger.approve(day.ledger.waiting().get(2));
     if (isServed) {
       day.serve();

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -18,16 +19,26 @@ public final class FolderId {
   /** Stands for the number of a folder that has none. */
   public static final int NONE = 0;
 
+  private static final int OF_DEMOS = 1;
   private static final String NAME = ".id";
 
   private FolderId() {}
 
   /** Creates the folder and its number if they are missing, and may be created. */
   public static int of(Path folder) {
+    return of(folder, new SecureRandom().nextInt());
+  }
+
+  /** All demonstrations share a number, so that each can pay out from its own temporary folder. */
+  public static void markAsDemo(Path folder) {
+    of(folder, OF_DEMOS);
+  }
+
+  private static int of(Path folder, int ifMissing) {
     Path marker = folder.resolve(NAME);
     try {
       if (!Files.isDirectory(marker)) {
-        create(Files.createDirectories(folder), marker);
+        create(Files.createDirectories(folder), marker, ifMissing);
       }
       return read(marker);
     } catch (IOException unwritable) { // A server needs to write only in the subfolders.
@@ -56,9 +67,9 @@ public final class FolderId {
     }
   }
 
-  private static void create(Path folder, Path marker) throws IOException {
-    String number = HexFormat.of().toHexDigits(new SecureRandom().nextInt());
-    Path draft = Files.createDirectory(folder.resolve(NAME + '-' + number));
+  private static void create(Path folder, Path marker, int id) throws IOException {
+    String number = HexFormat.of().toHexDigits(id);
+    Path draft = Files.createDirectory(folder.resolve(NAME + '-' + UUID.randomUUID()));
     Files.createFile(draft.resolve(number));
     WholeFile.force(draft);
     try {

@@ -9,6 +9,7 @@ import io.tallystick.program.event.LeaseRecorded.Series;
 import io.tallystick.program.lease.LeaseLog.Holder;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Query;
+import io.tallystick.protocol.Id;
 import io.tallystick.protocol.Restores;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,11 @@ public final class LatestServer {
   /** Only reads. Empty if no server has been active since the last recovery. */
   public static Optional<LatestServer> of(Ledger ledger, LeasedProgram program) {
     Series series = new Series(program, Restores.lastRestore(ledger.epoch()));
+    Id first = series.numbered(1);
+    if (ledger.find(first).isEmpty() && !ledger.isRefused(first)) {
+      // The search would read the whole history.
+      return Optional.empty();
+    }
     return ledger
         .latest(Query.of(program.code()).with(series.key()))
         .flatMap(LeaseRecorded::read)

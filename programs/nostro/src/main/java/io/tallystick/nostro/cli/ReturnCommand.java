@@ -68,6 +68,11 @@ final class ReturnCommand extends BankCommand {
       description = "Folder for the order (default: data/cards/bank/out or data/fx/bank/out).")
   Path payments;
 
+  @Option(
+      names = "--further",
+      description = "It is not the money of a manual pay-in with the same amount.")
+  boolean isFurther;
+
   @Mixin final RequestOptions waiting = new RequestOptions();
 
   private record Answer(String outcome, Optional<String> state, Optional<Path> file) {}
@@ -79,9 +84,12 @@ final class ReturnCommand extends BankCommand {
 
     PostalAddress address = new PostalAddress(street, postCode, town, country);
     Counterparty payer = new Counterparty(account, "", name, bic, address, /* isCompany= */ false);
-    Paid paid =
-        new Returns(ledger, program, program.tables(ledger), folders, Booker.OPERATOR)
-            .giveBack(item, payer, who());
+    Returns returns =
+        new Returns(ledger, program, program.tables(ledger), folders, Booker.OPERATOR);
+    if (!isFurther) {
+      returns.requireNoEqualPayIn(item);
+    }
+    Paid paid = returns.giveBack(item, payer, who());
     printJson(
         new Answer(
             ProgramJson.code(paid.outcome()), paid.state().map(OrderState::text), paid.file()));

@@ -9,6 +9,7 @@ import io.tallystick.nostro.order.OrderRules;
 import io.tallystick.nostro.order.OrderRules.Effect;
 import io.tallystick.nostro.order.OrderState;
 import io.tallystick.nostro.orderbook.OrderBook.Placed;
+import io.tallystick.program.event.Evidence;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
@@ -54,8 +55,13 @@ public final class OrderDecisions {
     List<Posting> chain = new ArrayList<>(new OrderRows(money).step(order, effect.next(), why));
     String key = "control/" + kind + '/' + order.payOut() + '/' + order.number();
     chain.add(Posting.of(money.ids().of(key), Codes.BANK_ORDER_STEP, money.approval()));
+    Evidence evidence =
+        kind == Kind.REJECT && order.progress().isSettled()
+            ? Evidence.NONE.and(
+                "Warning: the bank has reported this order as settled, or has debited a similar amount. If it has paid, the refund pays the member twice.")
+            : Evidence.NONE;
     return Approvals.outcome(
-        money.ledger().submit(Ops.chain(chain)).join(),
+        money.ledger().submit(evidence.on(Ops.chain(chain))).join(),
         "the decision on " + order.payOut() + ": see bank order list");
   }
 }

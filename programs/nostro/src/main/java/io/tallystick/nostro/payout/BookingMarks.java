@@ -197,7 +197,7 @@ public final class BookingMarks {
     }
     return Stream.iterate(existing.toRealPath(), path -> path.getParent() != null, Path::getParent)
         .filter(
-            path -> Files.exists(path.resolve("group")) && Files.exists(path.resolve("replica")))
+            path -> Files.exists(path.resolve("group")) && Files.exists(path.resolve("segments")))
         .reduce((inner, outer) -> outer)
         .map(node -> node.resolveSibling(FOLDER));
   }

@@ -72,7 +72,7 @@ public final class EqualPayOuts {
         equal.stream().limit(NAMED_MAX).map(PayOut::reference).collect(Collectors.joining(", "));
     if (!isFurther) {
       throw BankError.POSSIBLE_DUPLICATE.error(
-          ("possible duplicate: a pay-out of %s to %s was made in the last four days, or is under"
+          ("a pay-out of %s to %s was made in the last four days, or is under"
                   + " way (%s). If this is a further payment, repeat the command with --further")
               .formatted(money.text(payOut.amount(), payOut.currency()), payOut.member(), named));
     }

@@ -118,7 +118,9 @@ class RepeatedPaymentsTest {
     Map<String, String> files = new TreeMap<>();
     try (Stream<Path> all = Files.walk(work)) {
       for (Path file : all.filter(Files::isRegularFile).toList()) {
-        if (!file.startsWith(work.resolve("pages")) && !file.endsWith("desk.snapshot")) {
+        if (!file.startsWith(work.resolve("pages"))
+            && !file.endsWith("desk.snapshot")
+            && !file.getParent().endsWith(".tallystick-booked")) {
           files.put(work.relativize(file).toString(), Files.readString(file));
         }
       }

@@ -14,6 +14,7 @@ import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.program.demo.LivingDemo;
 import io.tallystick.program.demo.ServerDemo;
+import io.tallystick.program.lease.FolderId;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.remote.ControlPolicy;
 import io.tallystick.program.remote.RemoteLedger;
@@ -109,6 +110,7 @@ final class DemoCommand extends ServerDemo {
         LedgerClient.connect(options.inFlight(FileCommands.BODIES_IN_FLIGHT))) {
       DemoRun run =
           new DemoRun(new RemoteLedger(client, Code::isOurs), place(), context.clock(), this::tell);
+      FolderId.markAsDemo(place().folder());
       run.open();
       ControlPolicy.askNobody(client);
       run.write(presentments, new Random(seed));

@@ -123,7 +123,7 @@ class DemoRunTest {
               "window " + last + " HELD",
               "pays in the rest",
               "window " + last + " SETTLED",
-              "as out-" + last + "-NETWORK",
+              "as out-" + last + "-",
               "everything matches");
     }
   }

@@ -28,6 +28,7 @@ import io.tallystick.program.demo.LivingDemo;
 import io.tallystick.program.demo.Screen;
 import io.tallystick.program.demo.ServerDemo;
 import io.tallystick.program.error.ProgramError;
+import io.tallystick.program.lease.FolderId;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.remote.ControlPolicy;
 import io.tallystick.program.remote.RemoteLedger;
@@ -113,6 +114,7 @@ final class DemoCommand extends ServerDemo {
       RemoteLedger ledger = new RemoteLedger(client, Code::isOurs);
       DeskFolder place = new DeskFolder(data().resolve("fx"));
       refuseOtherDesk(ledger, place);
+      FolderId.markAsDemo(place.folder);
       if (isBilateral) {
         loadOwnDesk(client, ledger, place);
         bilateral(open(ledger, place.rules(ledger), place), place, this::tell)

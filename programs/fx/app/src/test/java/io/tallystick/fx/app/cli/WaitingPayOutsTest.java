@@ -79,6 +79,18 @@ class WaitingPayOutsTest extends ServedDesk {
   }
 
   @Test
+  void aManualPayOutThatEqualsAnAutomaticOneNeedsFurther() throws IOException {
+    closeWithALong();
+
+    assertThat(refused("member pay-out A SGD 1000 --reference own"))
+        .contains("possible_duplicate", "day-" + today() + "-A");
+
+    ok("member pay-out A SGD 1000 --reference own --further");
+    assertThat(ledger.awaitingApproval())
+        .anyMatch(row -> row.note().contains("Possible duplicate"));
+  }
+
+  @Test
   void anExpiredManualRequestReservesNothing() throws IOException {
     payIn("A", "SGD", 1000);
     ok("member pay-out A SGD 1000 --reference own");
