@@ -12,7 +12,7 @@ import io.tallystick.options.lease.LeaseNote;
 import io.tallystick.options.lease.LeaseNote.Kind;
 import io.tallystick.options.lease.LeasedProgram;
 import io.tallystick.program.event.LeaseRecorded;
-import io.tallystick.program.lease.FolderId;
+import io.tallystick.program.inbox.FolderId;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.SharedAccounts;
 import java.io.IOException;

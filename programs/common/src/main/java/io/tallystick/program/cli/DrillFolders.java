@@ -1,7 +1,7 @@
 package io.tallystick.program.cli;
 
 import io.tallystick.program.error.ProgramError;
-import io.tallystick.program.lease.FolderId;
+import io.tallystick.program.inbox.FolderId;
 import io.tallystick.program.ledger.Ledger;
 import java.io.IOException;
 import java.nio.file.Files;

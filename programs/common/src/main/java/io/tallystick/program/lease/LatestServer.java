@@ -6,6 +6,7 @@ import io.tallystick.options.lease.LeaseNote.Server;
 import io.tallystick.options.lease.LeasedProgram;
 import io.tallystick.program.event.LeaseRecorded;
 import io.tallystick.program.event.LeaseRecorded.Series;
+import io.tallystick.program.inbox.FolderId;
 import io.tallystick.program.lease.LeaseLog.Holder;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Query;

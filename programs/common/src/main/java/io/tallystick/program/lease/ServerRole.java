@@ -11,6 +11,7 @@ import io.tallystick.program.cli.Scheduler;
 import io.tallystick.program.cli.ServerLog;
 import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.health.ProgramHealth;
+import io.tallystick.program.inbox.FolderId;
 import io.tallystick.program.inbox.FolderPrivacy;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;

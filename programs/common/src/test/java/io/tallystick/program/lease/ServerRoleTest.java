@@ -9,6 +9,7 @@ import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.Scheduler;
 import io.tallystick.program.cli.ServerLog;
 import io.tallystick.program.health.ProgramHealth;
+import io.tallystick.program.inbox.FolderId;
 import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.io.PrintWriter;

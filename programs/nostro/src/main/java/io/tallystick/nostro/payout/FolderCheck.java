@@ -7,7 +7,7 @@ import io.tallystick.nostro.event.order.FolderClaimed;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.options.lease.LeasedProgram;
 import io.tallystick.program.error.ProgramError;
-import io.tallystick.program.lease.FolderId;
+import io.tallystick.program.inbox.FolderId;
 import io.tallystick.program.lease.LatestServer;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;

@@ -1,7 +1,7 @@
 package io.tallystick.nostro.payout;
 
 import io.tallystick.nostro.load.BankFolder;
-import io.tallystick.program.lease.FolderId;
+import io.tallystick.program.inbox.FolderId;
 import java.nio.file.Path;
 import java.util.Optional;
 

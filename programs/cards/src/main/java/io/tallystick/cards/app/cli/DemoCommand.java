@@ -14,7 +14,7 @@ import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.program.demo.LivingDemo;
 import io.tallystick.program.demo.ServerDemo;
-import io.tallystick.program.lease.FolderId;
+import io.tallystick.program.inbox.FolderId;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.remote.ControlPolicy;
 import io.tallystick.program.remote.RemoteLedger;

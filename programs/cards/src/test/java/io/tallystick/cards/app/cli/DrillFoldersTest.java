@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tallystick.cards.scheme.ledger.Code;
 import io.tallystick.options.Invocation;
 import io.tallystick.program.cli.ProgramContext;
-import io.tallystick.program.lease.FolderId;
+import io.tallystick.program.inbox.FolderId;
 import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.io.PrintWriter;

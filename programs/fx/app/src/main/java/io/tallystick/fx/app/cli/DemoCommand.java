@@ -28,7 +28,7 @@ import io.tallystick.program.demo.LivingDemo;
 import io.tallystick.program.demo.Screen;
 import io.tallystick.program.demo.ServerDemo;
 import io.tallystick.program.error.ProgramError;
-import io.tallystick.program.lease.FolderId;
+import io.tallystick.program.inbox.FolderId;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.remote.ControlPolicy;
 import io.tallystick.program.remote.RemoteLedger;

@@ -1,4 +1,4 @@
-package io.tallystick.program.lease;
+package io.tallystick.program.inbox;
 
 import io.tallystick.base.WholeFile;
 import java.io.IOException;
