@@ -116,7 +116,7 @@ final class ItemSteps {
         .distinct()
         .forEach(member -> task.or("If it is a further payment of " + member, further(member)));
     return task.or("If it belongs to another member", assign(""))
-        .or("If no member owns it", giveBack());
+        .or("If no member owns it", giveBack().then(List.of("--further")));
   }
 
   private Action assignToOwn(String bank) {

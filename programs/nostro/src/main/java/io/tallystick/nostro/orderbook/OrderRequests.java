@@ -3,6 +3,7 @@ package io.tallystick.nostro.orderbook;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.RowResult;
 import io.tallystick.nostro.error.BankError;
+import io.tallystick.nostro.event.order.FurtherPayOutStated;
 import io.tallystick.nostro.event.order.OrderRequested;
 import io.tallystick.nostro.money.Approvals;
 import io.tallystick.nostro.money.MemberMoney;
@@ -110,7 +111,7 @@ public final class OrderRequests {
    */
   public boolean isApproved(PaymentOrder order, Evidence evidence) {
     try {
-      if (Approvals.request(money, List.of(rows.order(order)), evidence)) {
+      if (Approvals.request(money, List.of(rows.order(order)), withDoubt(evidence, order))) {
         return true;
       }
     } catch (TallystickException e) {
@@ -124,6 +125,14 @@ public final class OrderRequests {
     }
     record(order);
     return false;
+  }
+
+  private Evidence withDoubt(Evidence evidence, PaymentOrder order) {
+    return ledger
+        .find(FurtherPayOutStated.id(money.ids(), PayOut.of(order)))
+        .flatMap(FurtherPayOutStated::read)
+        .map(further -> evidence.and(further.warning()))
+        .orElse(evidence);
   }
 
   /**

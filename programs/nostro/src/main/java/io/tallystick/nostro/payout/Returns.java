@@ -19,6 +19,7 @@ import io.tallystick.nostro.orderbook.OrderBook.Placed;
 import io.tallystick.nostro.orderbook.OrderRequests;
 import io.tallystick.nostro.payout.PayOuts.Paid;
 import io.tallystick.nostro.reconcile.BankLedger;
+import io.tallystick.nostro.register.ManualPayIn;
 import io.tallystick.program.event.Evidence;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
@@ -56,12 +57,7 @@ public final class Returns {
    */
   public Paid giveBack(String item, Counterparty typed, String who) throws IOException {
     String name = item.toLowerCase(Locale.ROOT);
-
-    int number = 1;
-    while (isWithdrawn(name + '-' + number)) {
-      number++;
-    }
-    String reference = name + '-' + number;
+    String reference = reference(name);
     Optional<Placed> placed =
         OrderBook.of(money).called(reference).filter(one -> one.order().isToPayer());
     if (placed.isPresent()) {
@@ -77,6 +73,38 @@ public final class Returns {
     PaymentOrder order =
         new PaymentOrder(credit.amount(), scale, reference, payee.instruction(), items.nostro());
     return pay(order.to(payee.creditor(), items.nostro()), who);
+  }
+
+  /**
+   * Refuses to return what may be the money of a manual pay-in, which its member would keep.
+   *
+   * @throws TallystickException {@code possible_duplicate}, unless the return is requested already
+   */
+  public void requireNoEqualPayIn(String item) {
+    String name = item.toLowerCase(Locale.ROOT);
+    String reference = reference(name);
+    if (OrderBook.of(money).catchUp().called(reference).isPresent()
+        || new OrderRequests(money)
+            .standing().stream()
+                .anyMatch(one -> one.isLive() && one.order().reference().equals(reference))) {
+      return;
+    }
+    OpenItems items = OpenItems.holding(money, tables, name);
+    List<ManualPayIn> equal = items.bank().manualPayIns(credit(items, name).amount());
+    if (!equal.isEmpty()) {
+      throw BankError.POSSIBLE_DUPLICATE.error(
+          ("this credit may be the money of the manual pay-in %s. If it is, match the two. If it is"
+                  + " another payment, repeat the command with --further")
+              .formatted(equal.get(0).name()));
+    }
+  }
+
+  private String reference(String item) {
+    int number = 1;
+    while (isWithdrawn(item + '-' + number)) {
+      number++;
+    }
+    return item + '-' + number;
   }
 
   private boolean isWithdrawn(String reference) {

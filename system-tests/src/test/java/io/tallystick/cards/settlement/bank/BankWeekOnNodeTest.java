@@ -211,7 +211,17 @@ class BankWeekOnNodeTest {
   private Placed pay(String member, String currency, String amount, int number) {
     String reference = "out-" + number;
     String out = folder.resolve("out").toString();
-    run(0, "pay-out", member, currency, amount, "--reference", reference, "--payments", out);
+    run(
+        0,
+        "pay-out",
+        member,
+        currency,
+        amount,
+        "--reference",
+        reference,
+        "--payments",
+        out,
+        "--further");
     return orders.find(PaymentOrder.payOut(member, currency, reference)).orElseThrow();
   }
 
