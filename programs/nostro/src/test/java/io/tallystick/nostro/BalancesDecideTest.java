@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tallystick.client.RowResult;
 import io.tallystick.nostro.load.BankFileLoading;
 import io.tallystick.nostro.match.ItemKind;
+import io.tallystick.nostro.table.StatementHabits.Coverage;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
@@ -238,6 +239,7 @@ final class BalancesDecideTest {
   void whenABalanceRecurs(String name, long north, long south, List<String> files)
       throws IOException {
     TestBank bank = new TestBank(folder);
+    bank.declare(Coverage.SEPARATE);
     for (String file : files) {
       bank.load(file);
     }

@@ -3,6 +3,7 @@ package io.tallystick.nostro;
 import static io.tallystick.nostro.TestBank.statement;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.table.StatementHabits;
 import io.tallystick.nostro.table.StatementHabits.Coverage;
 import java.io.IOException;
@@ -58,7 +59,13 @@ final class BookingDaysTest {
       textBlock =
           """
           a copy                               | 41 0 50a, 41 0 50a                          | -             |  50 | ''
-          equal cycles                         | 41 0 50a, 42 0 50b                          | -             | 100 | ''
+          equal cycles                         | 41 0 50a, 42 0 50b                          | -             |  50 | CONFLICT 0
+          equal cycles, separate               | 41 0 50a, 42 0 50b                          | separate      | 100 | ''
+          a cycle or a correction              | 41 0 70a, 42 0 7b                           | -             |  70 | CONFLICT 0
+          a cycle, separate                    | 41 0 70a, 42 0 7b                           | separate      |  77 | ''
+          new references                       | 41 0 50a, 42 0 50b 7c                       | -             |  57 | CONFLICT 0
+          an overlap in another order          | 41 0 9a 50b, 42 0 7c 9d                     | -             |  59 | CONFLICT 0
+          an equal line beside a repeat        | 41 0 50a 9b, 42 0 9b 50c 7d                 | -             |  66 | CONFLICT 0
           a statement grows                    | 41 0 50a, 41 0 50a 70b                      | -             | 120 | ''
           a cumulative statement               | 41 0 50a, 42 0 50a 50b                      | -             | 100 | ''
           statements across each other         | 41 0 10a 50b, 42 0 50b 50c                  | -             | 110 | ''
@@ -123,6 +130,24 @@ final class BookingDaysTest {
             .orElse(Coverage.UNKNOWN);
     return new StatementHabits(
         coverage, word.equals("skips-numbers"), word.equals("skips-days"), Optional.empty());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"42 0 50b 7c, true", "42 0 7c, false"})
+  void theItemNamesTheHabitsThatWouldDecide(String further, boolean mayBeCumulative)
+      throws IOException {
+    TestBank bank = new TestBank(folder);
+    bank.load(swept("41 0 50a"));
+    bank.load(swept(further));
+
+    String what = bank.item(ItemKind.CONFLICT).what();
+    assertThat(what).contains("declare separate");
+    assertThat(what.contains("cumulative")).as(what).isEqualTo(mayBeCumulative);
+
+    bank.declare(Coverage.SEPARATE);
+    bank.load(swept(further));
+    assertThat(questions(bank)).isEmpty();
+    assertThat(bank.has("NORTH")).isEqualTo(mayBeCumulative ? 107_00 : 57_00);
   }
 
   @Test

@@ -39,8 +39,9 @@ final class IntradayReportsTest {
       # files, in every order               | payments credited at once | on the statement
       942 A, 942 A B, 942 A B C             | 3 | A B C
       052 A, 052 B A, 052 C B A             | 3 | A B C
-      942 A, 942 B, 942 C                   | 3 | A B C
-      942 A B, 942 B C, 942 A B             | 3 | A B C
+      # A report that lists both releases an entry that was held.
+      942 A, 942 B, 942 B A                 | 2 | A B
+      942 A, 942 B, 942 C, 942 C A B        | 3 | A B C
       942 A B, 052 B A, 910 B, 054 B        | 2 | A B
       942 A, 052 A, 910 A, 054 A            | 1 | A
       # Without the bank's references, equal entries are counted.
@@ -98,48 +99,27 @@ final class IntradayReportsTest {
     }
   }
 
-  /**
-   * {@code 08-10} is a report's period in hours, and {@code A@09} has a booking time. Each of the
-   * alternative statements must end the held items.
-   */
+  /** Each of the alternative statements must end the held items. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =
           """
-      # files, in every order                     | credited at once | held | statements
-      052 08-10 A, 052 08-12 B                    | 1 | 1 | A, B, C, A B
-      052 08-10 A, 052 08-10 B                    | 1 | 1 | B, A B
-      052 08-11 A@10, 052 09-12 B@10              | 1 | 1 | B, A B
-      052 A@09, 052 B@09 C@11                     | 2 | 1 | B C, A B C
-      052 08-10 A, 052 08-12 B / C                | 2 | 1 | B C
-      # A missing reference holds one entry of a report.
-      052 08-10 A, 052 08-12 B C D                | 3 | 1 | B C D
-      052 08-10 A, 052 08-11 B, 052 08-12 C B     | 2 | 1 | B C
-      052 08-10 A, 052 08-11 B, 052 08-12 C D     | 2 | 2 | C D
-      052 08-10 A, 052 10-12 B, 052 08-13 C D E   | 3 | 2 | C D E
-      # Both lie on the same side of a common entry.
-      942 X A, 942 X B                            | 2 | 1 | X A, X B, X A B
-      942 A X, 942 B X C                          | 3 | 1 | B X C
-      942 W X A, 942 X B                          | 3 | 1 | W X B
-      942 X, 942 X A B, 942 X C D                 | 3 | 2 | X C D
-      052 A B X, 052 C D X                        | 3 | 2 | C D X
-      # The first reference is not missing.
-      052 08-10 A, 052 08-12 B A                  | 2 | 0 | A B
-      # Nothing shows that the first entry's time is covered.
-      052 08-10 A, 052 10-12 B                    | 2 | 0 | A B
-      052 08-10 A@10, 052 10-12 B@10              | 2 | 0 | A B
-      052 08-10 A@09, 052 10-12 B@09              | 2 | 0 | A B
-      052 08-11 A@08, 052 09-13 B@12              | 2 | 0 | A B
-      052 08-11 A, 052 09-12 B                    | 2 | 0 | A B
-      052 00-00 A, 052 00-00 B                    | 2 | 0 | A B
-      052 08-99 A@99, 052 08-99 B@99              | 2 | 0 | A B
-      052 A@09, 052 B@11                          | 2 | 0 | A B
-      052 A@00, 052 B@00                          | 2 | 0 | A B
-      942 A X, 942 X B                            | 3 | 0 | A X B
+      # files, in every order     | credited at once | held | statements
+      942 A, 942 B                | 1 | 1 | A, B, C, A B
+      052 A, 052 B                | 1 | 1 | A, B, C, A B
+      942 A, 942 B, 942 C         | 1 | 2 | C, A B C
+      052 A, 052 B / C            | 2 | 1 | B C
+      # As many are credited as one report lists.
+      052 A, 052 B C D            | 3 | 1 | B C D
+      052 A, 052 B, 052 C B       | 2 | 1 | B C
+      052 A, 052 B, 052 C D       | 2 | 2 | C D
+      942 X A, 942 X B            | 2 | 1 | X A, X B, X A B
+      942 A X, 942 X B            | 2 | 1 | X B, A X B
+      942 A X, 942 B X C          | 3 | 1 | B X C
+      942 X, 942 X A B, 942 X C D | 3 | 2 | X C D
       # The first reference may be on a page (_) that is in another file.
-      052 08-12 A / _, 052 08-12 _ / B            | 2 | 0 | A B
-      052 08-10 A, 052 08-12 _ / B                | 2 | 0 | A B
+      052 A / _, 052 _ / B        | 1 | 1 | A B
       """)
   void anEntryWhoseReferenceMayHaveChangedIsHeld(
       String files, int atOnce, int held, String statements) throws IOException {
@@ -165,20 +145,36 @@ final class IntradayReportsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"AT-NORTH, AT-SOUTH, 0", ">50<, >60<, 0", ":00Z, :00-02:00, 0", ":00Z, :00, 1"})
-  void thePayerTheAmountAndTheOffsetCount(String text, String replacement, int held)
-      throws IOException {
+  @CsvSource({"AT-NORTH, AT-SOUTH, 0", ">50<, >60<, 0", "R-2, R-9, 1"})
+  void thePayerAndTheAmountCount(String text, String replacement, int held) throws IOException {
     TestBank bank = new TestBank(folder);
-    bank.load(file("052 08-10 A"));
-    bank.load(file("052 08-12 B").replace(text, replacement));
+    bank.load(file("052 A"));
+    bank.load(file("052 B").replace(text, replacement));
     assertThat(bank.items()).hasSize(held);
+  }
+
+  @Test
+  void entriesWithDifferentUetrsAreTwoPayments() throws IOException {
+    TestBank bank = new TestBank(folder);
+    String uetr = "<Refs><UETR>00000000-0000-4000-8000-00000000000%d</UETR>";
+    bank.load(file("052 A").replace("<Refs>", uetr.formatted(1)));
+    bank.load(file("052 B").replace("<Refs>", uetr.formatted(2)));
+    assertThat(bank.has("NORTH")).isEqualTo(100_00);
+  }
+
+  @Test
+  void aReportOfAPastDayReleasesNothing() throws IOException {
+    TestBank bank = new TestBank(folder);
+    bank.load(file("942 A"));
+    bank.load(file("942 B"));
+    bank.load(statement("0", 100, 150, "0 C50 NORTH A"));
+    bank.load(file("942 A B"));
+    bank.assertReconciled(50_00, 0);
   }
 
   private String file(String words) {
     String type = words.substring(0, 3);
-    boolean hasPeriod = Character.isDigit(words.charAt(4));
-    String period = hasPeriod ? period(words.substring(4, 6), words.substring(7, 9)) : "";
-    String[] pages = words.substring(hasPeriod ? 10 : 4).split(" / ");
+    String[] pages = words.substring(4).split(" / ");
     StringBuilder text = new StringBuilder();
     reports++;
     for (int page = 1; page <= pages.length; page++) {
@@ -189,7 +185,7 @@ final class IntradayReportsTest {
       text.append(
           switch (type) {
             case "942" -> mt942(reports, page, each(entries, IntradayReportsTest::line));
-            case "052" -> rpt(page, pages.length, period, each(entries, IntradayReportsTest::ntry));
+            case "052" -> rpt(page, pages.length, each(entries, IntradayReportsTest::ntry));
             case "054" -> TestBank.camt054(ntry(entries.get(0)));
             default -> TestBank.notice("910", entries.get(0), "50,", ":52A:NORTATWW");
           });
@@ -217,29 +213,17 @@ final class IntradayReportsTest {
             reference.isEmpty() ? "" : "//" + reference);
   }
 
-  private String rpt(int page, int pages, String period, String entries) {
+  private String rpt(int page, int pages, String entries) {
     return """
-        <Rpt><Id>R-%d</Id><RptPgntn><PgNb>%d</PgNb><LastPgInd>%b</LastPgInd></RptPgntn>%s
+        <Rpt><Id>R-%d</Id><RptPgntn><PgNb>%d</PgNb><LastPgInd>%b</LastPgInd></RptPgntn>
         <Acct><Id><Othr><Id>123</Id></Othr></Id><Ccy>EUR</Ccy></Acct>%s%s</Rpt>"""
-        .formatted(reports, page, page == pages, period, TestBank.balance("ITBD", "7"), entries);
-  }
-
-  private static String period(String fromHour, String toHour) {
-    return "<FrToDt><FrDtTm>%s</FrDtTm><ToDtTm>%s</ToDtTm></FrToDt>"
-        .formatted(time(fromHour), time(toHour));
-  }
-
-  private static String time(String hour) {
-    return DAY + "T" + hour + ":00:00Z";
+        .formatted(reports, page, page == pages, TestBank.balance("ITBD", "7"), entries);
   }
 
   private static String ntry(String entry) {
-    String[] parts = entry.split("@", -1);
-    String booked =
-        parts.length == 1 ? "" : "<BookgDt><DtTm>" + time(parts[1]) + "</DtTm></BookgDt>";
-    String reference = parts[0].replaceAll("[?-]", "");
+    String reference = entry.replaceAll("[?-]", "");
     String stated = reference.isEmpty() ? "" : "<AcctSvcrRef>" + reference + "</AcctSvcrRef>";
-    return entry("50", "CRDT", booked + stated, detail("50", "NORTH", ""))
+    return entry("50", "CRDT", stated, detail("50", "NORTH", ""))
         .replace("BOOK", entry.startsWith("?") ? "PDNG" : "BOOK");
   }
 

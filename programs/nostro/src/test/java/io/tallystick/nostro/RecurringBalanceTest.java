@@ -7,6 +7,7 @@ import static io.tallystick.nostro.TestBank.withoutBookingDates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.nostro.match.ItemKind;
+import io.tallystick.nostro.table.StatementHabits.Coverage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -172,6 +173,7 @@ final class RecurringBalanceTest {
   @Test
   void anOverlapWhoseNewLinesCancelOutComesBeforeTheDaysNextStatement() throws IOException {
     TestBank bank = new TestBank(folder);
+    bank.declare(Coverage.SEPARATE);
     bank.passTo(1);
 
     bank.load(statement("0", 100, 150, "0 C10 NORTH", "0 C40 NORTH"));

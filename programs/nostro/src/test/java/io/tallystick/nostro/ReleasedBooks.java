@@ -24,17 +24,17 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Replays the requests that release 0.7 sent to a {@link TestBank}'s ledger, with the same ids,
- * notes and order. The recordings stand for stored data, so they never change.
+ * Replays the requests that a release sent to a {@link TestBank}'s ledger, with the same ids, notes
+ * and order. The recordings stand for stored data, so they never change.
  *
  * <p>A line is a keyword and its fields, separated by tabs, with Java's escapes. {@code at}, {@code
  * open}, {@code row}, {@code submit} and {@code approve} drive the ledger. {@code imported} and
- * {@code unsent} hold the bank's files. The other lines are what 0.7 reported.
+ * {@code unsent} hold the bank's files. The other lines are what it reported.
  */
 final class ReleasedBooks {
   final TestBank bank;
 
-  /** Name, kind and amount of each item that 0.7 listed. */
+  /** Name, kind and amount of each item that the release listed. */
   final List<String> items = new ArrayList<>();
 
   /** Minor units by account. */
@@ -51,8 +51,9 @@ final class ReleasedBooks {
     bank.restart();
   }
 
-  static ReleasedBooks open(String name, Path folder) throws IOException {
-    try (InputStream in = ReleasedBooks.class.getResourceAsStream("/books-0.7/" + name + ".tsv")) {
+  static ReleasedBooks open(String release, String name, Path folder) throws IOException {
+    try (InputStream in =
+        ReleasedBooks.class.getResourceAsStream("/books-%s/%s.tsv".formatted(release, name))) {
       byte[] bytes = Objects.requireNonNull(in, name).readAllBytes();
       return new ReleasedBooks(new String(bytes, StandardCharsets.UTF_8), folder);
     }
@@ -67,7 +68,7 @@ final class ReleasedBooks {
     }
   }
 
-  /** Imports the files that 0.7 has imported, in the same order. */
+  /** Imports the files that the release has imported, in the same order. */
   void loadAllAgain() throws IOException {
     for (String file : imported) {
       load(file);
@@ -79,8 +80,20 @@ final class ReleasedBooks {
     return Objects.requireNonNull(statements.get(file), file + " was not stored");
   }
 
+  void assertSameItems() {
+    assertThat(
+            bank.items().stream()
+                .map(item -> item.name() + ' ' + item.kind() + ' ' + item.amount()))
+        .containsExactlyInAnyOrderElementsOf(items);
+  }
+
+  void assertSameBalances() {
+    balances.forEach(
+        (account, balance) -> assertThat(bank.ledger.net(account)).as(account).isEqualTo(balance));
+  }
+
   private int nextStatement() {
-    return new BankLedger(bank.money, TestBank.NOSTRO, bank.tables)
+    return new BankLedger(bank.money, bank.tables.nostros().get(0), bank.tables)
         .standing()
         .books()
         .nextStatement();

@@ -39,15 +39,15 @@ final class StatementsOfRelease07Test {
   void aLedgerOpensWithTheSameItemsAndBalances(String name) throws IOException {
     open(name);
     bank.bookDue();
-    assertSameItems();
-    assertSameBalances();
+    released.assertSameItems();
+    released.assertSameBalances();
 
     bank.saveBooks();
     bank.restart();
-    assertSameItems();
+    released.assertSameItems();
 
     released.loadAllAgain();
-    assertSameBalances();
+    released.assertSameBalances();
   }
 
   @Test
@@ -126,9 +126,9 @@ final class StatementsOfRelease07Test {
     dismiss(ItemKind.CONFLICT);
 
     assertThat(questions()).isEmpty();
-    assertSameBalances();
+    released.assertSameBalances();
     released.loadAllAgain();
-    assertSameBalances();
+    released.assertSameBalances();
   }
 
   @Test
@@ -163,14 +163,14 @@ final class StatementsOfRelease07Test {
 
     released.load("42");
     assertOnlyQuestion(ItemKind.CONFLICT, 0);
-    assertSameBalances();
+    released.assertSameBalances();
     name("41", "42");
 
     assertSettledForGood(1_000, 700);
   }
 
   private void open(String name) throws IOException {
-    released = ReleasedBooks.open(name, folder);
+    released = ReleasedBooks.open("0.7", name, folder);
     bank = released.bank;
   }
 
@@ -191,18 +191,6 @@ final class StatementsOfRelease07Test {
     assertThat(request).isEqualTo(PaymentOutcome.WAITING);
     assertThat(bank.ledger.approveAll()).containsExactly("created");
     bank.bookDue();
-  }
-
-  private void assertSameItems() {
-    assertThat(
-            bank.items().stream()
-                .map(item -> item.name() + ' ' + item.kind() + ' ' + item.amount()))
-        .containsExactlyInAnyOrderElementsOf(released.items);
-  }
-
-  private void assertSameBalances() {
-    released.balances.forEach(
-        (account, balance) -> assertThat(bank.ledger.net(account)).as(account).isEqualTo(balance));
   }
 
   private void assertOnlyQuestion(ItemKind kind, int day) {

@@ -9,6 +9,7 @@ import static io.tallystick.nostro.simulator.Trait.CUMULATIVE;
 import static io.tallystick.nostro.simulator.Trait.CUT_ANYWHERE;
 import static io.tallystick.nostro.simulator.Trait.CYCLES;
 import static io.tallystick.nostro.simulator.Trait.DAILY_CAMT;
+import static io.tallystick.nostro.simulator.Trait.FUNDED;
 import static io.tallystick.nostro.simulator.Trait.LOST;
 import static io.tallystick.nostro.simulator.Trait.NEW_FORMAT;
 import static io.tallystick.nostro.simulator.Trait.NEW_REFERENCES;
@@ -72,7 +73,13 @@ final class SweptBankModelTest {
           bank(CYCLES, ALSO_CAMT),
           bank(CYCLES, ALSO_CAMT, DAILY_CAMT),
           bank(CUMULATIVE, SORTED),
-          bank(WINDOWS, NO_NUMBERS));
+          bank(WINDOWS, NO_NUMBERS),
+          bank(CYCLES, NO_REFERENCES),
+          bank(CYCLES, POSITIONS),
+          bank(CYCLES, FUNDED, SORTED),
+          bank(CUMULATIVE, NO_REFERENCES),
+          bank(CUMULATIVE, NEW_REFERENCES),
+          bank(WINDOWS, NEW_REFERENCES));
 
   private static final List<Bank> DETAILED =
       List.of(
@@ -100,6 +107,7 @@ final class SweptBankModelTest {
           bank(LOST, NO_RESEND, CYCLES),
           bank(CORRECTED),
           bank(CORRECTED, RENUMBERED),
+          bank(CORRECTED, RENUMBERED, NO_REFERENCES),
           bank(CORRECTED, ONLY_CAMT, BATCHES, VALUE_DATES),
           bank(CYCLES, NEW_FORMAT));
 
@@ -111,6 +119,8 @@ final class SweptBankModelTest {
           bank(CYCLES, NO_NUMBERS, SHUFFLED),
           bank(CUMULATIVE, NO_NUMBERS, NO_REFERENCES),
           bank(CUMULATIVE, NO_NUMBERS, NEW_REFERENCES),
+          bank(CUMULATIVE, NEW_REFERENCES),
+          bank(SLIDING, SORTED, NEW_REFERENCES),
           bank(SLIDING, CUT_ANYWHERE, SHUFFLED),
           bank(SLIDING, CUT_ANYWHERE, SHUFFLED, NO_REFERENCES),
           bank(NOTICES, NEW_REFERENCES));
@@ -133,13 +143,21 @@ final class SweptBankModelTest {
           : traits.stream().map(Trait::name).collect(Collectors.joining("+"));
     }
 
-    /** The same bank with its coverage declared; empty if no declaration describes it. */
-    Optional<Bank> declaring() {
-      if (traits.contains(CYCLES)) {
-        return Optional.of(new Bank(traits, Coverage.SEPARATE));
+    /** The same bank with its coverage declared, if a declaration describes it. */
+    Bank declaring() {
+      if (traits.contains(CUMULATIVE) || traits.contains(WINDOWS)) {
+        return new Bank(traits, Coverage.CUMULATIVE);
       }
-      boolean repeats = traits.contains(CUMULATIVE) || traits.contains(WINDOWS);
-      return repeats ? Optional.of(new Bank(traits, Coverage.CUMULATIVE)) : Optional.empty();
+      return traits.contains(CYCLES) && !hidesCorrections()
+          ? new Bank(traits, Coverage.SEPARATE)
+          : this;
+    }
+
+    /** Declared {@code separate}, such a correction is just what a further cycle would be. */
+    private boolean hidesCorrections() {
+      return traits.contains(CORRECTED)
+          && Stream.of(RENUMBERED, NO_NUMBERS).anyMatch(traits::contains)
+          && Stream.of(NO_REFERENCES, POSITIONS, NEW_REFERENCES).anyMatch(traits::contains);
     }
   }
 
@@ -148,18 +166,19 @@ final class SweptBankModelTest {
   private record Failure(Trial trial, Throwable cause, String story) {
     String summary() {
       String text = String.valueOf(cause.getMessage()).replaceAll("\\s+", " ");
-      return "seed %d %s: %.200s".formatted(trial.seed(), trial.bank().name(), text);
+      return "seed %d %s, %s: %.200s"
+          .formatted(trial.seed(), trial.bank().name(), trial.bank().declared(), text);
     }
   }
 
   @Test
-  void anOrdinaryBankNeedsNoPerson() {
-    runAll(trials(ORDINARY), /* mayAsk= */ false);
+  void anOrdinaryBankWhoseHabitIsDeclaredNeedsNoPerson() {
+    runAll(trials(declaring(ORDINARY)), /* mayAsk= */ false);
   }
 
   @Test
   void batchesDatesAndCalendarsNeedNoPerson() {
-    runAll(trials(DETAILED), /* mayAsk= */ false);
+    runAll(trials(declaring(DETAILED)), /* mayAsk= */ false);
   }
 
   @Test
@@ -184,8 +203,8 @@ final class SweptBankModelTest {
 
   @Test
   void declaredHabitsCauseNoSilentError() {
-    Stream<Bank> banks = Stream.concat(HARD.stream(), Stream.of(bank(CUMULATIVE, NEW_REFERENCES)));
-    runAll(trials(banks.flatMap(bank -> bank.declaring().stream()).toList()), /* mayAsk= */ true);
+    List<Bank> banks = declaring(HARD).stream().filter(bank -> !HARD.contains(bank)).toList();
+    runAll(trials(banks), /* mayAsk= */ true);
   }
 
   @Test
@@ -206,6 +225,9 @@ final class SweptBankModelTest {
             1_214,
             1_363,
             1_428,
+            1_002_122,
+            1_030_009,
+            840_005_076,
             3_001_004,
             3_006_144,
             510_000_473,
@@ -222,10 +244,16 @@ final class SweptBankModelTest {
   }
 
   private void runMixed(IntStream seeds) {
-    runAll(
-        seeds.mapToObj(
-            seed -> new Trial(new Bank(Trait.mixed(random(seed)), Coverage.UNKNOWN), seed)),
-        /* mayAsk= */ true);
+    runAll(seeds.mapToObj(seed -> new Trial(mixed(random(seed)), seed)), /* mayAsk= */ true);
+  }
+
+  private static Bank mixed(Random random) {
+    Bank bank = new Bank(Trait.mixed(random), Coverage.UNKNOWN);
+    return random.nextInt(3) == 0 ? bank.declaring() : bank;
+  }
+
+  private static List<Bank> declaring(List<Bank> banks) {
+    return banks.stream().map(Bank::declaring).toList();
   }
 
   private static Bank bank(Trait... traits) {

@@ -65,10 +65,14 @@ final class SweptOperator {
       account.decide(
           "accept " + item.name() + ' ' + names.get(), by -> by.accept(item.name(), names.get()));
     } else {
-      require(requested.add(day), "the whole day's statement was not stored", item);
-      account.log("the bank sends the whole day");
-      account.load(bank.wholeDay(day));
+      requestWholeDay(item);
     }
+  }
+
+  private void requestWholeDay(OpenItem item) throws IOException {
+    require(requested.add(item.day()), "the whole day's statement did not end the item", item);
+    account.log("the bank sends the whole day");
+    account.load(bank.wholeDay(item.day()));
   }
 
   /** Correct statements of one format that have each of these entries exactly once. */
@@ -98,11 +102,16 @@ final class SweptOperator {
     if (resend(item.day())) {
       return;
     }
-    require(item.amount() == 0, "no lost file explains the gap", item);
+    if (item.amount() != 0) {
+      require(bank.has(Trait.NO_BOOKING_DATES), "no lost file explains the gap", item);
+      requestWholeDay(item);
+      return;
+    }
     Optional<BankBooking> credit =
         missing(item.day())
             .flatMap(file -> file.report().bookings().stream())
             .filter(one -> one.signed() > 0 && !assigned.contains(one.number()))
+            .filter(one -> !requested.contains(one.day()))
             .findFirst();
     if (credit.isPresent()) {
       assigned.add(credit.get().number());

@@ -61,7 +61,9 @@ final class SweptRun {
 
   void run() throws IOException {
     for (LocalDate day : bank.days()) {
-      runDay(day);
+      if (!runDay(day)) {
+        return;
+      }
     }
     LocalDate end = bank.days().get(bank.days().size() - 1).plusDays(SweptBank.FORWARD_DAYS_MAX);
     account.passTo(end);
@@ -85,10 +87,14 @@ final class SweptRun {
     }
   }
 
-  private void runDay(LocalDate day) throws IOException {
+  /** Returns false at a day whose files no program can tell from copies. */
+  private boolean runDay(LocalDate day) throws IOException {
     account.passTo(day);
     int lostBefore = bank.lost().size();
     List<SentFile> files = bank.nextDay();
+    if (bank.hasSentTwins()) {
+      return false;
+    }
     bank.lost().stream().skip(lostBefore).forEach(file -> account.log("LOST " + file));
     for (SentFile file : files) {
       account.load(file);
@@ -100,6 +106,7 @@ final class SweptRun {
     if (answersDaily) {
       operator.answerAll();
     }
+    return true;
   }
 
   private void checkRightOrAsked(LocalDate day) {

@@ -19,6 +19,8 @@ import io.tallystick.nostro.reconcile.Reconciliation;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
+import io.tallystick.nostro.table.StatementHabits;
+import io.tallystick.nostro.table.StatementHabits.Coverage;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
@@ -200,17 +202,27 @@ final class TestBank {
     return ledger.net("cards-suspense:EUR");
   }
 
+  /** Declares how the statements of one day relate to each other. */
+  void declare(Coverage coverage) {
+    StatementHabits habits =
+        new StatementHabits(
+            coverage, /* skipsNumbers= */ false, /* skipsDays= */ false, Optional.empty());
+    tables = tables(List.of(NOSTRO.withHabits(habits)), "AT-NORTH");
+  }
+
   Reconciliation reconcile() {
-    return new Reconciler(new BankLedger(money, NOSTRO, tables)).latest();
+    return new Reconciler(new BankLedger(money, current(), tables)).latest();
   }
 
   List<OpenItem> items() {
-    Nostro current =
-        tables.nostros().stream()
-            .filter(one -> one.name().equals(NOSTRO.name()))
-            .findFirst()
-            .orElse(NOSTRO);
-    return new OpenItems(money, tables, current).list();
+    return new OpenItems(money, tables, current()).list();
+  }
+
+  private Nostro current() {
+    return tables.nostros().stream()
+        .filter(one -> one.name().equals(NOSTRO.name()))
+        .findFirst()
+        .orElse(NOSTRO);
   }
 
   List<ItemKind> kinds() {
@@ -234,7 +246,7 @@ final class TestBank {
   }
 
   ItemDecisions decisions() {
-    return new ItemDecisions(new OpenItems(money, tables, NOSTRO), "anna");
+    return new ItemDecisions(new OpenItems(money, tables, current()), "anna");
   }
 
   /** Announces a manual pay-in as its command does, and returns the chain to submit. */

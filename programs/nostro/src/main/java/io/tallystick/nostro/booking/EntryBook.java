@@ -101,10 +101,11 @@ final class EntryBook {
 
   /** Books an entry and, if it is a batch, its details according to the verdicts on them. */
   void book(ReportedEntry entry, Verdict verdict, Position position, IntFunction<Verdict> details) {
+    boolean isReleased = verdict.kind() == Verdict.Kind.RELEASE;
     BankPayment payment =
         verdict
             .payment()
-            .map(known -> repeat(known, entry, position, isToPlace(known, entry)))
+            .map(known -> repeat(known, entry, position, isReleased || isToPlace(known, entry)))
             .orElseGet(() -> add(entry, verdict.kind(), position));
     split(payment, entry, details);
   }

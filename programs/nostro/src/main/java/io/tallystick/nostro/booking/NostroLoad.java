@@ -10,6 +10,7 @@ import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.NostroBooks;
 import io.tallystick.nostro.match.NoticeRule;
 import io.tallystick.nostro.match.OpenItem;
+import io.tallystick.nostro.match.Place;
 import io.tallystick.nostro.match.Report;
 import io.tallystick.nostro.match.Statement;
 import io.tallystick.nostro.match.Verdict;
@@ -157,8 +158,11 @@ public final class NostroLoad {
     NoticeRule rule = new NoticeRule(batch().books(), amounts);
     entries().listen(rule::add);
     for (Supplier<Stream<ReportedEntry>> message : messages) {
-      rule.beginMessage(message.get().map(ReportedEntry::report));
-      Set<Long> done = addIdentified(rule, message.get());
+      rule.beginMessage();
+      Set<Long> done = addIdentified(rule, message.get(), one -> one.place() != Place.HELD);
+      done.addAll(
+          addIdentified(
+              rule, message.get().filter(one -> !done.contains(one.number())), any -> true));
       message.get().filter(one -> !done.contains(one.number())).forEach(one -> notice(rule, one));
     }
     entries().listen((payment, report) -> {});
@@ -166,15 +170,17 @@ public final class NostroLoad {
 
   /**
    * Takes the entries of an intraday report that certainly repeat a payment, so that a new entry
-   * which resembles that payment cannot take their place. Returns their numbers.
+   * which resembles that payment cannot take their place. Held payments come last, since the others
+   * may release them. Returns their numbers.
    */
-  private Set<Long> addIdentified(NoticeRule rule, Stream<ReportedEntry> message) {
+  private Set<Long> addIdentified(
+      NoticeRule rule, Stream<ReportedEntry> message, Predicate<BankPayment> isDue) {
     Set<Long> done = new HashSet<>();
     message
         .takeWhile(entry -> entry.report().source().isIntraday())
         .forEach(
             entry -> {
-              if (rule.identified(entry.report()).isPresent()) {
+              if (rule.identified(entry.report()).filter(isDue).isPresent()) {
                 notice(rule, entry);
                 done.add(entry.number());
               }
@@ -187,7 +193,7 @@ public final class NostroLoad {
     IntFunction<Verdict> details = at -> decide(rule, entry.detail(at));
     Optional<BankPayment> same =
         verdict.payment().filter(one -> NoticeRule.isRecorded(one, entry.report()));
-    if (same.isPresent()) {
+    if (same.isPresent() && verdict.kind() == Verdict.Kind.REPEAT) {
       rule.add(same.get(), entry.report());
       same.get().parts().forEach(rule::exclude);
       entries().split(same.get(), entry, details);

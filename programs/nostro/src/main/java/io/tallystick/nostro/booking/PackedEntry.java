@@ -5,7 +5,6 @@ import io.tallystick.nostro.message.BankEntry;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.message.PostalAddress;
 import io.tallystick.nostro.message.Side;
-import io.tallystick.nostro.message.TimeSpan;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -26,9 +25,6 @@ public final class PackedEntry {
   private static final int TEXT_MAX = 20_000;
 
   private static final int REVERSAL = 1;
-
-  /** Flags a booking time. Only intraday entries have one, and their pages are never stored. */
-  private static final int TIMED = 2;
 
   private static final int SUPPLEMENTED = 4;
 
@@ -66,15 +62,8 @@ public final class PackedEntry {
     List<String> seen = new ArrayList<>();
     out.writeBoolean(entry.side() == Side.CREDIT);
     out.writeLong(entry.amount());
-    boolean isTimed = entry.bookingTime().isKnown();
     boolean hasSupplement = isWhole && !entry.supplement().isEmpty();
-    out.writeByte(
-        (entry.isReversal() ? REVERSAL : 0)
-            | (isTimed ? TIMED : 0)
-            | (hasSupplement ? SUPPLEMENTED : 0));
-    if (isTimed) {
-      out.writeLong(entry.bookingTime().fromMs());
-    }
+    out.writeByte((entry.isReversal() ? REVERSAL : 0) | (hasSupplement ? SUPPLEMENTED : 0));
     out.writeInt(Report.day(entry.bookingDate()));
     out.writeInt(Report.day(entry.valueDate()));
     Counterparty party = entry.counterparty();
@@ -126,7 +115,6 @@ public final class PackedEntry {
     long amount = in.readLong();
     int flags = in.readByte();
     boolean isReversal = (flags & REVERSAL) != 0;
-    TimeSpan bookingTime = (flags & TIMED) != 0 ? TimeSpan.at(in.readLong()) : TimeSpan.UNKNOWN;
     Optional<LocalDate> bookingDate = Report.date(in.readInt());
     Optional<LocalDate> valueDate = Report.date(in.readInt());
     List<String> fields = texts(in, seen);
@@ -144,7 +132,6 @@ public final class PackedEntry {
         /* isBooked= */ true,
         isReversal,
         bookingDate,
-        bookingTime,
         valueDate,
         fields.get(0),
         fields.get(1),

@@ -1,7 +1,6 @@
 package io.tallystick.nostro.booking;
 
 import io.tallystick.nostro.match.Hashes;
-import io.tallystick.nostro.match.Listing;
 import io.tallystick.nostro.match.Payer;
 import io.tallystick.nostro.match.Payers;
 import io.tallystick.nostro.match.ReferenceSet;
@@ -85,10 +84,6 @@ public record ReportedEntry(
           entry.isReversal(),
           fingerprint);
     }
-  }
-
-  public ReportedEntry with(Listing listing) {
-    return new ReportedEntry(number, entry, report.with(listing), details, reported);
   }
 
   /** A payment of this batch, from 0. */

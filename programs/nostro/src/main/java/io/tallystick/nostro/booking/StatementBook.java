@@ -80,7 +80,10 @@ final class StatementBook {
                     begin(
                         read,
                         new StatementContent(
-                            digest, reports.size(), texts.writeEntries(read.entries()))));
+                            digest,
+                            reports.size(),
+                            texts.writeEntries(read.entries()),
+                            /* isSettled= */ false)));
     while (!statement.isComplete()) {
       LinesStored next =
           LinesStored.first(

@@ -3,7 +3,6 @@ package io.tallystick.nostro.load;
 import io.tallystick.nostro.booking.ReportedEntry;
 import io.tallystick.nostro.booking.ReportedEntry.Message;
 import io.tallystick.nostro.match.Hashes;
-import io.tallystick.nostro.match.Listing;
 import io.tallystick.nostro.match.Payers;
 import io.tallystick.nostro.match.Source;
 import io.tallystick.nostro.message.BankEntry;
@@ -28,9 +27,8 @@ import java.util.stream.Stream;
  *
  * @param head of the first page
  * @param packed the booked entries
- * @param isWhole whether it has all its pages
  */
-record NoticeMessage(ReportHead head, List<byte[]> packed, boolean isWhole) {
+record NoticeMessage(ReportHead head, List<byte[]> packed) {
   /**
    * Joins the pages of a camt.052 that follow each other in a file. Each MT942 stands alone, since
    * nothing in it tells a further page from the next cumulative report.
@@ -44,7 +42,7 @@ record NoticeMessage(ReportHead head, List<byte[]> packed, boolean isWhole) {
         ReportHead head = pages.get(first).head();
         List<byte[]> packed =
             pages.subList(first, end).stream().flatMap(page -> page.entries().stream()).toList();
-        messages.add(new NoticeMessage(head, packed, head.page() <= 1 && !last.hasMorePages()));
+        messages.add(new NoticeMessage(head, packed));
         first = end;
       }
     }
@@ -73,13 +71,7 @@ record NoticeMessage(ReportHead head, List<byte[]> packed, boolean isWhole) {
   Supplier<Stream<ReportedEntry>> entries(
       int first, Function<byte[], BankEntry> unpack, LocalDate today, Payers members) {
     Message message = new Message(source(head), today, members);
-    Map<Long, Listing> listings =
-        head.kind() == ReportKind.INTRADAY
-            ? Listings.of(read(first, unpack, message), head.period(), isWhole)
-            : Map.of();
-    return () ->
-        read(first, unpack, message)
-            .map(one -> one.with(listings.getOrDefault(one.number(), Listing.NONE)));
+    return () -> read(first, unpack, message);
   }
 
   private Stream<ReportedEntry> read(

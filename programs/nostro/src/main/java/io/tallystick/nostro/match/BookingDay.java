@@ -137,9 +137,17 @@ public final class BookingDay {
                 Collectors.collectingAndThen(Collectors.toList(), this::read)));
   }
 
+  /**
+   * What people or release 0.8 have booked is in no doubt, until a further statement adds to it.
+   */
   private Reading read(List<DayPart> own) {
     Tally tally = Tally.of(own, habit);
-    List<StoredLine> lines = tally.least();
+    boolean isSettled =
+        isDecided() || own.stream().allMatch(part -> part.statement().head().content().isSettled());
+    List<StoredLine> lines =
+        isSettled && !tally.doubts().isEmpty() && !hasSurplus(tally.most())
+            ? tally.most()
+            : tally.least();
     if (lines.equals(booked)) {
       return new Reading(own, tally, List.of(), true);
     }
@@ -259,9 +267,26 @@ public final class BookingDay {
             pair ->
                 Question.about(
                     pair.getKey(),
-                    "may repeat entries of "
+                    "may repeat or correct "
                         + pair.getValue().statement().describe()
-                        + ": they are booked once"));
+                        + ", so entries are held"
+                        + habitsThatDecide(reading)));
+  }
+
+  private String habitsThatDecide(Reading reading) {
+    if (habit != Coverage.UNKNOWN || isDecided()) {
+      return "";
+    }
+    List<String> habits = new ArrayList<>();
+    if (Tally.of(reading.parts, Coverage.SEPARATE).isCertain()) {
+      habits.add("separate if each statement has only new entries");
+    }
+    if (Tally.of(reading.parts, Coverage.CUMULATIVE).isCertain()) {
+      habits.add("cumulative if each statement repeats the day's earlier ones");
+    }
+    return habits.isEmpty()
+        ? ""
+        : ". In the column statements of nostros, declare " + String.join(", or ", habits);
   }
 
   private Optional<Question> unbooked(Reading reading) {

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 /**
  * Lists the ways in which two statements of one day fit: one <em>after</em> the other, one
  * <em>inside</em> the other, or <em>across</em>, where the end of one begins the other. Balances
- * say which fits are possible. Numbers, references and the bank's declared habit narrow them down.
+ * say which fits are possible. Numbers and references may show a repeat or a correction, but only
+ * the bank's declared habit shows that a line which may be a repeat is new.
  */
 final class FitRule {
   /** Bounds the search where a balance recurs all day. */
@@ -75,11 +76,53 @@ final class FitRule {
    */
   List<Fit> fits(Coverage habit) {
     List<Fit> fits = fitsOfAnyValueDate(habit);
-    return fits.contains(Fit.AFTER)
-        ? fits
-        : fits.stream()
-            .filter(fit -> fit.where(StoredLine::differsInValueDate).size() == 0)
-            .toList();
+    if (!fits.contains(Fit.AFTER)) {
+      fits =
+          fits.stream()
+              .filter(fit -> fit.where(StoredLine::differsInValueDate).size() == 0)
+              .toList();
+    }
+    boolean isOpen =
+        habit != Coverage.SEPARATE
+            && !arePagesOfOneStatement()
+            && !fits.isEmpty()
+            && fits.stream().allMatch(this::mayShareMore);
+    return isOpen ? Stream.concat(fits.stream(), Stream.of(common)).toList() : fits;
+  }
+
+  /** Whether the newer statement may replace the known one, although it also fits after it. */
+  boolean mayReplace(List<Fit> fits, Coverage habit) {
+    return habit == Coverage.UNKNOWN
+        && fits.contains(Fit.AFTER)
+        && beginAlike()
+        && !arePagesOfOneStatement()
+        && common.size() < known.size();
+  }
+
+  /** Whether the balances allow further equal lines to be shared, in any order. */
+  private boolean mayShareMore(Fit fit) {
+    if (fit.size() == common.size()) {
+      return false;
+    }
+    List<StoredLine> others =
+        LinePairs.of(List.copyOf(common.pairs().keySet()), List.copyOf(fit.pairs().keySet()))
+            .surplus();
+    return (fit.equals(Fit.AFTER) && !isConsecutive())
+        || liesWithin(known, newer)
+        || liesWithin(newer, known)
+        || mayOverlap(known, newer, fit, others)
+        || mayOverlap(newer, known, fit, others);
+  }
+
+  private static boolean mayOverlap(
+      DayPart first, DayPart second, Fit fit, List<StoredLine> others) {
+    return !first.endsDay()
+        && !second.beginsDay()
+        && LineSums.mayAddUpTo(others, first.closing() - second.opening() - fit.sum());
+  }
+
+  private boolean isConsecutive() {
+    return mayFollow(known, newer) || mayFollow(newer, known);
   }
 
   private List<Fit> fitsOfAnyValueDate(Coverage habit) {
@@ -89,7 +132,7 @@ final class FitRule {
     if (known.statement().isFormer() && newer.statement().isFormer()) {
       return List.of(common.where((one, other) -> one.payment().equals(other.payment())));
     }
-    boolean isConsecutive = mayFollow(known, newer) || mayFollow(newer, known);
+    boolean isConsecutive = isConsecutive();
     List<Fit> overlaps = overlaps(isConsecutive);
     if (areVersions(isConsecutive)) {
       return ofVersions(overlaps, isConsecutive);
@@ -108,7 +151,7 @@ final class FitRule {
   }
 
   private List<Fit> withAfter(List<Fit> overlaps, boolean isConsecutive) {
-    boolean isApart = isConsecutive || (overlaps.isEmpty() && areUnrelated());
+    boolean isApart = isConsecutive || (overlaps.isEmpty() ? areUnrelated() : shareNoBalance());
     return isApart ? Stream.concat(overlaps.stream(), Stream.of(Fit.AFTER)).toList() : overlaps;
   }
 
@@ -117,10 +160,8 @@ final class FitRule {
    * equal credit has one reference, even if other references recur.
    */
   private boolean mayBeCorrection(Coverage habit) {
-    boolean beginAlike =
-        known.opening() == newer.opening()
-            && Stream.of(known, newer).allMatch(one -> one.size() > 0 && !one.sequence().isPage());
-    return beginAlike
+    return beginAlike()
+        && Stream.of(known, newer).noneMatch(one -> one.sequence().isPage())
         && (habit == Coverage.CUMULATIVE
             || common
                     .where(
@@ -130,6 +171,21 @@ final class FitRule {
                                 && one.bankReference() == other.bankReference())
                     .size()
                 > 0);
+  }
+
+  private boolean beginAlike() {
+    return known.opening() == newer.opening() && known.size() > 0 && newer.size() > 0;
+  }
+
+  /** If so, a missing statement may link them, even though the lines of one fit into the other. */
+  private boolean shareNoBalance() {
+    return Stream.of(known, newer).noneMatch(one -> one.beginsDay() || one.endsDay())
+        && known.opening() != newer.opening()
+        && !known.reaches(newer.opening())
+        && !known.reaches(newer.closing())
+        && !newer.reaches(known.opening())
+        && !newer.reaches(known.closing())
+        && (common.size() == known.size() || common.size() == newer.size());
   }
 
   private boolean haveOneNumber() {
@@ -241,22 +297,26 @@ final class FitRule {
   }
 
   /** In any order, since a bank may sort the lines of each statement. */
-  private boolean isInside(DayPart inner, DayPart outer, boolean isConsecutive) {
+  private boolean liesWithin(DayPart inner, DayPart outer) {
     long before = inner.opening() - outer.opening();
     long after = outer.closing() - inner.closing();
-    if (common.size() < inner.size()
-        || (inner.beginsDay() && before != 0)
-        || (inner.endsDay() && after != 0)
-        || (inner.isWholeDay() && inner.size() < outer.size())) {
-      return false;
-    }
     long otherCredits = outer.credits() - inner.credits();
-    boolean isPossible = before <= otherCredits && after <= otherCredits;
-    // Equal amounts alone do not outweigh balances that continue each other. Nor does a debit's
-    // UETR, which recurs when the bank debits an order twice.
-    return isPossible
-        && (before == 0
-            || after == 0
+    return common.size() == inner.size()
+        && (!inner.beginsDay() || before == 0)
+        && (!inner.endsDay() || after == 0)
+        && (!inner.isWholeDay() || inner.size() == outer.size())
+        && before <= otherCredits
+        && after <= otherCredits;
+  }
+
+  /**
+   * Against balances that continue each other, equal amounts alone show no repeat. Nor does a
+   * debit's UETR, which recurs when the bank debits an order twice.
+   */
+  private boolean isInside(DayPart inner, DayPart outer, boolean isConsecutive) {
+    return liesWithin(inner, outer)
+        && (inner.opening() == outer.opening()
+            || inner.closing() == outer.closing()
             || !isConsecutive
             || common.sum() == 0
             || common.sharesReference()
@@ -319,10 +379,7 @@ final class FitRule {
       return List.of();
     }
     Fit identified = identified();
-    boolean areStable =
-        identified.size() > 0
-            ? identified.sharesReference()
-            : fits.contains(Fit.AFTER) && differInNumberAndReferences();
+    boolean areStable = identified.sharesReference();
     List<Fit> left =
         fits.stream()
             .filter(fit -> fit.pairs().keySet().containsAll(identified.pairs().keySet()))
@@ -369,27 +426,5 @@ final class FitRule {
                 line.amount() > 0
                     && line.hasUniqueReference()
                     && changed.contains(line.bankReference()));
-  }
-
-  /**
-   * References that count a statement's lines from 1 differ in an overlap too, but not on first
-   * pages.
-   */
-  private boolean differInNumberAndReferences() {
-    boolean isOneUnnumbered = (known.sequence().number() == 0) != (newer.sequence().number() == 0);
-    if (isOneUnnumbered || (haveOneNumber() && known.sequence().sharesPage(newer.sequence()))) {
-      return false;
-    }
-    Set<Long> references = creditReferences(known).collect(Collectors.toSet());
-    return creditReferences(newer).noneMatch(references::contains)
-        && Stream.of(known, newer).noneMatch(one -> one.sequence().followsPage());
-  }
-
-  private static Stream<Long> creditReferences(DayPart part) {
-    return part.pages()
-        .flatMap(page -> page.statement().lines().stream())
-        .filter(line -> line.amount() > 0 || line.position() == 0)
-        .map(StoredLine::bankReference)
-        .filter(one -> one != 0);
   }
 }

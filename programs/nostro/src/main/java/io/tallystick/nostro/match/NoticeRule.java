@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Decides whether a notice reports a new payment. A notice taken for a repeat by mistake is booked
@@ -43,10 +42,12 @@ public final class NoticeRule {
   /** Two entries of one message are two payments. */
   private final Set<BankPayment> ofMessage = new HashSet<>();
 
-  private ChangedReferences changed = new ChangedReferences(byDay, Stream.empty());
+  private final ChangedReferences changed = new ChangedReferences(byDay, ofMessage);
+  private final Predicate<BankPayment> isOverdue;
 
   /** The rule for notices with the given amounts, in minor units. */
   public NoticeRule(NostroBooks books, Set<Long> amounts) {
+    this.isOverdue = books.overdue();
     FORMATS.forEach(format -> unnoticed.put(format, new PaymentIndex(PaymentIndex::amount)));
     List<BankPayment> known =
         new ArrayList<>(
@@ -57,9 +58,9 @@ public final class NoticeRule {
     books.payments().stream().filter(one -> one.place().isBooked()).forEach(payIns::add);
   }
 
-  public void beginMessage(Stream<Report> entries) {
+  public void beginMessage() {
     ofMessage.clear();
-    changed = new ChangedReferences(byDay, entries.takeWhile(one -> one.source().isIntraday()));
+    changed.beginReport();
   }
 
   /** Records what an entry of the current message has become. */
@@ -108,16 +109,29 @@ public final class NoticeRule {
   public Verdict decide(Report notice, Supplier<List<String>> payOuts) {
     Optional<BankPayment> same = identified(notice).or(() -> repeated(notice));
     if (same.isEmpty()) {
-      return changed.pair(notice, ofMessage) || isDoubtful(notice) ? Verdict.DOUBTFUL : Verdict.NEW;
+      return changed.pair(notice) || isDoubtful(notice) ? Verdict.DOUBTFUL : Verdict.NEW;
     }
     BankPayment payment = same.get();
-    if (!payment.place().isBooked()) {
-      // An entry that was held before still accounts for its missing reference.
-      changed.pair(notice, ofMessage);
+    // An entry that was held before still accounts for its missing reference.
+    if (!payment.place().isBooked() && !changed.pair(notice) && isReleased(payment, notice)) {
+      return Verdict.releases(payment);
     }
     return isRecorded(payment, notice) || !PayeeRule.differ(notice, payOuts.get(), payment)
         ? Verdict.repeats(payment)
         : Verdict.DOUBTFUL;
+  }
+
+  /** Whether this report lists a held entry beside an equal one, and no other doubt remains. */
+  private boolean isReleased(BankPayment held, Report entry) {
+    boolean isListedTwice = changed.hasListedEqual(entry);
+    ofMessage.add(held);
+    return isListedTwice
+        && isRecorded(held, entry)
+        && held.place() == Place.HELD
+        && !held.placement().isAlarm()
+        && held.awaitsStatement()
+        && !isOverdue.test(held)
+        && !isDoubtful(entry);
   }
 
   /** The payment that its fingerprint, its UETR or the bank's reference identifies. */
@@ -184,7 +198,7 @@ public final class NoticeRule {
         && payment.any(notice::restates);
   }
 
-  /** An advice that is sent again may get a new reference, but an entry keeps its own. */
+  /** {@link ChangedReferences} decides about intraday entries that differ in their references. */
   private static boolean isOtherEntry(BankPayment payment, Report entry) {
     return entry.source().isIntraday()
         && payment.any(

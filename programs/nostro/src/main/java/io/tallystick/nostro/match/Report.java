@@ -14,7 +14,6 @@ import java.util.stream.LongStream;
  * @param reportedDay closing day of its statement, or the day on which its notice was read
  * @param fingerprint of a notice's message, position and content, or of an intraday entry's content
  *     and rank among equal ones; 0 for other reports
- * @param listing of an intraday entry; {@link Listing#NONE} for other reports
  */
 public record Report(
     Source source,
@@ -25,50 +24,11 @@ public record Report(
     ReferenceSet references,
     Payer payer,
     boolean isReversal,
-    long fingerprint,
-    Listing listing) {
+    long fingerprint) {
   public static final int UNDATED = Integer.MIN_VALUE;
 
   /** The most days by which a statement's line follows its notice, over a long weekend. */
   static final int LAG_DAYS_MAX = 5;
-
-  /** A report without a listing. */
-  public Report(
-      Source source,
-      long amount,
-      int bookingDay,
-      int valueDay,
-      int reportedDay,
-      ReferenceSet references,
-      Payer payer,
-      boolean isReversal,
-      long fingerprint) {
-    this(
-        source,
-        amount,
-        bookingDay,
-        valueDay,
-        reportedDay,
-        references,
-        payer,
-        isReversal,
-        fingerprint,
-        Listing.NONE);
-  }
-
-  public Report with(Listing listed) {
-    return new Report(
-        source,
-        amount,
-        bookingDay,
-        valueDay,
-        reportedDay,
-        references,
-        payer,
-        isReversal,
-        fingerprint,
-        listed);
-  }
 
   /** A report of an amount alone. */
   public static Report of(Source source, long amount, LocalDate day, Payer payer) {

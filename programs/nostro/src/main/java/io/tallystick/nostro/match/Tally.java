@@ -49,11 +49,11 @@ final class Tally {
   }
 
   /**
-   * Saves comparing each pair: every statement continues the last, and no balance or no reference
-   * recurs.
+   * Saves comparing each pair: every statement continues the last, and the balances or the declared
+   * habit exclude a repeat.
    */
   private static boolean isPlainSeries(List<DayPart> parts, Coverage habit) {
-    boolean isNumbered = habit != Coverage.CUMULATIVE;
+    boolean isNumbered = habit == Coverage.SEPARATE;
     for (int at = 1; at < parts.size(); at++) {
       DayPart first = parts.get(at - 1);
       DayPart second = parts.get(at);
@@ -70,18 +70,28 @@ final class Tally {
               && !second.sequence().followsPage();
     }
     return parts.size() <= 1
-        || areDistinct(
-            LongStream.concat(
-                LongStream.of(parts.get(0).opening()),
-                parts.stream()
-                    .flatMapToLong(
-                        part -> IntStream.rangeClosed(1, part.size()).mapToLong(part::balance))))
+        || ((habit == Coverage.SEPARATE || !haveEqualLines(parts, 1) || !haveEqualLines(parts, -1))
+            && areDistinct(
+                LongStream.concat(
+                    LongStream.of(parts.get(0).opening()),
+                    parts.stream()
+                        .flatMapToLong(
+                            part ->
+                                IntStream.rangeClosed(1, part.size()).mapToLong(part::balance)))))
         || (isNumbered
             && areDistinct(lines(parts).mapToLong(StoredLine::bankReference))
             && areDistinct(
                 lines(parts)
                     .mapToLong(line -> line.report().references().uetr())
                     .filter(one -> one != 0)));
+  }
+
+  /** An overlap of sorted statements that nets to zero repeats both a credit and a debit. */
+  private static boolean haveEqualLines(List<DayPart> parts, int sign) {
+    return !areDistinct(
+        parts.stream()
+            .flatMapToLong(part -> part.lines().stream().mapToLong(StoredLine::amount).distinct())
+            .filter(amount -> Long.signum(amount) == sign));
   }
 
   private static boolean areDistinct(LongStream values) {
@@ -95,11 +105,17 @@ final class Tally {
 
   private void add(DayPart newer, List<DayPart> day, Coverage habit, List<Fit> ifContradicting) {
     Map<DayPart, List<Fit>> all = new LinkedHashMap<>();
+    List<DayPart> mayReplace = new ArrayList<>();
     for (DayPart known : counted) {
       if (contained.contains(known) && known.sequence().number() != newer.sequence().number()) {
         continue;
       }
-      List<Fit> fits = new FitRule(known, newer, day).fits(habit);
+      FitRule rule = new FitRule(known, newer, day);
+      List<Fit> fits = rule.fits(habit);
+      if (rule.mayReplace(fits, habit)) {
+        mayReplace.add(known);
+        continue;
+      }
       all.put(known, fits.isEmpty() ? ifContradicting : fits);
       if (all.get(known).isEmpty()) {
         // The first page that differs comes first, so that the open item names it.
@@ -113,6 +129,10 @@ final class Tally {
       }
     }
     all.forEach((known, fits) -> subtract(known, newer, fits, habit));
+    if (!mayReplace.isEmpty()) {
+      possibleRepeats.addAll(newer.lines());
+      doubts.putIfAbsent(newer, mayReplace.get(0));
+    }
     counted.add(newer);
   }
 
@@ -160,9 +180,13 @@ final class Tally {
     return held;
   }
 
-  /** Statements that fit another in several ways, with that other one. */
+  /** Statements that fit another in several ways, or may replace it, with that other one. */
   Map<DayPart, DayPart> doubts() {
     return doubts;
+  }
+
+  boolean isCertain() {
+    return held.isEmpty() && doubts.isEmpty();
   }
 
   /** The lines that are payments of their own however the statements fit. */

@@ -12,7 +12,6 @@ import java.util.Optional;
  * @param isBooked false for pending and informational entries
  * @param isReversal whether it reverses an earlier entry of the other side
  * @param bookingDate on which the bank booked it; empty if not stated
- * @param bookingTime known only in a camt.052 that states it
  * @param valueDate empty if the bank does not state it
  * @param bankReference the account servicer's own ({@code AcctSvcrRef}; field 61, subfield 8; field
  *     20 of MT900 and MT910); empty for none
@@ -34,7 +33,6 @@ public record BankEntry(
     boolean isBooked,
     boolean isReversal,
     Optional<LocalDate> bookingDate,
-    TimeSpan bookingTime,
     Optional<LocalDate> valueDate,
     String bankReference,
     String uetr,
@@ -60,7 +58,6 @@ public record BankEntry(
         isBooked,
         isReversal,
         bookingDate,
-        bookingTime,
         valueDate,
         bankReference,
         known,

@@ -81,7 +81,6 @@ final class CamtEntry {
   private final List<Map<String, String>> details = new ArrayList<>();
   private boolean hasMoreDetails;
   private ZoneId zone = ZoneOffset.UTC;
-  private TimeSpan bookingTime = TimeSpan.UNKNOWN;
 
   CamtEntry(MessageSource source, Optional<String> accountCurrency) {
     this.source = source;
@@ -125,10 +124,9 @@ final class CamtEntry {
     }
   }
 
-  /** The entry with its booking time, and with the days that its times in UTC have in a zone. */
+  /** The entry with the days that its times in UTC have in a zone. */
   BankEntry readIntraday(ZoneId ofDays) {
     zone = ofDays;
-    bookingTime = MessageDates.bookingTime(first(values, "BookgDt/DtTm"), zone);
     return read();
   }
 
@@ -170,7 +168,6 @@ final class CamtEntry {
         isBooked(),
         isReversal,
         date("BookgDt/Dt", "BookgDt/DtTm"),
-        bookingTime,
         date("ValDt/Dt", "ValDt/DtTm"),
         bankReference.flatMap(References::stated).orElse(""),
         uetr.orElse(""),

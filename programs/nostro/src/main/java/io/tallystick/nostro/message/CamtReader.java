@@ -125,21 +125,9 @@ final class CamtReader {
     String number = first(head, "LglSeqNb", "ElctrncSeqNb").orElse("");
     int page = ReportHead.pageNumber(ownPage.or(() -> first(messagePage, "PgNb")));
     boolean hasMore = isLast.filter(text -> text.matches("(?i)false|0|no")).isPresent();
-    TimeSpan period =
-        kind == ReportKind.INTRADAY
-            ? MessageDates.period(first(head, "FrToDt/FrDtTm"), first(head, "FrToDt/ToDtTm"))
-            : TimeSpan.UNKNOWN;
     ReportHead report =
         new ReportHead(
-            kind,
-            id,
-            account,
-            currency().orElse(""),
-            page,
-            number,
-            hasMore,
-            ReportFormat.ISO,
-            period);
+            kind, id, account, currency().orElse(""), page, number, hasMore, ReportFormat.ISO);
     source.messages().begin(report);
   }
 

@@ -8,13 +8,8 @@ import java.time.Year;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
-import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -26,12 +21,6 @@ final class MessageDates {
 
   /** Two-digit years up to this many ahead belong to this century. */
   private static final int YEARS_AHEAD = 20;
-
-  private static final DateTimeFormatter ISO_TIME =
-      new DateTimeFormatterBuilder()
-          .append(DateTimeFormatter.ISO_DATE_TIME)
-          .parseDefaulting(ChronoField.OFFSET_SECONDS, 0)
-          .toFormatter(Locale.ROOT);
 
   private MessageDates() {}
 
@@ -67,38 +56,6 @@ final class MessageDates {
     } catch (DateTimeException withoutTime) {
       return iso(text);
     }
-  }
-
-  /** The period between two ISO times; unknown unless both are readable. */
-  static TimeSpan period(Optional<String> from, Optional<String> to) {
-    Optional<Long> fromMs = from.flatMap(MessageDates::time).map(MessageDates::epochMs);
-    Optional<Long> toMs = to.flatMap(MessageDates::time).map(MessageDates::epochMs);
-    return fromMs.isPresent() && toMs.isPresent()
-        ? new TimeSpan(fromMs.get(), toMs.get())
-        : TimeSpan.UNKNOWN;
-  }
-
-  /** Midnight, as written or at the bank, stands for a date without a time. */
-  static TimeSpan bookingTime(Optional<String> text, ZoneId bank) {
-    return text.flatMap(MessageDates::time)
-        .filter(time -> !time.toLocalTime().equals(LocalTime.MIDNIGHT))
-        .filter(time -> !time.withZoneSameInstant(bank).toLocalTime().equals(LocalTime.MIDNIGHT))
-        .map(time -> TimeSpan.at(epochMs(time)))
-        .orElse(TimeSpan.UNKNOWN);
-  }
-
-  /** A time without an offset counts as UTC, since it is only compared with its bank's times. */
-  private static Optional<ZonedDateTime> time(String text) {
-    try {
-      // The date's check excludes years whose milliseconds would overflow.
-      return iso(text).map(date -> ZonedDateTime.parse(text, ISO_TIME));
-    } catch (DateTimeException malformed) {
-      return Optional.empty();
-    }
-  }
-
-  private static long epochMs(ZonedDateTime time) {
-    return time.toInstant().toEpochMilli();
   }
 
   /** The date of a month and day, MMDD, that is nearest to another one. */

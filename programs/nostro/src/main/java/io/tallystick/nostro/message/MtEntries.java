@@ -42,7 +42,6 @@ final class MtEntries {
         line.isBooked(),
         line.isReversal(),
         valueDate.flatMap(date -> line.entryDate().flatMap(day -> MessageDates.near(day, date))),
-        TimeSpan.UNKNOWN,
         valueDate,
         // Stored entries without a type are known by their position, not by this reference.
         line.hasType() ? line.bankReference().orElse("") : "",
@@ -87,7 +86,6 @@ final class MtEntries {
         /* isBooked= */ true,
         /* isReversal= */ false,
         /* bookingDate= */ Optional.empty(),
-        TimeSpan.UNKNOWN,
         valueDate,
         own.orElse(""),
         /* uetr= */ "",

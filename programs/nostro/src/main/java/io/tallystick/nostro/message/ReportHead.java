@@ -12,7 +12,6 @@ import java.util.Optional;
  * @param number of the statement; empty if the bank does not count them.
  * @param hasMorePages whether the header announces another page; in MT only the closing balance
  *     does
- * @param period {@code FrToDt} of a camt.052
  */
 public record ReportHead(
     ReportKind kind,
@@ -22,21 +21,7 @@ public record ReportHead(
     int page,
     String number,
     boolean hasMorePages,
-    ReportFormat format,
-    TimeSpan period) {
-  /** A header without a period. */
-  public ReportHead(
-      ReportKind kind,
-      String id,
-      String account,
-      String currency,
-      int page,
-      String number,
-      boolean hasMorePages,
-      ReportFormat format) {
-    this(kind, id, account, currency, page, number, hasMorePages, format, TimeSpan.UNKNOWN);
-  }
-
+    ReportFormat format) {
   public boolean isIso() {
     return format == ReportFormat.ISO;
   }

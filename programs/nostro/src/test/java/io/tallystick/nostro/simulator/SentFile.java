@@ -43,6 +43,22 @@ public record SentFile(Format format, BankReport report, boolean isWrong) {
         .toList();
   }
 
+  /** What a reader of the file can see of it, whatever the order of its lines. */
+  String content() {
+    List<String> lines =
+        report.bookings().stream()
+            .map(
+                one ->
+                    describe(one).replaceFirst("#\\d+", "")
+                        + (format == Format.CAMT053 ? one.names() : ""))
+            .sorted()
+            .toList();
+    boolean isLast = report.page() == report.pages();
+    return List.of(
+            format, report.number(), report.page(), isLast, report.day(), report.opening(), lines)
+        .toString();
+  }
+
   /** Such as {@code MT940 41 1/1 d21-21 from 0: #1 +50N A1, #2 -50 A2}, in euros. */
   @Override
   public String toString() {

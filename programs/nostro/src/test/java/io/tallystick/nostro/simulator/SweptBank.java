@@ -12,16 +12,27 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A bank that sweeps an account to zero up to three times a day. NORTH and SOUTH pay in a few
  * amounts, so neither balances nor entries identify a statement. The first and the last day have no
  * mishap. Not thread-safe.
+ *
+ * <p>No program can know of these events, so they are left out:
+ *
+ * <ul>
+ *   <li>the loss of a correction
+ *   <li>the loss of a statement that skips neither a number nor a business day
+ *   <li>two statements that differ in nothing but their entries' identity: see {@link
+ *       #hasSentTwins}
+ * </ul>
  */
 public final class SweptBank {
   /** The most days by which a value date follows the booking. */
@@ -44,6 +55,8 @@ public final class SweptBank {
   private final List<Integer> starts = new ArrayList<>();
 
   private final List<SentFile> lost = new ArrayList<>();
+  private final Map<String, List<Integer>> contents = new HashMap<>();
+  private boolean hasSentTwins;
   private int references;
 
   /** Positions in the book; {@code to} is exclusive. */
@@ -264,7 +277,9 @@ public final class SweptBank {
     BankBooking first = entries.get(0);
     numbers.merge(format, 1, Integer::sum);
     boolean mayErr = isInnerDay() && entries.size() > 1 && !first.party().name().isEmpty();
-    if (has(Trait.CORRECTED) && format != Format.MT950 && mayErr && random.nextInt(5) == 0) {
+    boolean errs =
+        has(Trait.CORRECTED) && format != Format.MT950 && mayErr && random.nextInt(5) == 0;
+    if (errs) {
       Counterparty other = party(first.party().name().equals("NORTH") ? "SOUTH" : "NORTH");
       List<BankBooking> wrong = new ArrayList<>(entries);
       wrong.set(0, copy(first, "", other, List.of()));
@@ -276,9 +291,28 @@ public final class SweptBank {
     }
     for (BankReport page : pages(format, span, entries)) {
       boolean isLost = has(Trait.LOST) && isInnerDay() && random.nextInt(6) == 0;
-      (isLost ? lost : files).add(new SentFile(format, page, /* isWrong= */ false));
+      SentFile file = new SentFile(format, page, /* isWrong= */ false);
+      (isLost && !errs && showsLoss() ? lost : files).add(file);
+      List<Integer> own = page.bookings().stream().map(BankBooking::number).sorted().toList();
+      hasSentTwins |= !own.equals(contents.computeIfAbsent(file.content(), any -> own));
     }
     return files;
+  }
+
+  /**
+   * No number reveals the loss of December's last statement, and no calendar that of a Saturday's.
+   */
+  private boolean showsLoss() {
+    boolean isNumbered = !has(Trait.NO_NUMBERS) && today().plusDays(1).getDayOfYear() > 1;
+    return isNumbered
+        || (has(Trait.WEEKENDS)
+            && Stream.of(Trait.CYCLES, Trait.SLIDING, Trait.PAGES, Trait.CUMULATIVE)
+                .noneMatch(this::has));
+  }
+
+  /** Whether a statement or page with other entries looks exactly like a copy of an earlier one. */
+  public boolean hasSentTwins() {
+    return hasSentTwins;
   }
 
   private List<BankReport> pages(Format format, Span span, List<BankBooking> entries) {

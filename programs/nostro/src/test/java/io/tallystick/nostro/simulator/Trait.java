@@ -81,7 +81,7 @@ public enum Trait {
   private static final List<Trait> RARE =
       List.of(UETRS, ONLY_CAMT, ALSO_MT950, BATCHES, VALUE_DATES, NO_BOOKING_DATES, NEW_YEAR);
 
-  /** A random mixture whose files have only one truth. */
+  /** A random mixture. None is discarded: {@link SweptBank} names the events that it leaves out. */
   public static Set<Trait> mixed(Random random) {
     Set<Trait> traits = EnumSet.noneOf(Trait.class);
     Stream.of(CYCLES, CYCLES, CUMULATIVE, SLIDING, WINDOWS)
@@ -94,55 +94,6 @@ public enum Trait {
         .ifPresent(traits::add);
     INDEPENDENT.stream().filter(one -> random.nextInt(4) == 0).forEach(traits::add);
     RARE.stream().filter(one -> random.nextInt(8) == 0).forEach(traits::add);
-    boolean isAmbiguous = hidesRepeats(traits) || hidesMishaps(traits) || hidesEntries(traits);
-    return isAmbiguous ? mixed(random) : traits;
-  }
-
-  private static boolean hidesRepeats(Set<Trait> all) {
-    boolean hasEqualParts =
-        all.contains(NO_NUMBERS)
-            && any(all, CYCLES, SLIDING, PAGES)
-            && any(all, NO_REFERENCES, POSITIONS);
-    boolean repeatsLookNew =
-        all.contains(NEW_REFERENCES)
-            && any(all, CUMULATIVE, SLIDING, WINDOWS)
-            && (!all.contains(NO_NUMBERS) || all.contains(PAGES));
-    boolean overlapsInPart =
-        all.contains(SLIDING) || (all.contains(CUMULATIVE) && all.contains(PAGES));
-    return hasEqualParts
-        || repeatsLookNew
-        || (overlapsInPart && all.contains(SORTED) && lacksStableReferences(all));
-  }
-
-  /**
-   * No number reveals the loss of December's last statement, and no calendar that of a Saturday's.
-   */
-  private static boolean hidesMishaps(Set<Trait> all) {
-    boolean hidesLoss =
-        any(all, NO_NUMBERS, NEW_YEAR)
-            && (any(all, CYCLES, SLIDING, PAGES, CUMULATIVE) || !all.contains(WEEKENDS));
-    boolean hidesCorrection =
-        all.contains(LOST) || (any(all, RENUMBERED, NO_NUMBERS) && lacksStableReferences(all));
-    return (all.contains(LOST) && hidesLoss) || (all.contains(CORRECTED) && hidesCorrection);
-  }
-
-  /**
-   * Nothing dates a line in a download of several days, or links a total to its notices. An MT942
-   * with new references that follows its statement is an alarm only on the next day.
-   */
-  private static boolean hidesEntries(Set<Trait> all) {
-    boolean changesReferences =
-        all.contains(NEW_REFERENCES) || all.containsAll(List.of(SORTED, POSITIONS));
-    return all.containsAll(List.of(WINDOWS, NO_BOOKING_DATES, VALUE_DATES))
-        || all.containsAll(List.of(BATCHES, NOTICES))
-        || (all.containsAll(List.of(NOTICES, SHUFFLED)) && changesReferences);
-  }
-
-  private static boolean lacksStableReferences(Set<Trait> all) {
-    return any(all, NO_REFERENCES, POSITIONS, NEW_REFERENCES);
-  }
-
-  private static boolean any(Set<Trait> all, Trait... wanted) {
-    return Stream.of(wanted).anyMatch(all::contains);
+    return traits;
   }
 }

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.base.Checks;
 import io.tallystick.nostro.event.order.OrderNote;
-import io.tallystick.nostro.match.Listing;
 import io.tallystick.nostro.match.Payer;
 import io.tallystick.nostro.match.Placement;
 import io.tallystick.nostro.match.ReferenceSet;
@@ -14,7 +13,6 @@ import io.tallystick.nostro.match.Source;
 import io.tallystick.nostro.message.BankEntry;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.message.Side;
-import io.tallystick.nostro.message.TimeSpan;
 import io.tallystick.program.file.IsoText;
 import io.tallystick.program.ledger.Posting;
 import java.time.LocalDate;
@@ -133,8 +131,7 @@ public record EntryNote(
       String plain = note.toString();
       if (Notes.fits(plain)) {
         String full = wording.party().address().isEmpty() ? plain : withAddress(note).orElse(plain);
-        return withReferences(
-            report.listing().equals(Listing.NONE) ? full : withListing(full).orElse(full));
+        return withReferences(full);
       }
       Checks.that(divisor <= TEXT_MAX, "a note without wording fits");
     }
@@ -159,36 +156,6 @@ public record EntryNote(
   private Optional<String> withAddress(ObjectNode note) {
     ArrayNode address = note.putArray("address");
     wording.party().address().parts().forEach(part -> address.add(line(part, TEXT_MAX)));
-    return fitted(note);
-  }
-
-  /** A listing comes last, since a return requires the payer's name, account and address. */
-  private Optional<String> withListing(String note) {
-    Listing listing = report.listing();
-    LongStream numbers =
-        LongStream.of(
-            listing.booked().fromMs(),
-            listing.booked().toMs(),
-            listing.covered().fromMs(),
-            listing.covered().toMs(),
-            listing.first(),
-            listing.previous(),
-            listing.next(),
-            listing.last());
-    return fitted(((ObjectNode) Notes.read(note)).put("listing", hex(numbers)));
-  }
-
-  private static Listing listing(JsonNode note) {
-    if (!note.has("listing")) {
-      return Listing.NONE;
-    }
-    long[] numbers = numbers(note.path("listing"));
-    TimeSpan booked = new TimeSpan(numbers[0], numbers[1]);
-    TimeSpan covered = new TimeSpan(numbers[2], numbers[3]);
-    return new Listing(booked, covered, numbers[4], numbers[5], numbers[6], numbers[7]);
-  }
-
-  private Optional<String> fitted(ObjectNode note) {
     if (!Notes.fits(note.toString())) {
       Notes.put(note, "text", line(wording.text(), TEXT_MAX / 4));
     }
@@ -272,8 +239,7 @@ public record EntryNote(
                 new Payer(
                     hashes[1], hashes[2], wording.party().name(), note.path("member").asText())),
             note.path("reversal").asBoolean(),
-            hashes[0],
-            listing(note));
+            hashes[0]);
     return new EntryNote(
         note.path("entry").asText(),
         Notes.placement(note),

@@ -52,7 +52,8 @@ public record StatementBooked(StatementHead head, List<Integer> replaces) implem
         new StatementContent(
             note.path("content").asLong(),
             note.path("reports").asInt(),
-            note.path("entries").asText()));
+            note.path("entries").asText(),
+            note.path("settled").asBoolean(true)));
   }
 
   public Id id(BankIds ids, String rowKey) {
@@ -90,6 +91,9 @@ public record StatementBooked(StatementHead head, List<Integer> replaces) implem
           .put("content", head.content().digest())
           .put("reports", head.content().reports())
           .put("entries", head.content().entries());
+      if (!head.content().isSettled()) {
+        note.put("settled", false);
+      }
     }
     return note.put("replaces", Notes.ranges(replaces)).toString();
   }
