@@ -151,6 +151,16 @@ final class BookingDaysTest {
   }
 
   @Test
+  void anEqualLineIsNewIfTheBalancesExcludeARepeat() throws IOException {
+    TestBank bank = new TestBank(folder);
+    bank.load(statement("0", 100, 80, "0 C50 NORTH", "0 D70 -"));
+    bank.load(statement("0", 80, 130, "0 C50 NORTH"));
+
+    assertThat(bank.has("NORTH")).isEqualTo(100_00);
+    assertThat(questions(bank)).isEmpty();
+  }
+
+  @Test
   void unnumberedPagesThatShareAReferenceAsk() throws IOException {
     TestBank bank = new TestBank(folder);
     bank.load(swept("0/1+ 0 50a"));

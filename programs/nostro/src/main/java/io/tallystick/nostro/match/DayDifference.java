@@ -26,9 +26,9 @@ public record DayDifference(
         day.booked().stream()
             .collect(
                 Collectors.partitioningBy(line -> line.payment().orElseThrow().place().isOpen()));
-    LinePairs placed = LinePairs.withBooked(Tally.ofNamed(named), byOpen.get(false));
+    LinePairs placed = LinePairs.ofNamed(Tally.ofNamed(named), byOpen.get(false));
     LinePairs all =
-        LinePairs.withBooked(
+        LinePairs.ofNamed(
             placed.surplus(),
             Stream.concat(placed.lacking().stream(), byOpen.get(true).stream()).toList());
     // Releases up to 0.7 did not store the entries that booking a line again would require.

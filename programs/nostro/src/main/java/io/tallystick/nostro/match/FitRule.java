@@ -90,35 +90,24 @@ final class FitRule {
     return isOpen ? Stream.concat(fits.stream(), Stream.of(common)).toList() : fits;
   }
 
-  /** Whether the newer statement may replace the known one, although it also fits after it. */
+  /**
+   * Whether the newer statement may replace the known one, although it also fits after it. If other
+   * statements continue the known one, only an equal closing balance allows that.
+   */
   boolean mayReplace(List<Fit> fits, Coverage habit) {
     return habit == Coverage.UNKNOWN
         && fits.contains(Fit.AFTER)
         && beginAlike()
+        && (known.closing() == known.opening() || known.closing() == newer.closing())
         && !arePagesOfOneStatement()
         && common.size() < known.size();
   }
 
-  /** Whether the balances allow further equal lines to be shared, in any order. */
+  /** Without balances that link the two, any equal line may be shared. */
   private boolean mayShareMore(Fit fit) {
-    if (fit.size() == common.size()) {
-      return false;
-    }
-    List<StoredLine> others =
-        LinePairs.of(List.copyOf(common.pairs().keySet()), List.copyOf(fit.pairs().keySet()))
-            .surplus();
-    return (fit.equals(Fit.AFTER) && !isConsecutive())
-        || liesWithin(known, newer)
-        || liesWithin(newer, known)
-        || mayOverlap(known, newer, fit, others)
-        || mayOverlap(newer, known, fit, others);
-  }
-
-  private static boolean mayOverlap(
-      DayPart first, DayPart second, Fit fit, List<StoredLine> others) {
-    return !first.endsDay()
-        && !second.beginsDay()
-        && LineSums.mayAddUpTo(others, first.closing() - second.opening() - fit.sum());
+    return fit.size() < common.size()
+        && ((fit.equals(Fit.AFTER) && !isConsecutive())
+            || SortedLines.mayShareMore(known, newer, common, fit));
   }
 
   private boolean isConsecutive() {
@@ -151,7 +140,7 @@ final class FitRule {
   }
 
   private List<Fit> withAfter(List<Fit> overlaps, boolean isConsecutive) {
-    boolean isApart = isConsecutive || (overlaps.isEmpty() ? areUnrelated() : shareNoBalance());
+    boolean isApart = isConsecutive || (overlaps.isEmpty() && areUnrelated());
     return isApart ? Stream.concat(overlaps.stream(), Stream.of(Fit.AFTER)).toList() : overlaps;
   }
 
@@ -175,17 +164,6 @@ final class FitRule {
 
   private boolean beginAlike() {
     return known.opening() == newer.opening() && known.size() > 0 && newer.size() > 0;
-  }
-
-  /** If so, a missing statement may link them, even though the lines of one fit into the other. */
-  private boolean shareNoBalance() {
-    return Stream.of(known, newer).noneMatch(one -> one.beginsDay() || one.endsDay())
-        && known.opening() != newer.opening()
-        && !known.reaches(newer.opening())
-        && !known.reaches(newer.closing())
-        && !newer.reaches(known.opening())
-        && !newer.reaches(known.closing())
-        && (common.size() == known.size() || common.size() == newer.size());
   }
 
   private boolean haveOneNumber() {
@@ -296,25 +274,12 @@ final class FitRule {
     return fits;
   }
 
-  /** In any order, since a bank may sort the lines of each statement. */
-  private boolean liesWithin(DayPart inner, DayPart outer) {
-    long before = inner.opening() - outer.opening();
-    long after = outer.closing() - inner.closing();
-    long otherCredits = outer.credits() - inner.credits();
-    return common.size() == inner.size()
-        && (!inner.beginsDay() || before == 0)
-        && (!inner.endsDay() || after == 0)
-        && (!inner.isWholeDay() || inner.size() == outer.size())
-        && before <= otherCredits
-        && after <= otherCredits;
-  }
-
   /**
    * Against balances that continue each other, equal amounts alone show no repeat. Nor does a
    * debit's UETR, which recurs when the bank debits an order twice.
    */
   private boolean isInside(DayPart inner, DayPart outer, boolean isConsecutive) {
-    return liesWithin(inner, outer)
+    return SortedLines.mayContain(outer, inner, common)
         && (inner.opening() == outer.opening()
             || inner.closing() == outer.closing()
             || !isConsecutive

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** Pairs the lines of two lists one to one, from the strongest evidence to the weakest. */
 final class LinePairs {
@@ -53,6 +54,24 @@ final class LinePairs {
     LinePairs whole = new LinePairs(lines, booked, LinePairs::reports);
     whole.pairBatches();
     return whole;
+  }
+
+  /** Like {@link #withBooked}, but a named line's value date also overrides another format's. */
+  static LinePairs ofNamed(List<StoredLine> lines, List<StoredLine> booked) {
+    LinePairs whole =
+        new LinePairs(
+            lines, booked, (line, other) -> reports(line, other) && !redates(line, other));
+    whole.pairBatches();
+    return whole;
+  }
+
+  private static boolean redates(StoredLine line, StoredLine booked) {
+    return line.amount() > 0
+        && line.payment().isEmpty()
+        && line.report().valueDay() != booked.report().valueDay()
+        && Stream.of(line, booked)
+            .noneMatch(
+                one -> one.statement().isFormer() || one.report().valueDay() == Report.UNDATED);
   }
 
   /** An absent payer, UETR or list of details contradicts nothing. */
