@@ -134,7 +134,9 @@ final class FitRule {
       return dropsLines(known, newer) || dropsLines(newer, known) ? List.of() : left;
     }
     if (habit == Coverage.SEPARATE) {
-      return List.of(Fit.AFTER);
+      // The habit does not describe an unnumbered download beside numbered statements.
+      boolean isOneSeries = (known.sequence().number() == 0) == (newer.sequence().number() == 0);
+      return isOneSeries ? List.of(Fit.AFTER) : left;
     }
     return mayBeCorrection(habit) && left.stream().allMatch(Fit.AFTER::equals) ? List.of() : left;
   }
