@@ -21,6 +21,7 @@ import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.reconcile.Reconciliation;
 import io.tallystick.nostro.table.Nostro;
+import io.tallystick.nostro.table.StatementHabits.Coverage;
 import io.tallystick.program.ledger.AccountDraft;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.ForwardingLedger;
@@ -444,6 +445,7 @@ final class ForwardDatedCreditsTest {
     bank.load(
         mt940("2", "150,", "150,", line(0, "D40", order + "//B2"), line(2, "C40", order + "//B3")));
     if (isReversed) {
+      bank.declare(Coverage.SEPARATE);
       bank.load(mt940("3", "150,", "110,", line(2, "RC40", order + "//B3")));
     }
 

@@ -408,10 +408,9 @@ final class ModelRun implements BankModelTest.Run {
     for (OpenItem item : open) {
       if (item.kind() == ItemKind.HELD_LINE || item.kind() == ItemKind.HELD_NOTICE) {
         amounts.add(item.amount());
-      } else if (bank.bank.has(Habit.REUSED_REFERENCES)
-          && Set.of(ItemKind.GAP, ItemKind.CONFLICT).contains(item.kind())) {
-        // An equal line under the same reference passes for a repeat. The day's item has its
-        // amount, and that of any statement that is still missing.
+      } else if (Set.of(ItemKind.GAP, ItemKind.CONFLICT).contains(item.kind())) {
+        // A line that may be a repeat is held. The day's item has its amount, and that of any
+        // statement that is still missing.
         amounts.add(item.amount());
         amounts.add(item.amount() - bank.truth.unlisted(item.day()));
       }

@@ -20,7 +20,6 @@ import io.tallystick.nostro.event.entry.StatementDisputed;
 import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.Finding;
 import io.tallystick.nostro.match.Findings;
-import io.tallystick.nostro.match.Listing;
 import io.tallystick.nostro.match.NostroBooks;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.match.Payer;
@@ -59,7 +58,7 @@ public final class Register implements Projection.State {
   static final SnapshotFormat<Register> FORMAT =
       KryoFormat.ofParts(
               Saved.class, (Register register) -> Stream.of(register.saved()), Register::restore)
-          .sharing(Payer.class, Placement.class, Listing.class);
+          .sharing(Payer.class, Placement.class);
 
   private final NostroAccount account;
   private final boolean isWhole;
