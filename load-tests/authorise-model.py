@@ -193,6 +193,7 @@ def tables():
     rows = ''.join(f'{card_number(index)},EUR,9912,{FUNDING},first\n' for index in range(LINKS * CARDS_PER_LINK))
     for name, text in {
         'tables/members.csv': 'member,currencies\nA,EUR\nB,EUR\n',
+        'tables/caps.csv': 'member,currency,stop_at\nA,EUR,none\nB,EUR,none\n',
         'tables/bins.csv': 'from,to,member,country\n541333,541333,A,AT\n411111,411111,B,AT\n',
         'tables/interchange.csv': 'kind,currency,ppm\nsale,EUR,0\n',
         'tables/links.csv': 'member,certificate,verified\nA,,no\n',

@@ -19,6 +19,7 @@ ENTRY_AMOUNT = 100_000
 REQUESTS_IN_FLIGHT = 200
 TABLES = {
     'members': 'member,name,bic,currencies\nA,Bank A,AAAAATWW,EUR\nB,Bank B,BBBBDEFF,EUR\nNETWORK,Network,,EUR\n',
+    'caps': 'member,currency,stop_at\nA,EUR,none\nB,EUR,none\n',
     'bins': f'from,to,member,country\n{ACQUIRER_BIN},{ACQUIRER_BIN},A,AT\n{ISSUER_BIN},{ISSUER_BIN},B,DE\n',
     'interchange': f'kind,currency,ppm\nsale,EUR,{INTERCHANGE_PERCENT * 10_000}\n',
     'links': 'member,certificate,verified\nA,,no\n',

@@ -63,6 +63,8 @@ class CardWeek:
         write = self.machine.write
         write('tables/members.csv', 'member,name,bic,currencies\n'
               + ''.join(f'{member},,,{everybody}\n' for member in [*MEMBERS, NETWORK]))
+        write('tables/caps.csv', 'member,currency,stop_at\n'
+              + ''.join(f'{member},{currency},none\n' for member in MEMBERS for currency in CURRENCIES))
         write('tables/bins.csv', 'from,to,member,product,country\n'
               + ''.join(f'{bin},{bin},{member},,{country}\n' for member, (bin, country) in MEMBERS.items()))
         write('tables/interchange.csv', table(COLUMNS, INTERCHANGE))

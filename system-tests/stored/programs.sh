@@ -64,6 +64,9 @@ load_card_tables() {
     'NETWORK,The network,,EUR'
   table cards/bins from,to,member,product,country 541333,541333,A,,AT 411111,411111,B,,DE
   table cards/interchange kind,currency,product,mcc,region,entry,valid_from,ppm,fixed,min,max sale,EUR,,,,,,2000,5,,500
+  if since 0.9; then
+    table cards/caps member,currency,stop_at A,EUR,10000000 B,EUR,none
+  fi
   if since 0.3; then
     table cards/nostros nostro,currency,use,bic,account,own_bic,from,opening_balance \
       "EUR-1,EUR,settlement,SETTDEFF,CARDS-EUR,TALYDEFF,$today,0.00"

@@ -45,6 +45,8 @@ final class CardTables {
         Map.of(
             "members",
             "member,name,bic,currencies\nA,Bank A,AAAAATWW,EUR\nNETWORK,The network,,EUR",
+            "caps",
+            "member,currency,stop_at\nA,EUR,none",
             "bins",
             "from,to,member,product,country\n541333,541333,A,,AT",
             "interchange",

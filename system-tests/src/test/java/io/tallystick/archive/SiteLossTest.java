@@ -118,6 +118,7 @@ class SiteLossTest {
             site.folder.resolve("data/cards"), cards, today, Nostro.Use.SETTLEMENT, 0, "EUR");
     Files.writeString(
         cards.resolve("members.csv"), "B,Bank B,BBBBATWW,EUR\n", StandardOpenOption.APPEND);
+    Files.writeString(cards.resolve("caps.csv"), "B,EUR,none\n", StandardOpenOption.APPEND);
     Path desk = CardTables.writeOwnDesk(folder.resolve("desk"));
     fxBank =
         new SettlementBank(

@@ -75,6 +75,7 @@ class CardTakeoverTest {
         "A,A,AAAAATWW,EUR",
         "B,B,BBBBATWW,EUR",
         "NETWORK,N,,EUR");
+    servers.table("caps", "member,currency,stop_at", "A,EUR,none", "B,EUR,none");
     servers.table(
         "bins", "from,to,member,product,country", "541333,541333,A,,AT", "411111,411111,B,,AT");
     servers.table(

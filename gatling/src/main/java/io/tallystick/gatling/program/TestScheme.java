@@ -69,6 +69,7 @@ public record TestScheme(int fundedCards, boolean isRouted) {
   public ProgramSetup setup(int port) {
     Map<String, String> files = new HashMap<>();
     files.put("tables/members.csv", "member,currencies\nTESTACQ,EUR\nTESTISS,EUR\n");
+    files.put("tables/caps.csv", "member,currency,stop_at\nTESTACQ,EUR,none\nTESTISS,EUR,none\n");
     files.put("tables/interchange.csv", "kind,currency,ppm\nsale,EUR,2000\nrefund,EUR,0\n");
     String bins =
         "from,to,member,country,routed\n%1$s,%1$s,TESTACQ,AT,\n%2$s,%2$s,TESTISS,DE,\n"

@@ -132,9 +132,9 @@ final class Scheme {
         member -> member + ",,yes," + role);
     table(
         "cards/caps",
-        "member,currency,cap,stop_at",
+        "member,currency,stop_at",
         MEMBERS,
-        member -> "%1$s,EUR,%2$d,%2$d\n%1$s,GBP,%2$d,%2$d".formatted(member, STOP_AT));
+        member -> "%1$s,EUR,%2$d\n%1$s,GBP,%2$d".formatted(member, STOP_AT));
     table(
         "cards/interchange",
         "kind,currency,product,mcc,region,entry,valid_from,ppm,fixed,min,max",

@@ -1,15 +1,12 @@
 package io.tallystick.cards.authorisation;
 
 import io.tallystick.cards.scheme.card.CardAccounts;
-import io.tallystick.cards.scheme.ledger.Accounts;
 import io.tallystick.cards.scheme.table.Cap;
-import io.tallystick.client.Balances;
+import io.tallystick.cards.scheme.window.Exposure;
 import io.tallystick.program.ledger.CardholderAccounts;
 import io.tallystick.program.ledger.LedgerBalances;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class IssuerLimits {
   /** Until its next reading, an acceptor may reserve one such part of the headroom unverified. */
-  private static final int HEADROOM_PARTS = 16;
+  static final int HEADROOM_PARTS = 16;
 
   private final LedgerBalances ledger;
 
@@ -32,7 +29,7 @@ public final class IssuerLimits {
   /** By issuer's account: the value of that sum at which the limit is reached. */
   private volatile Map<String, Long> thresholds = Map.of();
 
-  /** By issuer's account: its cap, if that has a {@code stop_at}. */
+  /** By issuer's account: its cap, if that is an amount. */
   private volatile Map<String, Cap> limited = Map.of();
 
   /** By issuer's account: the sum of the claims that have ended. */
@@ -53,12 +50,10 @@ public final class IssuerLimits {
     Map<String, Long> nextThresholds = new HashMap<>();
     Map<String, Long> nextAllowances = new HashMap<>();
     for (Cap cap : caps) {
-      if (cap.stopAt().isPresent()) {
-        String issuer = CardholderAccounts.issuer(cap.member(), cap.currency());
-        stopping.put(issuer, cap);
-        nextThresholds.put(issuer, changes(issuer).get());
-        nextAllowances.put(issuer, endedClaims.getOrDefault(issuer, 0L));
-      }
+      String issuer = CardholderAccounts.issuer(cap.member(), cap.currency());
+      stopping.put(issuer, cap);
+      nextThresholds.put(issuer, changes(issuer).get());
+      nextAllowances.put(issuer, endedClaims.getOrDefault(issuer, 0L));
     }
     headrooms(ledger, stopping, LedgerBalances.NOW)
         .forEach(
@@ -74,25 +69,9 @@ public final class IssuerLimits {
   /** By issuer's account: the minor units that remain below its limit; negative beyond it. */
   private static Map<String, Long> headrooms(
       LedgerBalances ledger, Map<String, Cap> caps, long holdsAtNs) {
-    List<String> funds = new ArrayList<>();
-    for (Cap cap : caps.values()) {
-      funds.add(Accounts.position(cap.member(), cap.currency()));
-      funds.add(Accounts.settlement(cap.member(), cap.currency()));
-      funds.add(Accounts.debt(cap.member(), cap.currency()));
-    }
-    // In this order a hold that clears in between counts twice, rather than not at all.
-    Map<String, Balances> holds = ledger.cardholderBalances(caps.keySet(), holdsAtNs);
-    Map<String, Balances> balances = ledger.balances(funds, LedgerBalances.NOW);
+    Map<Cap, Exposure> exposures = Exposure.read(ledger, caps.values(), holdsAtNs);
     Map<String, Long> headrooms = new HashMap<>();
-    for (Cap cap : caps.values()) {
-      String issuer = CardholderAccounts.issuer(cap.member(), cap.currency());
-      long exposure =
-          holds.getOrDefault(issuer, Balances.ZERO).creditsPending()
-              + Math.max(0, -balances.get(Accounts.position(cap.member(), cap.currency())).net())
-              - balances.get(Accounts.debt(cap.member(), cap.currency())).net()
-              - balances.get(Accounts.settlement(cap.member(), cap.currency())).available();
-      headrooms.put(issuer, cap.stopAt().getAsLong() - exposure);
-    }
+    caps.forEach((issuer, cap) -> headrooms.put(issuer, cap.stopAt() - exposures.get(cap).total()));
     return headrooms;
   }
 
@@ -125,7 +104,7 @@ public final class IssuerLimits {
     AtomicLong claimed = claims.computeIfAbsent(issuerAccount, any -> new AtomicLong());
     Long threshold = thresholds.get(issuerAccount);
     Cap cap = limited.get(issuerAccount);
-    long spared = isAdvice && cap != null ? cap.stopAt().getAsLong() / 2 : 0;
+    long spared = isAdvice && cap != null ? cap.stopAt() / 2 : 0;
     if (threshold != null
         && claimed.get() + changes(issuerAccount).get() + amount + spared > threshold) {
       return Optional.empty();

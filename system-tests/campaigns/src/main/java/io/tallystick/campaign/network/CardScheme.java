@@ -21,6 +21,7 @@ final class CardScheme implements AutoCloseable {
   private static final Map<String, String> FILES =
       Map.of(
           "tables/members.csv", "member,currencies\nA,EUR\nB,EUR\n",
+          "tables/caps.csv", "member,currency,stop_at\nA,EUR,none\nB,EUR,none\n",
           "tables/bins.csv", "from,to,member,country\n541333,541333,A,AT\n411111,411111,B,AT\n",
           "tables/interchange.csv", "kind,currency,ppm\nsale,EUR,0\n",
           "tables/links.csv", "member,certificate,verified\nA,,no\n",

@@ -33,6 +33,7 @@ class LostPolicyTest {
     Path data = folder.resolve("ledger");
     Path tables = Files.createDirectory(folder.resolve("tables"));
     Files.writeString(tables.resolve("members.csv"), "member,currencies\nA,EUR\n");
+    Files.writeString(tables.resolve("caps.csv"), "member,currency,stop_at\nA,EUR,none\n");
     try (TestNode node = TestNode.in(data).embed()) {
       assertThat(load(node, tables, "111")).as("before the first policy: %s", text).isZero();
       ControlPolicy.askNobody(node.ledger());

@@ -125,9 +125,11 @@ class BankWeekOnNodeTest {
     StringBuilder members =
         new StringBuilder("member,name,bic,currencies\nNETWORK,Net,,EUR USD GBP\n");
     StringBuilder instructions = new StringBuilder("member,currency,bic,account\n");
+    StringBuilder caps = new StringBuilder("member,currency,stop_at\n");
     for (String member : MEMBERS) {
       members.append("%s,%s,%s,EUR USD GBP%n".formatted(member, member, bic(member)));
       for (String currency : FORMS.keySet()) {
+        caps.append("%s,%s,none%n".formatted(member, currency));
         instructions.append("%s,%s,%s,AC%s%n".formatted(member, currency, bic(member), member));
       }
     }
@@ -139,6 +141,7 @@ class BankWeekOnNodeTest {
               .formatted(currency, currency, currency, first));
     }
     Files.writeString(tables.resolve("members.csv"), members);
+    Files.writeString(tables.resolve("caps.csv"), caps);
     Files.writeString(tables.resolve("settlement-instructions.csv"), instructions);
     Files.writeString(tables.resolve("nostros.csv"), nostros);
     Files.writeString(

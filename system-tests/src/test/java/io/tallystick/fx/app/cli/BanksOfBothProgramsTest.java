@@ -58,6 +58,7 @@ class BanksOfBothProgramsTest {
     Map<String, String> texts = new LinkedHashMap<>();
     if (isCards) {
       texts.put("members", "member,name,bic,currencies\nA,A,AAAAATWW,EUR\nB,B,BBBBDEFF,EUR\n");
+      texts.put("caps", "member,currency,stop_at\nA,EUR,none\nB,EUR,none\n");
       texts.put("bins", "from,to,member,product,country\n541333,541333,A,,AT\n");
       texts.put(
           "interchange",

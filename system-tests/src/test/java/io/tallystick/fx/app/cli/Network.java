@@ -76,6 +76,7 @@ final class Network implements AutoCloseable {
   Network load() throws IOException {
     write(
         "cards/members.csv", "member,name,bic,currencies", "A,A,AAAAATWW,EUR", "B,B,BBBBDEFF,EUR");
+    write("cards/caps.csv", "member,currency,stop_at", "A,EUR,none", "B,EUR,none");
     write("cards/bins.csv", "from,to,member,product,country", "541333,541333,A,,AT");
     write(
         "cards/interchange.csv",

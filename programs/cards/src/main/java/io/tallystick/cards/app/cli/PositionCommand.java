@@ -4,7 +4,6 @@ import io.tallystick.cards.app.console.MemberPosition;
 import io.tallystick.cards.scheme.ledger.Accounts;
 import io.tallystick.cards.scheme.table.Catalogue;
 import io.tallystick.cards.scheme.table.Tables;
-import io.tallystick.cards.scheme.window.WindowReads;
 import io.tallystick.client.Balances;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Listing;
@@ -18,15 +17,14 @@ import picocli.CommandLine.Command;
 @Command(
     description = {
       "Show each member's position, settlement funds, collateral and debt.",
-      "An alarm shows that a position has reached 50, 80 or 95 %% of the member's cap."
+      "An alarm shows that a member's exposure has reached 50, 80 or 95 %% of its stop_at."
     },
     footer = {"", "Example:", "  ./${COMMAND-FULL-NAME}"})
 final class PositionCommand extends LedgerCommand {
   @Override
   protected int run(Ledger ledger) {
     Tables tables = new Catalogue(ledger).asOf(Long.MAX_VALUE);
-    List<MemberPosition> positions =
-        MemberPosition.read(new WindowReads(ledger), tables, tables.members().values());
+    List<MemberPosition> positions = MemberPosition.read(ledger, tables, tables.members().values());
     Map<String, Balances> debts =
         ledger.balances(positions.stream().map(PositionCommand::debtAccount).toList(), Ledger.NOW);
     print(

@@ -294,6 +294,7 @@ final class ServeCommand extends LedgerCommand {
             .put("member", alarm.cap().member())
             .put("currency", alarm.cap().currency())
             .put("percent", alarm.percent())
-            .put("position", Long.toString(alarm.position())));
+            .put("position", Long.toString(alarm.position()))
+            .put("exposure", Long.toString(alarm.exposure())));
   }
 }

@@ -37,7 +37,7 @@ final class MemberPages implements ConsolePages.Section {
   }
 
   private List<MemberPosition> read(Collection<Member> members) {
-    return MemberPosition.read(day.windows().reads(), day.tables(), members);
+    return MemberPosition.read(day.ledger(), day.tables(), members);
   }
 
   private static Cell capUsed(MemberPosition one) {
@@ -45,7 +45,7 @@ final class MemberPages implements ConsolePages.Section {
         one.alarm() >= BAD_PERCENT
             ? Tone.BAD
             : one.alarm() >= WARN_PERCENT ? Tone.WARN : Tone.PLAIN;
-    return one.cap().map(cap -> Cell.meter(one.used(), cap.cap()).in(tone)).orElse(Cell.EMPTY);
+    return one.cap().map(cap -> Cell.meter(one.used(), cap.stopAt()).in(tone)).orElse(Cell.EMPTY);
   }
 
   @Override
@@ -70,7 +70,8 @@ final class MemberPages implements ConsolePages.Section {
         .number("On hold", one -> Cell.money(one.funds().onHold(), one.currency()))
         .number(
             "Cap",
-            one -> one.cap().map(cap -> Cell.money(cap.cap(), one.currency())).orElse(Cell.EMPTY))
+            one ->
+                one.cap().map(cap -> Cell.money(cap.stopAt(), one.currency())).orElse(Cell.EMPTY))
         .number("Cap in use", MemberPages::capUsed);
   }
 
@@ -84,14 +85,14 @@ final class MemberPages implements ConsolePages.Section {
     String note =
         capped.size() > BARS_MAX
             ? "The fullest " + BARS_MAX + " of " + capped.size()
-            : "Net debit against the cap";
+            : "Exposure against the cap";
     Bars bars =
         new Bars("Caps in use", note, "No member has a cap.")
             .means(Tone.PLAIN, "below " + WARN_PERCENT + " %")
             .means(Tone.WARN, "from " + WARN_PERCENT + " %")
             .means(Tone.BAD, "from " + BAD_PERCENT + " %");
     for (MemberPosition one : capped.subList(0, Math.min(BARS_MAX, capped.size()))) {
-      long cap = one.cap().orElseThrow().cap();
+      long cap = one.cap().orElseThrow().stopAt();
       bars.share(
           Links.member(one.member().code()),
           Cell.text(capUsed(one).text() + " of " + Money.named(cap, one.currency())),
@@ -133,7 +134,7 @@ final class MemberPages implements ConsolePages.Section {
 
   private static Facts tiles(MemberPosition one, List<Debts.Debt> debts) {
     String currency = one.currency();
-    String cap = one.cap().map(limit -> "Of " + Money.named(limit.cap(), currency)).orElse("");
+    String cap = one.cap().map(limit -> "Of " + Money.named(limit.stopAt(), currency)).orElse("");
     long debt =
         debts.stream()
             .filter(owed -> owed.currency().equals(currency))

@@ -33,7 +33,7 @@ public final class LivingDay {
   private static final long DISPUTED = 124_990;
   private static final long LARGE_SALE = 930_000;
   private static final long CHARGE = 1_250;
-  private static final long CAP = 1_500_000;
+  private static final long CAP = 5_000_000;
 
   private static final int FIRST_RECORDS = 150;
   private static final int RECORDS = 25;
@@ -90,7 +90,7 @@ public final class LivingDay {
     List<Row> caps = new ArrayList<>();
     for (DemoNetwork.Bank bank : DemoNetwork.BANKS) {
       Map<String, String> cells =
-          Map.of("member", bank.code(), "currency", DemoNetwork.CURRENCY, "cap", "" + CAP);
+          Map.of("member", bank.code(), "currency", DemoNetwork.CURRENCY, "stop_at", "" + CAP);
       caps.add(new Row(TableName.CAPS.fileName(), caps.size() + 2, cells));
     }
     new TableLoading(ledger).load(Map.of(TableName.CAPS, caps), DemoRun.WHO);

@@ -10,6 +10,8 @@ import io.tallystick.cards.scheme.presentment.Original;
 import io.tallystick.cards.scheme.presentment.Originals;
 import io.tallystick.cards.scheme.presentment.RecordTransfers;
 import io.tallystick.cards.scheme.presentment.TakenFile;
+import io.tallystick.cards.scheme.table.Cap;
+import io.tallystick.cards.scheme.window.Exposure;
 import io.tallystick.program.ledger.Ledger;
 import java.io.IOException;
 import java.util.HashMap;
@@ -94,7 +96,7 @@ public final class RefundReads {
             .filter(one -> one.presentment().currency().equals(currency))
             .mapToLong(one -> one.principal().amount() + one.interchange().amount())
             .sum();
-    long room = rules.stopAt(currency).orElseThrow() - unfunded - debits;
+    long room = rules.cap(currency).orElseThrow().stopAt() - unfunded - debits;
     return unbacked.atMost(file.member(), currency) <= room;
   }
 
@@ -136,11 +138,12 @@ public final class RefundReads {
   }
 
   private Map<String, Long> unfunded(List<Presentment> records) {
-    Set<String> currencies =
-        records.stream()
-            .map(Presentment::currency)
-            .filter(currency -> rules.stopAt(currency).isPresent())
-            .collect(Collectors.toSet());
-    return UnfundedDebits.read(ledger, file.member(), currencies);
+    return records.stream()
+        .map(Presentment::currency)
+        .distinct()
+        .flatMap(currency -> rules.cap(currency).stream())
+        .collect(
+            Collectors.toMap(
+                Cap::currency, cap -> Exposure.read(ledger, cap, Ledger.NOW).unfunded()));
   }
 }

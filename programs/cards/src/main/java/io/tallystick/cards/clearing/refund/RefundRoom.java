@@ -10,7 +10,7 @@ import java.util.Optional;
  * in an unsettled window is <i>unbacked</i>, except for the hold that it has posted, and makes no
  * room for such a refund. Refunds to other cards are set against the unbacked credits first.
  *
- * @param unfunded the acquirer's debit position and debt, less its funds
+ * @param unfunded the acquirer's debit position, debt and reserved credits, less its funds
  * @param unbacked its unbacked credits less its unsettled refunds to other cards; may be negative
  */
 public record RefundRoom(long unfunded, long unbacked) {

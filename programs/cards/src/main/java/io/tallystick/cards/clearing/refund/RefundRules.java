@@ -16,7 +16,6 @@ import io.tallystick.cards.scheme.table.Cap;
 import io.tallystick.cards.scheme.table.Tables;
 import java.time.LocalDate;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /** The limits of one file's refunds and reversals. */
 public final class RefundRules {
@@ -38,12 +37,12 @@ public final class RefundRules {
   public boolean concern(Presentment record) {
     return record.reversal()
         || (record.kind() == Kind.REFUND
-            && (!record.originalArn().isEmpty() || stopAt(record.currency()).isPresent()));
+            && (!record.originalArn().isEmpty() || cap(record.currency()).isPresent()));
   }
 
-  /** The sender's limit, in minor units. */
-  public OptionalLong stopAt(String currency) {
-    return tables.cap(file.member(), currency).map(Cap::stopAt).orElse(OptionalLong.empty());
+  /** The sender's limit. */
+  Optional<Cap> cap(String currency) {
+    return tables.caps().ofRefunds(file.member(), currency);
   }
 
   /** Whether the sender could have presented a sale under an ARN. */
@@ -116,7 +115,7 @@ public final class RefundRules {
    * @param unbacked minor units of the credits in that figure that make no room for this record
    */
   public Optional<Rejection> refuseByLimit(Presentment refund, long unfunded, long unbacked) {
-    long stopAt = stopAt(refund.currency()).orElseThrow();
+    long stopAt = cap(refund.currency()).orElseThrow().stopAt();
     long debit = unfunded + unbacked;
     return debit <= stopAt
         ? Optional.empty()

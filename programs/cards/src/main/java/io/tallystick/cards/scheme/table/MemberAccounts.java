@@ -1,5 +1,6 @@
 package io.tallystick.cards.scheme.table;
 
+import io.tallystick.cards.scheme.event.route.CreditAccounts;
 import io.tallystick.cards.scheme.event.route.RouteAccounts;
 import io.tallystick.cards.scheme.ledger.Accounts;
 import io.tallystick.program.ledger.AccountDraft;
@@ -7,6 +8,7 @@ import io.tallystick.program.ledger.AccountKind;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.SharedAccounts;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -78,6 +80,21 @@ public final class MemberAccounts {
                 RouteAccounts.drafts(issuer, tables.members().get(issuer).currencies()).stream())
         .distinct()
         .forEach(accounts::add);
+    accounts.addAll(ofCredits(tables));
     return accounts;
+  }
+
+  /** The accounts that reserve original credits. Only routed cards receive those. */
+  public static List<AccountDraft> ofCredits(Tables tables) {
+    if (tables.bins().routedIssuers().isEmpty()) {
+      return List.of();
+    }
+    Set<AccountDraft> accounts = new LinkedHashSet<>();
+    for (Member member : tables.members().values()) {
+      for (String currency : member.currencies()) {
+        accounts.addAll(CreditAccounts.drafts(member.code(), currency));
+      }
+    }
+    return List.copyOf(accounts);
   }
 }

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 /** Reads tables from CSV files and spreadsheets. */
 public final class TableFiles {
   private static final Set<String> NUMBERS =
-      Set.of("ppm", "fixed", "min", "max", "cap", "fee", "stop_at", "seconds", "tolerance_ppm");
+      Set.of("ppm", "fixed", "min", "max", "fee", "stop_at", "seconds", "tolerance_ppm");
   private static final Set<String> CODES =
       Set.of("from", "to", "mcc", "reason", "days", "pay_out", "routed", "verified", "arn_digits");
   private static final Set<String> DAYS = Set.of("valid_from", "settlement_day");
@@ -105,7 +105,9 @@ public final class TableFiles {
     for (io.tallystick.tables.Row row = reader.next(); row != null; row = reader.next()) {
       Map<String, String> texts = new HashMap<>();
       for (String column : table.columns()) {
-        String text = row.text(column);
+        boolean isUnlimited =
+            column.equals(Caps.STOP_AT) && row.raw(column).strip().equalsIgnoreCase(Caps.NONE);
+        String text = isUnlimited ? Caps.NONE : row.text(column);
         if (!text.isEmpty()) {
           texts.put(column, text);
         }

@@ -25,7 +25,7 @@ public enum TableName {
       "min",
       "max"),
   SCHEME_FEES(4, "scheme-fees", "rule", "kind", "currency", "region", "payer", "valid_from", "ppm"),
-  CAPS(5, "caps", "member", "currency", "cap", "stop_at"),
+  CAPS(5, "caps", "member", "currency", "stop_at"),
   DAYS(6, "days", "currency", "settlement_day", "funding_until"),
   SETTLEMENT_INSTRUCTIONS(7, "settlement-instructions", BankRow.INSTRUCTION_COLUMNS),
   NOSTROS(8, "nostros", BankRow.NOSTRO_COLUMNS),
@@ -72,7 +72,7 @@ public enum TableName {
   Set<String> amountColumns() {
     return switch (this) {
       case INTERCHANGE -> Set.of("fixed", "min", "max");
-      case CAPS -> Set.of("cap", "stop_at");
+      case CAPS -> Set.of("stop_at");
       case REASONS -> Set.of("fee");
       default -> Set.of();
     };

@@ -6,29 +6,28 @@ import io.tallystick.cards.scheme.error.CardError;
 import io.tallystick.cards.scheme.ledger.Accounts;
 import io.tallystick.cards.scheme.table.Cap;
 import io.tallystick.cards.scheme.table.Tables;
-import io.tallystick.client.Balances;
+import io.tallystick.cards.scheme.window.Exposure;
 import io.tallystick.program.currency.Money;
 import io.tallystick.program.ledger.Ledger;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Raises one alarm each time a position reaches the next threshold of its member's cap. */
+/** Raises one alarm each time a member's exposure reaches the next threshold of its cap. */
 public final class CapAlarms {
   private final Ledger ledger;
 
-  /** The last alarm of each account, in percent. */
+  /** The last alarm of each position, in percent. */
   private final Map<String, Integer> raised = new HashMap<>();
 
   /**
-   * A position that has reached a threshold of its cap.
+   * An exposure that has reached a threshold of its cap.
    *
    * @param percent 50, 80 or 95
-   * @param position minor units, negative
+   * @param position minor units, negative if the member owes
    */
-  public record Alarm(Cap cap, int percent, long position) {
+  public record Alarm(Cap cap, int percent, long position, long exposure) {
     public ErrorCode error() {
       return switch (percent) {
         case 50 -> CardError.CAP_50;
@@ -41,12 +40,12 @@ public final class CapAlarms {
     @Override
     public String toString() {
       String currency = cap.currency();
-      return "alarm: %s has reached %s %% of its cap: %s of %s %s"
+      return "alarm: %s has reached %s %% of its limit: %s of %s %s"
           .formatted(
               cap.member(),
               percent,
-              Money.format(position, currency),
-              Money.format(cap.cap(), currency),
+              Money.format(exposure, currency),
+              Money.format(cap.stopAt(), currency),
               currency);
     }
   }
@@ -57,16 +56,15 @@ public final class CapAlarms {
 
   /** Alarms raised since the last call. */
   public List<Alarm> risen(Tables tables) {
-    Collection<Cap> caps = tables.caps();
-    Map<String, Balances> positions =
-        ledger.balances(caps.stream().map(CapAlarms::position).toList(), Ledger.NOW);
+    List<Cap> caps = tables.caps().all();
+    Map<Cap, Exposure> exposures = Exposure.read(ledger, caps, Ledger.NOW);
     List<Alarm> risen = new ArrayList<>();
     for (Cap cap : caps) {
-      long position = positions.get(position(cap)).net();
-      int percent = cap.alarm(position);
+      Exposure exposure = exposures.get(cap);
+      int percent = cap.alarm(exposure.total());
       Integer before = raised.put(position(cap), percent);
       if (percent > (before == null ? 0 : before)) {
-        risen.add(new Alarm(cap, percent, position));
+        risen.add(new Alarm(cap, percent, exposure.position(), exposure.total()));
       }
     }
     return risen;

@@ -1,8 +1,8 @@
 package io.tallystick.cards.settlement.payment;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.clearing.refund.PayOutLimit;
 import io.tallystick.cards.clearing.refund.RefundMarks;
-import io.tallystick.cards.clearing.refund.UnfundedDebits;
 import io.tallystick.cards.scheme.error.CardError;
 import io.tallystick.cards.scheme.event.settlement.PayOutDue;
 import io.tallystick.cards.scheme.event.settlement.PositionCorrected;
@@ -10,9 +10,9 @@ import io.tallystick.cards.scheme.ledger.Accounts;
 import io.tallystick.cards.scheme.ledger.Answers;
 import io.tallystick.cards.scheme.ledger.Code;
 import io.tallystick.cards.scheme.ledger.Ids;
-import io.tallystick.cards.scheme.table.Cap;
 import io.tallystick.cards.scheme.table.Catalogue;
 import io.tallystick.cards.scheme.table.TableName;
+import io.tallystick.cards.scheme.table.Tables;
 import io.tallystick.cards.scheme.window.FourEyes;
 import io.tallystick.client.Balances;
 import io.tallystick.nostro.desk.Booker;
@@ -36,7 +36,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.IntFunction;
 
@@ -140,7 +139,7 @@ public final class CardPayments {
     Runnable check = () -> requireFunds(payment, booker);
     List<Posting> replaced =
         isDue(payment) ? List.of() : new WithheldNets(ledger).replacedBy(payment);
-    return stopAt(payment).isPresent()
+    return limits().caps().ofRefunds(payment.member(), payment.currency()).isPresent()
         ? payOutInTurn(payment, booking, order, replaced, check)
         : treasury.payOut(booking, order, replaced, check);
   }
@@ -192,12 +191,8 @@ public final class CardPayments {
     }
   }
 
-  private OptionalLong stopAt(Payment payment) {
-    return catalogue
-        .latest(Set.of(TableName.MEMBERS, TableName.CAPS))
-        .cap(payment.member(), payment.currency())
-        .map(Cap::stopAt)
-        .orElse(OptionalLong.empty());
+  private Tables limits() {
+    return catalogue.latest(Set.of(TableName.MEMBERS, TableName.CAPS));
   }
 
   /** Whether a pay-out with this reference exists. */
@@ -225,13 +220,12 @@ public final class CardPayments {
           payment.member() + " has " + payment.text(funds.available()) + " to pay out" + hold);
     }
     standing.requireFunded(payment, booker == Booker.SERVER || isDue(payment));
-    stopAt(payment).ifPresent(stopAt -> requireHeadroom(payment, stopAt));
+    PayOutLimit.read(ledger, limits(), payment.member(), payment.currency())
+        .ifPresent(limit -> requireHeadroom(payment, limit.stopAt(), limit.unfunded()));
   }
 
   /** A pay-in that has made room for refunds stays until their window has settled. */
-  private void requireHeadroom(Payment payment, long stopAt) {
-    long unfunded =
-        UnfundedDebits.beforePayOut(ledger, catalogue, payment.member(), payment.currency());
+  private static void requireHeadroom(Payment payment, long stopAt, long unfunded) {
     if (unfunded + payment.amount() > stopAt) {
       throw CardError.MEMBER_OVER_LIMIT.error(
           "%s would owe %s more than its funds, and its stop_at is %s: pay out at most %s"

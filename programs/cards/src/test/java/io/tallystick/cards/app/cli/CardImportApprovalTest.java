@@ -35,6 +35,7 @@ class CardImportApprovalTest {
         tables.resolve("members.csv"), "member,name,bic,currencies\n" + TableSamples.MEMBERS);
     Files.writeString(
         tables.resolve("bins.csv"), "from,to,member,product,country\n" + TableSamples.BINS);
+    Files.writeString(tables.resolve("caps.csv"), TableSamples.CAPS_FILE);
     requested(fee(0));
     approve(fee(0));
   }

@@ -56,6 +56,7 @@ class CardsCommandLineTest {
   @Test
   void anOperatorLoadsClosesHoldsAndSettles() throws IOException {
     Files.writeString(folder.resolve("members.csv"), "Member;Name;BIC;Currencies\n" + members(';'));
+    Files.writeString(folder.resolve("caps.csv"), TableSamples.CAPS_FILE);
     Files.writeString(
         folder.resolve("bins.csv"), "from,to,member,product,country\n" + TableSamples.BINS);
     Files.writeString(
@@ -77,7 +78,7 @@ class CardsCommandLineTest {
         .hasToString(
             "kind,currency,product,mcc,region,entry,valid_from,ppm,fixed,min,max\n"
                 + "sale,EUR,,,,,,0,0,0,\n");
-    assertThat(run("tables", "caps")).isEqualTo(1);
+    assertThat(run("tables", "holds")).isEqualTo(1);
     assertThat(run("tables", "fees")).isEqualTo(2);
     assertThat(text.toString()).contains("members, bins, interchange");
 
@@ -212,10 +213,12 @@ class CardsCommandLineTest {
   void whatIsNotReadOfTablesIsTold() throws IOException {
     Path members = folder.resolve("members.csv");
     Files.writeString(members, "member,currencies,shown as\nA,EUR,Bank A\n");
+    Files.writeString(folder.resolve("caps.csv"), "member,currency,cap,stop_at\nA,EUR,5,None\n");
     Files.writeString(folder.resolve("scheme_fees.csv"), "rule\n");
     assertThat(run("load", folder.toString())).isZero();
     assertThat(text.toString())
         .contains("members.csv: ignored columns: shown as")
+        .contains("caps.csv: ignored columns: cap")
         .contains("ignored, since there is no table of this name: scheme_fees.csv");
     Files.writeString(members, "name,currencies\nA,EUR\n");
     assertThat(run("load", folder.toString())).isEqualTo(1);

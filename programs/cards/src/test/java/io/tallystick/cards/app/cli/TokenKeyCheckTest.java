@@ -49,6 +49,7 @@ class TokenKeyCheckTest {
     Path tables = Files.createDirectory(folder.resolve("tables"));
     Files.writeString(
         tables.resolve("members.csv"), "member,name,bic,currencies\nA,,AAAAATWW,EUR\n");
+    Files.writeString(tables.resolve("caps.csv"), "member,currency,stop_at\nA,EUR,none\n");
     Files.writeString(
         tables.resolve("bins.csv"), "from,to,member,product,country\n541333,541333,A,,AT\n");
     Files.writeString(

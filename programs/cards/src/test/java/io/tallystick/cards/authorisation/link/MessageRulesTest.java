@@ -77,12 +77,12 @@ class MessageRulesTest {
       a reversal before its original: r 0400 80 of=a -> 25; r 0401 80 of=a -> 25; a 0100 80 -> 12; s 0420 80 of=b -> 00; b 0100 80 -> 12; card 9000 0 0
       the reversal of a decline: a 0100 9001 -> 51; r 0400 9001 of=a -> 00; b 0100 1 49=840 -> 57; s 0400 1 of=b -> 00; a 0101 9001 -> 51
       a very late reversal: a 0100 10 -> 00; pass P100D; r 0400 10 of=a -> 12
-      the issuer's limit: table CAPS B,EUR,100000,500; a 0100 499 -> 00; b 0100 1 -> 00; c 0100 1 -> 05; d 0100 1 raises=a -> 05; e 0100 7 3=200000 -> 00; r 0400 1 of=b -> 00; f 0100 1 -> 00
-      a request's own amount counts against the limit: table CAPS B,EUR,100000,500; a 0100 501 -> 05; b 0100 400 -> 00; c 0100 101 raises=b -> 05; d 0100 100 raises=b -> 00; b 0101 400 -> 00; card 9000 500 0
+      the issuer's limit: table CAPS B,EUR,500; a 0100 499 -> 00; b 0100 1 -> 00; c 0100 1 -> 05; d 0100 1 raises=a -> 05; e 0100 7 3=200000 -> 00; r 0400 1 of=b -> 00; f 0100 1 -> 00
+      a request's own amount counts against the limit: table CAPS B,EUR,500; a 0100 501 -> 05; b 0100 400 -> 00; c 0100 101 raises=b -> 05; d 0100 100 raises=b -> 00; b 0101 400 -> 00; card 9000 500 0
       a suspended issuer: a 0100 80 -> 00; b 0100 7 -> 00; suspend B; c 0100 1 -> 05; d 0100 1 raises=a -> 05; a 0101 80 -> 00; e 0120 50 38=A raises=a -> 00; f 0120 2 38=B -> 00; r 0400 7 of=b -> 00; card 9000 52 0; reinstate B; g 0100 1 -> 00
       a suspended acquirer: a 0100 80 -> 00; suspend A; b 0100 1 -> 58; c 0100 1 3=200000 -> 58; d 0100 1 32=378282 -> 00; e 0120 2 38=B -> 00; r 0400 80 of=a -> 00; card 9000 3 0
       an issuer that has left: a 0100 80 -> 00; leave; b 0100 1 -> 15; c 0120 95 38=A raises=a -> 00; d 0120 2 38=B -> 00; card 9000 95 0
-      the limit counts the position, and never stops clearing: table CAPS B,EUR,100000,500; present 1 600 -> unmatched; a 0100 1 -> 05; present 2 600 -> unmatched; b 0120 5 38=A -> 00; card 7800 5 0
+      the limit counts the position, and never stops clearing: table CAPS B,EUR,500; present 1 600 -> unmatched; a 0100 1 -> 05; present 2 600 -> unmatched; b 0120 5 38=A -> 00; card 7800 5 0
       lodging is held for 30 days: a 0100 1 18=7011 -> 00; b 0100 2 -> 00; pass P29D; card 9000 1 0; pass P1D; card 9000 0 0
       the most specific row of holds: table HOLDS ,,60,/5000-5999,,120,/5411,,180,/5411,ecom,240,; a 0100 1 18=7011 -> 00; b 0100 2 18=5812 -> 00; c 0100 4 -> 00; d 0100 8 22=812 -> 00; pass PT61S; card 9000 14 0; pass PT60S; card 9000 12 0; pass PT60S; card 9000 8 0
       a hold first repays the debt: a 0100 9000 -> 00; present 1 600 -> unmatched; card 9000 9000 600; pass P8D; b 0100 8401 -> 51; c 0100 8400 -> 00; card 8400 8400 0

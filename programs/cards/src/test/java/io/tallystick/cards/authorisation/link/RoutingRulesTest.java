@@ -56,23 +56,23 @@ class RoutingRulesTest {
 
       the switch declines a PIN, another currency, and what exceeds stop_at
       a 0100 500 52=0123456789ABCDEF -> 40; b 0100 500 49=826 -> 57
-      table CAPS B,EUR,1000,1000; approved c 600; d 0100 401 -> 05; approved e 400
+      table CAPS B,EUR,1000; approved c 600; d 0100 401 -> 05; approved e 400
 
       reservations on their way to the ledger count for stop_at
-      table CAPS B,EUR,1000,1000; stall; a 0100 600; b 0100 600 2=4111110000000005; resume
+      table CAPS B,EUR,1000; stall; a 0100 600; b 0100 600 2=4111110000000005; resume
       b gets 05; issuer 0100; reserved 600
 
       so do those of another acceptor
-      table CAPS B,EUR,1000,1000; stall; a 0100 600; approved b 600 2=4111110000000005 @2; resume
+      table CAPS B,EUR,1000; stall; a 0100 600; approved b 600 2=4111110000000005 @2; resume
       a gets 05; issuer 0420 -> 00; reserved 600; a 0101 600 -> 05; approved c 400
 
       of two requests that exceed stop_at together, the earlier one passes
-      table CAPS B,EUR,1000,1000; stall-reads; stall-reads @2; stall @2; b 0100 600 2=4111110000000005 @2
+      table CAPS B,EUR,1000; stall-reads; stall-reads @2; stall @2; b 0100 600 2=4111110000000005 @2
       a 0100 600; resume @2; resume-reads; issuer 0100 -> 00; a gets 00
       resume-reads @2; b gets 05; issuer 0420; reserved 600
 
       only a sixteenth of the headroom is forwarded without a further read
-      table CAPS B,EUR,1600,1600; stall; a 0100 100; b 0100 1 2=4111110000000005
+      table CAPS B,EUR,1600; stall; a 0100 100; b 0100 1 2=4111110000000005
       approved c 1600 @2; resume; b gets 05; issuer 0100 4=100; issuer 0420 4=1; reserved 1700
 
       refunds and checks travel, and reserve nothing
@@ -196,7 +196,7 @@ class RoutingRulesTest {
       a 0120 500 39=05 -> 00 63=; issuer 0120 39=05 -> 00; a 0121 500 39=05 -> 00; reserved 0
 
       advices reserve only within half of stop_at
-      table CAPS B,EUR,1000,1000; a 0120 1000 -> 00; issuer 0120 -> 00; reserved 0
+      table CAPS B,EUR,1000; a 0120 1000 -> 00; issuer 0120 -> 00; reserved 0
       approved b 100; c 0120 1000 id=b -> 00; issuer 0120 -> 00; reserved 100; approved d 900
       """;
 

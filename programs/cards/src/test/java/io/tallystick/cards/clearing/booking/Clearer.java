@@ -8,6 +8,8 @@ import io.tallystick.cards.scheme.file.ResultWriter;
 import io.tallystick.cards.scheme.file.Samples;
 import io.tallystick.cards.scheme.ledger.Answers;
 import io.tallystick.cards.scheme.presentment.RecordTransfers;
+import io.tallystick.cards.scheme.table.Catalogue;
+import io.tallystick.cards.scheme.table.Member;
 import io.tallystick.cards.scheme.table.MemberAccounts;
 import io.tallystick.cards.scheme.table.Row;
 import io.tallystick.cards.scheme.table.TableLoading;
@@ -22,7 +24,9 @@ import io.tallystick.program.ledger.PublicId;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -56,13 +60,34 @@ public final class Clearer {
             "clearing,,,,acquirer,,130"));
   }
 
-  /** Puts tables into force, each given as CSV without its header. */
+  /**
+   * Puts tables into force, each given as CSV without its header. A limit that is not stated is
+   * {@code none}.
+   */
   public static void load(Ledger ledger, Map<TableName, String> tables) {
-    new TableLoading(ledger).load(rows(tables), "test");
+    Map<TableName, List<Row>> rows = rows(tables);
+    if (rows.containsKey(TableName.MEMBERS) || rows.containsKey(TableName.CAPS)) {
+      rows.put(TableName.CAPS, allLimits(ledger, rows));
+    }
+    new TableLoading(ledger).load(rows, "test");
+  }
+
+  private static List<Row> allLimits(Ledger ledger, Map<TableName, List<Row>> given) {
+    Map<TableName, List<Row>> all = new HashMap<>(new Catalogue(ledger).rowsAsOf(Long.MAX_VALUE));
+    all.putAll(given);
+    Tables tables = Tables.of(all);
+    List<Row> limits = new ArrayList<>(all.getOrDefault(TableName.CAPS, List.of()));
+    for (Member member : tables.members().values()) {
+      member.currencies().stream()
+          .filter(currency -> tables.caps().isUnstated(member.code(), currency))
+          .map(currency -> member.code() + ',' + currency + ",none")
+          .forEach(row -> limits.addAll(TableSamples.rows(TableName.CAPS, row)));
+    }
+    return limits;
   }
 
   /** Puts the first tables into force like an earlier release with fewer checks. */
-  static void loadUnchecked(Ledger ledger, Map<TableName, String> tables) {
+  public static void loadUnchecked(Ledger ledger, Map<TableName, String> tables) {
     Tables made = Tables.of(rows(tables));
     ledger.open(MemberAccounts.of(made));
     for (TableName table : TableName.values()) {

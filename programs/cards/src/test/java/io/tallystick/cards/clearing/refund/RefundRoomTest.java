@@ -38,7 +38,7 @@ class RefundRoomTest {
         issuing.ledger,
         Map.of(
             TableName.CAPS,
-            "A,EUR,1,0",
+            "A,EUR,0",
             TableName.INTERCHANGE,
             ",,,,,,,0,0,,\ncash,,,,,,,0,100,,",
             TableName.SCHEME_FEES,

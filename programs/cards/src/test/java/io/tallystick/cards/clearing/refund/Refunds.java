@@ -52,7 +52,7 @@ final class Refunds {
   }
 
   void stopAt(long minorUnits) {
-    Clearer.load(ledger, Map.of(TableName.CAPS, "A,EUR,1," + minorUnits));
+    Clearer.load(ledger, Map.of(TableName.CAPS, "A,EUR," + minorUnits));
   }
 
   void payIn(long amount) {

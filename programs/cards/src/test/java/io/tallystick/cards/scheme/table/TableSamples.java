@@ -19,6 +19,17 @@ public final class TableSamples {
       NETWORK,The network,,EUR USD
       """;
 
+  /** The file {@code caps.csv} for {@link #MEMBERS}. */
+  public static final String CAPS_FILE =
+      """
+      member,currency,stop_at
+      A,EUR,none
+      A,USD,none
+      B,EUR,none
+      B,USD,none
+      C,EUR,none
+      """;
+
   public static final String BINS =
       """
       541333,541333,A,,AT

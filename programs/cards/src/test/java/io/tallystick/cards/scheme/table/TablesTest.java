@@ -12,7 +12,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,7 +96,7 @@ class TablesTest {
         "INTERCHANGE ! sale,EUR,,,,,,1.5,,,      ! ppm",
         "INTERCHANGE ! sale,EUR,,,,,,1,,5,4      ! max",
         "DAYS        ! EUR,2026-12-22,14:00      ! funding_until",
-        "CAPS        ! A,EUR,0                   ! cap",
+        "CAPS        ! A,EUR,-1                  ! stop_at",
       })
   void aBadValueIsNamedWithItsLine(TableName table, String row, String column) {
     assertThatThrownBy(() -> TableSamples.tables(Map.of(table, row)))
@@ -165,7 +164,7 @@ class TablesTest {
   void aFileWithoutRowsIsRefusedWhereNothingWouldClear(@TempDir Path folder) throws IOException {
     Path bins = Files.writeString(folder.resolve("bins.csv"), "from,to,member,product,country\n");
     assertThatThrownBy(() -> TableFiles.read(TableName.BINS, bins)).hasMessageContaining("no rows");
-    Path caps = Files.writeString(folder.resolve("caps.csv"), "member,currency,cap\n");
+    Path caps = Files.writeString(folder.resolve("caps.csv"), "member,currency,stop_at\n");
     assertThat(TableFiles.read(TableName.CAPS, caps)).isEmpty();
   }
 
@@ -206,6 +205,6 @@ class TablesTest {
   @ParameterizedTest(name = "position {0} of a cap of 100000: {1} %")
   @CsvSource({"-49999, 0", "-50000, 50", "-80000, 80", "-94999, 80", "-95000, 95", "95000, 0"})
   void capsRaiseAlarms(long position, int alarm) {
-    assertThat(new Cap("A", "EUR", 100_000, OptionalLong.empty()).alarm(position)).isEqualTo(alarm);
+    assertThat(new Cap("A", "EUR", 100_000).alarm(-position)).isEqualTo(alarm);
   }
 }

@@ -27,6 +27,7 @@ final class CardStatementScheduleTest {
 
   @Test
   void aFirstStatementIsOverdueUntilItsDayBecomesAHoliday() throws IOException {
+    Files.writeString(folder.resolve("caps.csv"), "member,currency,stop_at\nA,EUR,none\n");
     load("members", "member,currencies\nA,EUR");
     load(
         "nostros",

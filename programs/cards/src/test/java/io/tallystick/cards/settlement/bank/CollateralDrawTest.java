@@ -50,6 +50,7 @@ class CollateralDrawTest {
   @BeforeEach
   void load() throws IOException {
     write("members", "member,name,bic,currencies\nA,,AAAAATWW,EUR\nB,,BBBBDEFF,EUR\n");
+    write("caps", "member,currency,stop_at\nA,EUR,none\nB,EUR,none\n");
     write("bins", "from,to,member,product,country\n541333,541333,A,,AT\n");
     write(
         "interchange",

@@ -47,6 +47,7 @@ class TypedPayInTest {
   @BeforeEach
   void load() throws IOException {
     write("members", "member,name,bic,currencies\nA,,AAAAATWW,EUR\n");
+    write("caps", "member,currency,stop_at\nA,EUR,none\n");
     write("bins", "from,to,member,product,country\n541333,541333,A,,AT\n");
     write(
         "interchange",

@@ -30,7 +30,7 @@ class CapAlarmsTest {
     move("pos:B:EUR", "pos:A:EUR", 81_000);
     assertThat(alarms.risen(tables))
         .singleElement()
-        .hasToString("alarm: B has reached 80 % of its cap: -810.00 of 1,000.00 EUR");
+        .hasToString("alarm: B has reached 80 % of its limit: 810.00 of 1,000.00 EUR");
     assertThat(alarms.risen(tables)).isEmpty();
     move("pos:A:EUR", "pos:B:EUR", 31_000);
     assertThat(alarms.risen(tables)).isEmpty();

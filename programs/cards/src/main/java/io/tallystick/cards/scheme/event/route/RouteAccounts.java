@@ -39,7 +39,8 @@ public final class RouteAccounts {
 
   public static boolean isReservation(Movement moved) {
     return CardholderAccounts.isIssuer(moved.credit())
-        && moved.debit().equals(reserved(Accounts.memberOf(moved.credit()), moved.ledger()));
+        ? moved.debit().equals(reserved(Accounts.memberOf(moved.credit()), moved.ledger()))
+        : CreditAccounts.isReservation(moved);
   }
 
   /** All that routing to an issuer requires. The others exist wherever {@link #reserved} does. */
