@@ -13,8 +13,7 @@ import java.util.function.IntFunction;
 public final class NumberedTransfers {
   private static final int REMEMBERED_MAX = 64;
 
-  private final LedgerLookups ledger;
-  private final IntFunction<Id> ids;
+  private final IntFunction<Optional<Settled>> lookup;
 
   /** Cache by number; settled transfers never change. */
   private final Map<Integer, Settled> remembered = new HashMap<>();
@@ -36,8 +35,16 @@ public final class NumberedTransfers {
    * @param ids returns the id for a number; called on the caller's thread
    */
   public NumberedTransfers(LedgerLookups ledger, IntFunction<Id> ids) {
-    this.ledger = ledger;
-    this.ids = ids;
+    this(number -> ledger.find(ids.apply(number)));
+  }
+
+  private NumberedTransfers(IntFunction<Optional<Settled>> lookup) {
+    this.lookup = lookup;
+  }
+
+  /** The same for numbers that card acceptors may take too; see {@link AcceptorCodes}. */
+  public static NumberedTransfers ofAnyCode(LedgerLookups ledger, IntFunction<Id> ids) {
+    return new NumberedTransfers(number -> ledger.findAnyCode(ids.apply(number)));
   }
 
   /** The transfer with a number. */
@@ -46,7 +53,7 @@ public final class NumberedTransfers {
     if (known != null) {
       return Optional.of(known);
     }
-    Optional<Settled> found = ledger.find(ids.apply(number));
+    Optional<Settled> found = lookup.apply(number);
     found.ifPresent(settled -> remember(number, settled));
     return found;
   }

@@ -12,6 +12,7 @@ import io.tallystick.cards.clearing.booking.FileClearing;
 import io.tallystick.cards.scheme.error.CardError;
 import io.tallystick.cards.scheme.event.settlement.StateChange;
 import io.tallystick.cards.scheme.table.Catalogue;
+import io.tallystick.cards.scheme.table.MemberAccounts;
 import io.tallystick.cards.scheme.table.Tables;
 import io.tallystick.cards.scheme.token.CardKeys;
 import io.tallystick.cards.scheme.window.WindowReads;
@@ -210,6 +211,8 @@ final class ServeCommand extends LedgerCommand {
     Attempts rounds =
         Attempts.of(
             role.whileActive(
+                // Tables that were loaded before credits were reserved have not opened these.
+                () -> ledger.open(MemberAccounts.ofCredits(catalogue.asOf(Long.MAX_VALUE))),
                 () -> {
                   windows.advance(context.clock().instant(), this::log);
                   windows.newlyHeld().forEach(this::alarm);

@@ -1,5 +1,6 @@
 package io.tallystick.cards.app.console;
 
+import io.tallystick.cards.authorisation.routed.log.ExpiredCredits;
 import io.tallystick.cards.authorisation.routed.log.OwedReader;
 import io.tallystick.cards.scheme.event.CardEvents;
 import io.tallystick.cards.scheme.ledger.Code;
@@ -70,7 +71,8 @@ public final class CardsPages {
             new FileLog(ledger, out),
             new OpenCases(ledger),
             payOuts,
-            new OwedReader(ledger));
+            new OwedReader(ledger),
+            new ExpiredCredits(ledger));
     this.authorisations = new AuthorisationCounts(ledger);
     this.references = new ReferenceSearch(ledger, ReferenceSearch.STEP_ROWS);
   }

@@ -1,5 +1,6 @@
 package io.tallystick.cards.app.console;
 
+import io.tallystick.cards.authorisation.routed.log.ExpiredCredits;
 import io.tallystick.cards.authorisation.routed.log.OwedReader;
 import io.tallystick.cards.clearing.dispute.CaseState;
 import io.tallystick.cards.scheme.file.MemberName;
@@ -35,7 +36,8 @@ record ClearingDay(
       FileLog files,
       OpenCases cases,
       PayOutPlan payOuts,
-      OwedReader owed) {}
+      OwedReader owed,
+      ExpiredCredits credits) {}
 
   Path out() {
     return kept.out;

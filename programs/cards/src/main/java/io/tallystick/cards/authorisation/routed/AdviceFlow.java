@@ -12,6 +12,7 @@ import io.tallystick.cards.scheme.event.cardholder.MessageType;
 import io.tallystick.cards.scheme.event.cardholder.ResponseCode;
 import io.tallystick.cards.scheme.event.route.Change;
 import io.tallystick.cards.scheme.event.route.RouteKey;
+import io.tallystick.iso8583.Elements;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -153,6 +154,11 @@ final class AdviceFlow {
   /** Adds the advice to a log, and points other keys to it. */
   private CompletableFuture<CardResponse> add(
       RoutedAuthorisation log, List<RoutedAuthorisation> redirected, String issuer) {
+    // An advice cannot be declined, so it would have the issuer pay out beyond any limit.
+    if (advice.type() == MessageType.ADVICE
+        && (arrival.payload().isOriginalCredit() || log.isReservedCredit())) {
+      return completedFuture(CardResponse.formatError(Elements.PROCESSING_CODE));
+    }
     if (router.deliveries().stops(advice, issuer)) {
       return completedFuture(CardResponse.of(ResponseCode.LEDGER_UNAVAILABLE));
     }

@@ -20,7 +20,9 @@ enum RequestState {
   TURN_AWAY,
   /** Records it with its reservation. */
   RESERVE,
-  /** Checks the issuer's {@code stop_at} on the ledger. */
+  /**
+   * Checks the issuer's {@code stop_at} on the ledger, or for an original credit the acquirer's.
+   */
   CHECK_LIMIT,
   /** Asks the issuer. */
   FORWARD,

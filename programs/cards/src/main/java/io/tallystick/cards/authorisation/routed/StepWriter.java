@@ -164,7 +164,7 @@ final class StepWriter {
   private boolean isCreated(StepPlan last, List<Posting> rows, List<RowResult> results) {
     if (results.get(0).isCreated()) {
       settledNs = results.get(0).timestampNs();
-      if (last.reservedChange() != 0) {
+      if (last.reservedChange() != 0 && !last.after().isReservedCredit()) {
         host.reserved(last.after().issuer(), last.after().currency(), last.reservedChange());
       }
       return true;

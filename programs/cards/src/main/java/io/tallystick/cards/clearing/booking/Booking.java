@@ -1,6 +1,8 @@
 package io.tallystick.cards.clearing.booking;
 
 import io.tallystick.base.Checks;
+import io.tallystick.cards.authorisation.routed.log.RouteLogs;
+import io.tallystick.cards.authorisation.routed.log.RoutedAuthorisation;
 import io.tallystick.cards.clearing.booking.BookingState.Clearable;
 import io.tallystick.cards.clearing.booking.BookingState.Cleared;
 import io.tallystick.cards.clearing.booking.BookingState.Open;
@@ -9,6 +11,7 @@ import io.tallystick.cards.scheme.card.RecordRows;
 import io.tallystick.cards.scheme.error.ClearingError;
 import io.tallystick.cards.scheme.event.cardholder.RecordMatched;
 import io.tallystick.cards.scheme.event.clearing.RecordRejected;
+import io.tallystick.cards.scheme.event.route.RouteKey;
 import io.tallystick.cards.scheme.file.Field;
 import io.tallystick.cards.scheme.file.Judged;
 import io.tallystick.cards.scheme.file.Presentment;
@@ -18,6 +21,8 @@ import io.tallystick.cards.scheme.ledger.Lookups;
 import io.tallystick.cards.scheme.presentment.RecordTransfers;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -149,6 +154,22 @@ final class Booking implements Judged {
       one.moveTo(one.cleared().withStoredNote(note));
     }
     return bookings.stream().map(Booking::result).toList();
+  }
+
+  /** Reads again the routed authorisations that open records present. Returns whether any do. */
+  static boolean readRoutes(Ledger ledger, List<Booking> open) {
+    Map<Booking, RoutedSale> sales = new LinkedHashMap<>();
+    for (Booking booking : open) {
+      if (booking.card() instanceof RoutedSale sale) {
+        sales.put(booking, sale);
+      }
+    }
+    Map<RouteKey, RoutedAuthorisation> logs = new HashMap<>();
+    new RouteLogs(ledger)
+        .read(sales.values().stream().map(RoutedSale::key).distinct().toList())
+        .forEach(log -> logs.put(log.key(), log));
+    sales.forEach((booking, sale) -> booking.moveCardTo(sale.with(logs.get(sale.key()))));
+    return !sales.isEmpty();
   }
 
   private boolean mayHaveStoredNote() {

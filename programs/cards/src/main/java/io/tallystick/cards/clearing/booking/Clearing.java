@@ -58,15 +58,20 @@ public final class Clearing {
 
   /** Decides on a record other than a reversal: returns its transfers, or its rejection. */
   public Judged judge(Presentment record) {
-    return judge(record, tables.bins().find(record.card().first()));
+    return judge(record, tables.bins().find(record.card().first()), /* namesCredit= */ false);
   }
 
-  /** The same with the range under which its authorisation was routed. */
-  public Judged judge(Presentment record, BinRange card) {
-    return judge(record, Optional.of(card));
+  /**
+   * The same with the range under which its authorisation was routed.
+   *
+   * @param namesCredit it names a reserved original credit, so {@link RefundBooking} decides
+   *     whether {@link #refuseRefund} applies
+   */
+  public Judged judge(Presentment record, BinRange card, boolean namesCredit) {
+    return judge(record, Optional.of(card), namesCredit);
   }
 
-  private Judged judge(Presentment record, Optional<BinRange> card) {
+  private Judged judge(Presentment record, Optional<BinRange> card, boolean namesCredit) {
     Optional<Rejection> refused = refuseSender(record, isOwn(record.arn()));
     if (refused.isPresent()) {
       return refused.get();
@@ -81,14 +86,14 @@ public final class Clearing {
       return Rejection.of(
           record, Field.CARD, ClearingError.ON_US, "on-us transaction: not cleared");
     }
-    boolean isRefund = !record.kind().isDebit();
-    if (tables.members().get(issuer).left() && (isRefund || file.hasFirstRules())) {
-      return Rejection.of(
-          record, Field.CARD, ClearingError.ISSUER_LEFT, "the issuer has left the scheme");
+    if (tables.members().get(issuer).left() && file.hasFirstRules()) {
+      return issuerLeft(record);
     }
-    if (isRefund && suspended.contains(file.member())) {
-      return Rejection.of(
-          record, Field.KIND, CardError.MEMBER_SUSPENDED, "a suspended member sends no refunds");
+    if (!record.kind().isDebit() && !namesCredit) {
+      Optional<Rejection> stopped = refuseRefund(record, issuer);
+      if (stopped.isPresent()) {
+        return stopped.get();
+      }
     }
     if (!clears(issuer, record.currency()) || !clears(file.member(), record.currency())) {
       return Rejection.of(
@@ -107,6 +112,26 @@ public final class Clearing {
           "no row of the interchange table applies");
     }
     return chain(record, issuer, transaction, fee);
+  }
+
+  /** The rejection of a refund, other than an approved credit, for the state of its members. */
+  Optional<Rejection> refuseRefund(Presentment record, String issuer) {
+    if (tables.members().get(issuer).left()) {
+      return Optional.of(issuerLeft(record));
+    }
+    return suspended.contains(file.member())
+        ? Optional.of(
+            Rejection.of(
+                record,
+                Field.KIND,
+                CardError.MEMBER_SUSPENDED,
+                "a suspended member sends no refunds"))
+        : Optional.empty();
+  }
+
+  private static Rejection issuerLeft(Presentment record) {
+    return Rejection.of(
+        record, Field.CARD, ClearingError.ISSUER_LEFT, "the issuer has left the scheme");
   }
 
   /**

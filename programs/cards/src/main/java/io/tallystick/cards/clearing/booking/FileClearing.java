@@ -165,6 +165,7 @@ public final class FileClearing {
           new RefundBooking(
               ledger,
               file,
+              rules,
               sides,
               new RefundReads(ledger, file, limits, refunded, unbacked, this::bookLaterSales));
     }
@@ -217,7 +218,7 @@ public final class FileClearing {
       lastLine = decided.get(decided.size() - 1).line();
       List<Booking> unlimited = new ArrayList<>();
       for (Booking booking : Judged.only(Booking.class, decided)) {
-        (limits.concern(booking.record()) ? waitingRefunds : unlimited).add(booking);
+        (RefundBooking.concerns(booking, limits) ? waitingRefunds : unlimited).add(booking);
       }
       report.add(
           pipeline.add(

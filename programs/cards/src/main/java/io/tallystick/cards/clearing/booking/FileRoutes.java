@@ -39,6 +39,9 @@ final class FileRoutes {
   /** The versions of {@code bins} under which a record may have been routed, oldest first. */
   private final List<Bins> versions;
 
+  /** By currency. */
+  private final Map<String, Boolean> sentCredits = new HashMap<>();
+
   /** An authorisation with all its steps, and the range that gave it its issuer. */
   private record Route(RoutedAuthorisation log, BinRange range) {}
 
@@ -66,12 +69,17 @@ final class FileRoutes {
   }
 
   private Judged judge(Presentment record, Optional<Route> route, Clearing rules) {
+    boolean namesCredit = route.filter(one -> one.log().isReservedCredit()).isPresent();
     Judged judged =
         route.isEmpty()
             ? rules.judge(record)
-            : rules.judge(forIssuer(record, route.get().range()), route.get().range());
+            : rules.judge(forIssuer(record, route.get().range()), route.get().range(), namesCredit);
     if (!(judged instanceof RecordTransfers transfers)) {
       return judged;
+    }
+    if (namesCredit) {
+      return new Booking(
+          transfers, /* isRoutedSale= */ false, RoutedCredit.side(record, route.get().log()));
     }
     if (versions.isEmpty() || !record.kind().isDebit()) {
       return new Booking(transfers);
@@ -125,7 +133,7 @@ final class FileRoutes {
   private Optional<Route> search(
       Presentment record, References references, Map<Search, List<RoutedAuthorisation>> searches) {
     // In a range that is no longer routed, an unknown network id may be that of a kept card's hold.
-    if (!record.kind().isDebit()
+    if ((!record.kind().isDebit() && !hasSentCredits(record.currency()))
         || (references.code().isEmpty() && references.rrn().isEmpty())
         || (references.networkId() != 0 && !bins.isRouted(record.card().first()))) {
       return Optional.empty();
@@ -134,10 +142,19 @@ final class FileRoutes {
         searches.computeIfAbsent(
             new Search(record.card().token(), CardViews.reachNs(record, file)),
             search -> logs.ofCard(search.token(), search.fromNs(), file.takenNs()));
-    List<Route> routes = ofCard.stream().flatMap(log -> route(record, log).stream()).toList();
+    List<Route> routes =
+        ofCard.stream()
+            .filter(log -> record.kind().isDebit() || log.isReservedCredit())
+            .flatMap(log -> route(record, log).stream())
+            .toList();
     return only(routes, references.code(), RoutedRequest::authorisationCode)
         .or(() -> only(routes, references.rrn(), request -> request.message().origin().rrn()))
         .or(() -> declinedByRrn(record, references.rrn(), ofCard));
+  }
+
+  /** Spares the refunds of all other acquirers a search. */
+  private boolean hasSentCredits(String currency) {
+    return sentCredits.computeIfAbsent(currency, any -> logs.hasCredits(file.member(), currency));
   }
 
   /** The newest request with an RRN, unless another attempt with it was approved. */

@@ -1,8 +1,6 @@
 package io.tallystick.cards.clearing.booking;
 
 import io.tallystick.base.Checks;
-import io.tallystick.cards.authorisation.routed.log.RouteLogs;
-import io.tallystick.cards.authorisation.routed.log.RoutedAuthorisation;
 import io.tallystick.cards.clearing.booking.BookingState.DecidedBefore;
 import io.tallystick.cards.clearing.booking.BookingState.Exempt;
 import io.tallystick.cards.clearing.booking.BookingState.NeedsApproval;
@@ -306,7 +304,7 @@ final class PresentmentBooking implements Pipeline.Group {
   public boolean conclude() {
     readDecisions();
     open.removeIf(booking -> !booking.isOpen());
-    readRoutes();
+    Booking.readRoutes(ledger, open);
     return open.isEmpty();
   }
 
@@ -325,20 +323,6 @@ final class PresentmentBooking implements Pipeline.Group {
                   ? state.rejected(stored.get())
                   : state.accepted(SaleExempted.read(line)));
         });
-  }
-
-  private void readRoutes() {
-    Map<Booking, RoutedSale> sales = new LinkedHashMap<>();
-    for (Booking booking : open) {
-      if (booking.card() instanceof RoutedSale sale) {
-        sales.put(booking, sale);
-      }
-    }
-    Map<RouteKey, RoutedAuthorisation> logs = new HashMap<>();
-    new RouteLogs(ledger)
-        .read(sales.values().stream().map(RoutedSale::key).distinct().toList())
-        .forEach(log -> logs.put(log.key(), log));
-    sales.forEach((booking, sale) -> booking.moveCardTo(sale.with(logs.get(sale.key()))));
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.tallystick.cards.clearing.refund.RefundRules;
 import io.tallystick.cards.scheme.card.RecordRows;
 import io.tallystick.cards.scheme.error.ClearingError;
 import io.tallystick.cards.scheme.event.clearing.DisputeStep;
+import io.tallystick.cards.scheme.event.route.RouteKey;
 import io.tallystick.cards.scheme.file.Field;
 import io.tallystick.cards.scheme.file.Judged;
 import io.tallystick.cards.scheme.file.Rejection;
@@ -56,6 +57,7 @@ final class RefundBooking {
 
   private final Ledger ledger;
   private final TakenFile file;
+  private final Clearing rules;
   private final CardSides sides;
   private final RefundReads reads;
   private final RefundMarks marks;
@@ -65,18 +67,28 @@ final class RefundBooking {
   /** By line, the refusals of members' accounts, which the next chain stores. */
   private final Map<Integer, Rejection> refusals = new HashMap<>();
 
+  /** The ledger's time when credits were last read, in nanoseconds since 1970. */
+  private long nowNs;
+
   /** The rows of a record, from their index in the chain on. */
   private record Planned(
       Booking booking, int from, List<Posting> rows, Optional<Rejection> rejection) {}
 
-  RefundBooking(Ledger ledger, TakenFile file, CardSides sides, RefundReads reads) {
+  RefundBooking(Ledger ledger, TakenFile file, Clearing rules, CardSides sides, RefundReads reads) {
     this.ledger = ledger;
     this.file = file;
+    this.rules = rules;
     this.sides = sides;
     this.reads = reads;
     this.marks = new RefundMarks(file);
     this.turns =
-        new NumberedTransfers(ledger, number -> RefundMarks.turnId(file.member(), number, ids));
+        NumberedTransfers.ofAnyCode(ledger, number -> ids.refundTurn(file.member(), number));
+  }
+
+  /** Whether a record has a limit, or presents an original credit. */
+  static boolean concerns(Booking booking, RefundRules limits) {
+    return limits.concern(booking.record())
+        || (!booking.record().kind().isDebit() && booking.card() instanceof RoutedSale);
   }
 
   /**
@@ -94,6 +106,7 @@ final class RefundBooking {
           .forEach((one, line) -> one.reject(one.storedRejection(line).orElseThrow()));
       readCleared(open(bookings));
       if (!open(bookings).isEmpty()) {
+        readCredits(open(bookings));
         submit(turn, open(bookings));
       }
     }
@@ -137,6 +150,12 @@ final class RefundBooking {
     }
   }
 
+  private void readCredits(List<Booking> bookings) {
+    if (Booking.readRoutes(ledger, bookings)) {
+      nowNs = ledger.newestNs();
+    }
+  }
+
   private void submit(int turn, List<Booking> bookings) throws IOException {
     RefundBook book =
         reads.book(
@@ -148,11 +167,13 @@ final class RefundBooking {
     List<Posting> chain = new ArrayList<>(List.of(marks.turn(turn)));
     List<Planned> plan = new ArrayList<>();
     Set<String> taken = new HashSet<>();
+    Set<RouteKey> stepped = new HashSet<>();
     for (Booking one : bookings) {
-      // The next round finds that it is a duplicate.
-      if (!taken.contains(one.record().keyArn())) {
+      // The next round finds that it is a duplicate, or reads what is left of its credit.
+      if (!taken.contains(one.record().keyArn())
+          && !(one.card() instanceof RoutedSale credit && !stepped.add(credit.key()))) {
         Optional<Rejection> rejection =
-            Optional.ofNullable(refusals.get(one.line())).or(() -> book.add(one.transfers));
+            Optional.ofNullable(refusals.get(one.line())).or(() -> judge(one, book));
         List<Posting> rows = rejection.map(marks::of).map(List::of).orElseGet(() -> rows(one));
         plan.add(new Planned(one, chain.size(), rows, rejection));
         chain.addAll(rows);
@@ -175,10 +196,25 @@ final class RefundBooking {
     }
   }
 
+  private Optional<Rejection> judge(Booking booking, RefundBook book) {
+    if (!(booking.card() instanceof RoutedSale side)) {
+      return book.add(booking.transfers, RefundBook.Credit.NONE);
+    }
+    side.log().expireBy(nowNs);
+    RefundBook.Credit credit = RoutedCredit.of(side);
+    return rules
+        .refuseRefund(booking.record(), booking.transfers.issuer())
+        .filter(rejection -> !credit.covers())
+        .or(() -> book.add(booking.transfers, credit));
+  }
+
   private List<Posting> rows(Booking booking) {
     List<Posting> rows =
         new ArrayList<>(booking.transfers.postings(file, ids, booking.open().attempt()));
-    rows.addAll(onCard(booking).rows());
+    rows.addAll(
+        booking.card() instanceof RoutedSale credit
+            ? credit.rows(nowNs, ledger::publicId, ids).rows()
+            : onCard(booking).rows());
     return rows;
   }
 
@@ -187,7 +223,8 @@ final class RefundBooking {
   }
 
   private void clear(Booking booking, long timestampNs, boolean isRepeat) {
-    Principal principal = new Principal(rows(booking).get(0).id(), timestampNs, isRepeat);
+    Posting first = booking.transfers.postings(file, ids, booking.open().attempt()).get(0);
+    Principal principal = new Principal(first.id(), timestampNs, isRepeat);
     booking.moveTo(booking.open().cleared(principal, onCard(booking).note()));
   }
 

@@ -48,7 +48,8 @@ record RoutedSale(
 
   @Override
   public Mode mode() {
-    return Mode.ROUTED;
+    // The record of a RoutedCredit gets no mark.
+    return record.kind().isDebit() ? Mode.ROUTED : Mode.AT_ISSUER;
   }
 
   RouteKey key() {

@@ -23,6 +23,16 @@ public final class RefundBook {
   private final Map<NamedSale, Long> changes = new LinkedHashMap<>();
 
   /**
+   * The original credit that a refund presents.
+   *
+   * @param covers whether the refund is within the approved amount, so that no limit stops it
+   * @param released minor units of reservation that the refund ends
+   */
+  public record Credit(boolean covers, long released) {
+    public static final Credit NONE = new Credit(false, 0);
+  }
+
+  /**
    * @param named by ARN, the cleared records that the refunds and reversals name
    * @param totals of every sale that they concern
    * @param rooms of the sender, by currency with a {@code stop_at}
@@ -55,18 +65,20 @@ public final class RefundBook {
   }
 
   /** Counts a record, unless it is rejected. */
-  public Optional<Rejection> add(RecordTransfers refund) {
+  public Optional<Rejection> add(RecordTransfers refund, Credit credit) {
     Presentment record = refund.presentment();
     boolean isOfSale = record.kind().isDebit();
     long amount = record.reversal() && !isOfSale ? -record.amount() : record.amount();
-    long debit = amount - refund.feeOfSender();
+    long debit = amount - refund.feeOfSender() - credit.released();
     long setOff = toKeptCards.getOrDefault(record.line(), debit);
     Optional<NamedSale> sale = saleOf(refund, named);
     Optional<Rejection> rejection =
         record.reversal() && !isOfSale
             ? rules.refuseLate(record, named.get(record.reversedArn()).original())
             : sale.flatMap(one -> refuseBySale(record, one))
-                .or(() -> refuseByLimit(record, debit, setOff));
+                .or(
+                    () ->
+                        credit.covers() ? Optional.empty() : refuseByLimit(record, debit, setOff));
     if (rejection.isEmpty()) {
       if (!isOfSale) {
         sale.ifPresent(one -> changes.merge(one, amount, Long::sum));

@@ -21,14 +21,9 @@ public final class RefundMarks {
     this.file = file;
   }
 
-  /** The id of the acquirer's number-th chain of refunds, reversals or a pay-out, from 1. */
-  public static Id turnId(String member, int number, Ids ids) {
-    return ids.of("refund-turn/" + member + '/' + number);
-  }
-
   /** Begins a chain. Of two programs that have read the same state, one fails here. */
   public Posting turn(int number) {
-    return mark(turnId(file.member(), number, ids));
+    return mark(ids.refundTurn(file.member(), number));
   }
 
   /** The id that the stored decision on a line takes. */

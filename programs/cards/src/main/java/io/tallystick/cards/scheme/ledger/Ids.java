@@ -63,4 +63,12 @@ public final class Ids {
   public Id payIn(String member, String currency, String reference, int attempt) {
     return of("fund/" + member + '/' + currency + '/' + reference, attempt);
   }
+
+  /**
+   * An acquirer's turn, from 1. A chain of refunds or a pay-out takes the next one, so it fails if
+   * another has used the acquirer's headroom since it was read.
+   */
+  public Id refundTurn(String member, int number) {
+    return of("refund-turn/" + member + '/' + number);
+  }
 }

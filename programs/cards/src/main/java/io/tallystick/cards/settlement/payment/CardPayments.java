@@ -175,12 +175,12 @@ public final class CardPayments {
       List<Posting> following,
       Runnable check) {
     NumberedTransfers turns =
-        new NumberedTransfers(ledger, number -> RefundMarks.turnId(payment.member(), number, ids));
+        NumberedTransfers.ofAnyCode(ledger, number -> ids.refundTurn(payment.member(), number));
     // Each repeat means that another program has taken the turn.
     while (true) {
       int turn = turns.last().number() + 1;
       List<Posting> guards = new ArrayList<>(following);
-      guards.add(RefundMarks.mark(RefundMarks.turnId(payment.member(), turn, ids)));
+      guards.add(RefundMarks.mark(ids.refundTurn(payment.member(), turn)));
       try {
         return treasury.payOut(booking, order, guards, check);
       } catch (TallystickException refused) {

@@ -253,6 +253,7 @@ class CardsCommandLineTest {
   @Test
   void aFailureOfTheLedgerIsOneLine() throws IOException {
     Files.writeString(folder.resolve("members.csv"), "member,name,bic,currencies\nA,,,EUR\n");
+    Files.writeString(folder.resolve("caps.csv"), "member,currency,stop_at\nA,EUR,none\n");
     ledger.failWith(
         TallystickException.of(ErrorKind.UNAVAILABLE, "unreachable", "No server answers."));
     assertThat(run("load", folder.toString())).isEqualTo(3);

@@ -45,7 +45,8 @@ public final class ReservationRelease {
     }
     long nowNs = ledger.newestNs();
     found.expireBy(nowNs);
-    if (!found.isOpen() || reserved == 0) {
+    // An expired credit reserves nothing, but keeps its task and its right to clear.
+    if ((!found.isOpen() && found.unpresentedCredit() == 0) || reserved == 0) {
       throw CardError.HOLD_ENDED.error(
           "authorisation %d holds nothing: it is %s"
               .formatted(
@@ -53,11 +54,7 @@ public final class ReservationRelease {
                   found.isOpen() ? "open without a reservation" : WireNames.of(found.status())));
     }
     List<Posting> rows = StepPlan.of(found, new Change.Released(who), nowNs).rows(ledger::publicId);
-    Evidence evidence =
-        Evidence.NONE.and(
-            "Authorisation %s reserves %s of the limit of %s."
-                .formatted(
-                    found.key().networkId(), found.message().money(reserved), found.issuer()));
+    Evidence evidence = Evidence.NONE.and(effect(found, reserved));
     List<RowResult> results =
         ledger
             .submit(
@@ -72,5 +69,15 @@ public final class ReservationRelease {
           "the hold has just changed or ended: run this command again");
     }
     throw Answers.refused(results);
+  }
+
+  private static String effect(RoutedAuthorisation found, long reserved) {
+    long networkId = found.key().networkId();
+    String money = found.message().money(reserved);
+    return found.isReservedCredit()
+        ? "Original credit %s: %s has paid out %s for %s, which has not presented it. The release does not repay that."
+            .formatted(networkId, found.issuer(), money, found.key().acquirer())
+        : "Authorisation %s reserves %s of the limit of %s."
+            .formatted(networkId, money, found.issuer());
   }
 }

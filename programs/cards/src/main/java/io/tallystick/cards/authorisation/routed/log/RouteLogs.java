@@ -1,5 +1,6 @@
 package io.tallystick.cards.authorisation.routed.log;
 
+import io.tallystick.cards.scheme.event.route.CreditAccounts;
 import io.tallystick.cards.scheme.event.route.RouteKey;
 import io.tallystick.cards.scheme.event.route.RouteStep;
 import io.tallystick.cards.scheme.ledger.Code;
@@ -85,6 +86,13 @@ public final class RouteLogs {
   /** More than one only if network ids have collided. */
   public List<RoutedAuthorisation> withNetworkId(long networkId) {
     return search(Query.of(Code.MESSAGE).with(networkId), key -> key.networkId() == networkId);
+  }
+
+  /** Whether an original credit of an acquirer was ever reserved. */
+  public boolean hasCredits(String acquirer, String currency) {
+    List<Settled> newest = new ArrayList<>();
+    ledger.history(CreditAccounts.of(acquirer, currency), 0, row -> !newest.add(row));
+    return !newest.isEmpty();
   }
 
   private List<RoutedAuthorisation> search(Query query, Predicate<RouteKey> isWanted) {

@@ -1,6 +1,7 @@
 package io.tallystick.cards.authorisation.routed.log;
 
 import io.tallystick.cards.scheme.card.CardRequest;
+import io.tallystick.cards.scheme.card.ProcessingCode;
 import io.tallystick.cards.scheme.event.cardholder.CopyRecorded;
 import io.tallystick.cards.scheme.event.cardholder.MessageType;
 import io.tallystick.cards.scheme.event.cardholder.ResponseCode;
@@ -217,11 +218,29 @@ public final class RoutedAuthorisation {
 
   /** What has to be on hold: all that is approved or undecided, and not yet presented. */
   long exposure() {
-    if (!takesApproval() || !message().kind().isDebit()) {
+    if (!takesApproval() || !(message().kind().isDebit() || isReservedCredit())) {
       return 0;
     }
     return Math.max(0, Math.min(admitted, authorised) - presented)
         + undecided().map(one -> one.message().amount()).orElse(0L);
+  }
+
+  /** Whether it is an original credit whose first step reserves its amount. Older ones did not. */
+  public boolean isReservedCredit() {
+    return hasMessage()
+        && ProcessingCode.isOriginalCredit(message().pointOfSale().processingCode())
+        && (steps.isEmpty() ? !message().type().isAdvice() : steps.get(0).step().reserved() > 0);
+  }
+
+  /**
+   * What the issuer has paid out for a reserved credit and is still owed, even after its expiry.
+   */
+  public long unpresentedCredit() {
+    return isReservedCredit()
+            && isReversible()
+            && changes(Change.Released.class).findAny().isEmpty()
+        ? authorised - presented
+        : 0;
   }
 
   /** Records that the ledger has refused to void its hold, which has therefore ended. */

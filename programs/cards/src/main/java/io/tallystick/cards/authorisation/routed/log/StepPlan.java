@@ -3,6 +3,7 @@ package io.tallystick.cards.authorisation.routed.log;
 import io.tallystick.cards.scheme.card.AcquirerTag;
 import io.tallystick.cards.scheme.event.cardholder.CopyRecorded;
 import io.tallystick.cards.scheme.event.route.Change;
+import io.tallystick.cards.scheme.event.route.CreditAccounts;
 import io.tallystick.cards.scheme.event.route.Details;
 import io.tallystick.cards.scheme.event.route.MessageOwed;
 import io.tallystick.cards.scheme.event.route.RouteAccounts;
@@ -11,6 +12,7 @@ import io.tallystick.cards.scheme.event.route.RouteStep;
 import io.tallystick.cards.scheme.event.route.RoutedMessage;
 import io.tallystick.cards.scheme.ledger.Code;
 import io.tallystick.client.UserData;
+import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Phase;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.PublicId;
@@ -151,7 +153,7 @@ public final class StepPlan {
     return owed;
   }
 
-  /** Minor units by which the issuer's reservations rise. */
+  /** Minor units by which its reservation rises. */
   public long reservedChange() {
     return step.reserved() - reservedBefore;
   }
@@ -187,8 +189,11 @@ public final class StepPlan {
 
   private Posting reservation(Id id, long amount) {
     RouteKey key = step.key();
-    return Posting.of(
-            id, Code.HOLD, RouteAccounts.reservation(after.issuer(), after.currency(), amount))
+    Movement movement =
+        after.isReservedCredit()
+            ? CreditAccounts.reservation(key.acquirer(), after.currency(), amount)
+            : RouteAccounts.reservation(after.issuer(), after.currency(), amount);
+    return Posting.of(id, Code.HOLD, movement)
         .with(new UserData(after.message().id(), key.networkId(), AcquirerTag.of(key.acquirer())));
   }
 }
