@@ -38,20 +38,18 @@ import java.util.stream.Stream;
  *
  * <p>Programs move money only between their own accounts, so those of a currency add up to zero. A
  * member can only credit them, which always breaks that sum. History is therefore read only while
- * the sum is off, newest first and until the difference is explained. An operator can also move
- * money between two of the accounts, which a search by submitter finds.
+ * the sum is off, newest first and until the difference is explained. Operators and the programs'
+ * own participant can also move money between two of the accounts, which {@link SuspectSearch}
+ * finds.
  */
 final class ForeignMoney {
-  /** The participant that the first start with signed requests creates. */
-  private static final String OPERATOR = "operator";
-
   /** A server that started during an upgrade retries the restriction at this interval. */
   private static final long RESTRICT_EVERY_NS = 60_000_000_000L;
 
   private final LedgerClient client;
   private final OwnAccounts own;
   private final Authorship authorship;
-  private final SuspectTransfers ofOperator;
+  private final SuspectTransfers suspects;
   private final SuspectTransfers ofAnybody;
   private final Projection<?> quarantines;
   private final ForeignBook book = new ForeignBook();
@@ -65,17 +63,17 @@ final class ForeignMoney {
   private final Map<String, Long> checkedNs = new HashMap<>();
 
   private long listedNs;
-  private int takenOfOperator;
+  private int suspectsTaken;
 
   ForeignMoney(Ledger ledger, LedgerClient client, OwnAccounts own, Authorship authorship) {
     this.client = client;
     this.own = own;
     this.authorship = authorship;
-    SuspectTransfers.Search byOperator =
+    SuspectTransfers.Search quick =
         new SuspectTransfers.Search(
-            period -> List.of(period.submitter(OPERATOR)), ForeignMoney::namesOwnAccount);
-    this.ofOperator =
-        new SuspectTransfers(ledger, client, "operator-transfers-1", () -> byOperator);
+            period -> SuspectSearch.of(client, participant(), period),
+            settled -> namesOwnAccount(settled) && !authorship.isOwn(settled));
+    this.suspects = new SuspectTransfers(ledger, client, "suspect-transfers-1", () -> quick);
     this.ofAnybody = new SuspectTransfers(ledger, client, "foreign-transfers-1", this::allLedgers);
     this.quarantines = Projection.following(ledger, this::readQuarantines, book::addQuarantine);
   }
@@ -108,7 +106,7 @@ final class ForeignMoney {
 
   private void explain(Set<String> currencies, BalanceSheet sheet) {
     long atNs = sheet.timestampNs();
-    readOperator(atNs);
+    readSuspects(atNs);
     if (!book.isEmpty() || !isBalanced(currencies, sheet)) {
       quarantines.catchUp(atNs);
     }
@@ -190,14 +188,17 @@ final class ForeignMoney {
         sheet.timestampNs());
   }
 
-  private void readOperator(long toNs) {
-    boolean isParticipant =
-        accounts.keySet().stream().limit(1).anyMatch(name -> !own.owner(name).isEmpty());
-    if (isParticipant) {
-      List<SettledTransfer> unknown = ofOperator.read(toNs, takenOfOperator);
+  private void readSuspects(long toNs) {
+    if (!participant().isEmpty()) {
+      List<SettledTransfer> unknown = suspects.read(toNs, suspectsTaken);
       unknown.forEach(this::take);
-      takenOfOperator += unknown.size();
+      suspectsTaken += unknown.size();
     }
+  }
+
+  /** The owner of the accounts; empty for an operator, or without signed requests. */
+  private String participant() {
+    return accounts.keySet().stream().findAny().map(own::owner).orElse("");
   }
 
   /** By name alone, since the list may lack the newest accounts. */
