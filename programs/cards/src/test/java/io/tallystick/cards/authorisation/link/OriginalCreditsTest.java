@@ -138,7 +138,7 @@ class OriginalCreditsTest {
     int credits = 0;
     List<String> unpresented = new ArrayList<>();
     for (int step = 0; step < 60; step++) {
-      long amount = 1 + random.nextInt(500);
+      long amount = 1L + random.nextInt(500);
       boolean fits = amount <= purse;
       int choice = random.nextInt(6);
       if (choice < 2) {
