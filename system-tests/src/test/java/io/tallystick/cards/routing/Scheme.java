@@ -87,6 +87,9 @@ final class Scheme implements AutoCloseable {
     Files.write(
         tables.resolve("interchange.csv"),
         List.of("kind,currency,ppm,fixed", "sale,EUR,0," + INTERCHANGE));
+    List<String> caps = new ArrayList<>(List.of("member,currency,stop_at"));
+    List.of(Bank.values()).forEach(bank -> caps.add(bank + ",EUR,none"));
+    Files.write(tables.resolve("caps.csv"), caps);
     run("cards table import tables");
     Bank.ISSUERS.forEach(issuer -> queues.put(issuer, new HostQueue(CAPACITY, System::nanoTime)));
     Bank.ISSUERS.forEach(

@@ -9,6 +9,7 @@ import io.tallystick.system.Launcher;
 import io.tallystick.system.StoredFolders;
 import io.tallystick.system.TestNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -87,8 +88,9 @@ class ReleasedDataTest {
               .at(node.url())
               .with(Map.of("USER", "anna", "TALLYSTICK_CARDS_PASSWORD", "stored"));
       StoredNotes.arePrintedBack(node);
-      List<JsonNode> booked = transfers(node);
       showTheSame(answers, tallystick, clock);
+      stateLimits(work, tallystick, clock);
+      List<JsonNode> booked = transfers(node);
 
       assertThat(answers.required("repeats")).isNotEmpty();
       for (JsonNode command : answers.get("repeats")) {
@@ -102,6 +104,17 @@ class ReleasedDataTest {
         tallystick.inThisJvm(clock, "queue run").ok();
         assertThat(tallystick.inThisJvm(clock, "queue list A/P1").ok().out()).contains("settled");
       }
+    }
+  }
+
+  /** The upgrade step without which a card scheme's members cannot be imported again. */
+  private static void stateLimits(Path work, Launcher tallystick, Clock clock) throws IOException {
+    if (Files.isDirectory(work.resolve("cards"))
+        && Files.notExists(work.resolve("cards/caps.csv"))) {
+      Path limits = Files.createDirectory(work.resolve("limits"));
+      Files.writeString(
+          limits.resolve("caps.csv"), "member,currency,stop_at\nA,EUR,none\nB,EUR,none\n");
+      tallystick.inThisJvm(clock, "cards table import limits").ok();
     }
   }
 

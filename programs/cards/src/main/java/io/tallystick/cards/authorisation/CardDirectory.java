@@ -112,7 +112,7 @@ public final class CardDirectory {
         tables = latest;
       }
       suspended = Suspensions.at(ledger, tables.members().keySet(), Ledger.NOW);
-      limits.refresh(tables.caps());
+      limits.refresh(tables.caps().all());
       wrongExpiries.catchUp();
       // Last, since its cursor stands for all of these.
       cards = states.catchUp(toNs);

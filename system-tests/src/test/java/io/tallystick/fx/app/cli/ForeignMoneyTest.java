@@ -259,6 +259,28 @@ class ForeignMoneyTest {
   }
 
   @Test
+  void aTransferBetweenOwnAccountsNeverCountsEvenWithoutACheck() throws IOException {
+    SigningKey key = SigningKey.generate();
+    node.createOperator("second-operator", key);
+    try (Network network = Network.of(node, folder, "inside").load();
+        LedgerClient secondOperator = node.client(key)) {
+      Function<String, String> at = network::named;
+      network.runApproved("cards pay-in B EUR 100 --reference in-1");
+      submit(network.anna, move("ext:B:EUR", "set:B:EUR", 7_000, "EUR"));
+      submit(network.anna, move("pos:A:EUR", "pos:B:EUR", 500, "EUR"));
+      submit(
+          secondOperator,
+          move(at.apply("ext:B:EUR"), at.apply("set:B:EUR"), 900, "EUR").code(Codes.CARD_PAY_IN));
+
+      assertThat(network.run(1, "cards pay-out B EUR 100.01 --reference o-1"))
+          .contains("B has 100.00");
+      assertThat(network.run(0, "cards window close"))
+          .contains("set:B:EUR: unauthorised credit of 79.00 EUR")
+          .contains("pos:A:EUR: unauthorised debit of 5.00 EUR");
+    }
+  }
+
+  @Test
   void anOperatorsCreditsDebitsAndHoldsAreNoDeadEnd() throws IOException {
     try (Network network = Network.of(node, folder, "meddled").load()) {
       Function<String, String> at = network::named;

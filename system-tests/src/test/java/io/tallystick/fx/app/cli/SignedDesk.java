@@ -22,6 +22,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * A desk on a node that takes signed requests only. Anna and Ben have a key each of the participant
@@ -75,6 +76,16 @@ final class SignedDesk implements AutoCloseable {
         String body = KEY.formatted(PublicKeyText.write(key.publicKey()));
         post(client, "/v1/participants/" + code + "/keys", body);
       }
+    }
+  }
+
+  /** Creates a further participant with an operator's key. */
+  void createOperator(String code, SigningKey key) throws IOException {
+    UnaryOperator<String> asOperator = body -> body.replace("\"approve\"", "\"operator\"");
+    try (LedgerClient client = client(operator)) {
+      post(client, "/v1/participants", asOperator.apply(PARTICIPANT.formatted(code)));
+      String body = KEY.formatted(PublicKeyText.write(key.publicKey()));
+      post(client, "/v1/participants/" + code + "/keys", asOperator.apply(body));
     }
   }
 

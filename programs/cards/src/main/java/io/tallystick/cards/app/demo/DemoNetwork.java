@@ -41,6 +41,14 @@ final class DemoNetwork {
           DELTA,Delta Bank,DELTFRPP,EUR
           NETWORK,The network,,EUR
           """,
+          TableName.CAPS,
+          """
+          member,currency,stop_at
+          ALPHA,EUR,none
+          BRAVO,EUR,none
+          CEDAR,EUR,none
+          DELTA,EUR,none
+          """,
           TableName.INTERCHANGE,
           """
           kind,currency,product,mcc,region,entry,valid_from,ppm,fixed,min,max

@@ -2,6 +2,7 @@ package io.tallystick.cards.authorisation.link;
 
 import io.tallystick.cards.authorisation.AcceptorEvents;
 import io.tallystick.cards.authorisation.CardDirectory;
+import io.tallystick.cards.authorisation.CreditLimits;
 import io.tallystick.cards.authorisation.routed.Router;
 import io.tallystick.cards.authorisation.routed.RouterHost;
 import io.tallystick.cards.authorisation.routed.RouterSettings;
@@ -14,6 +15,7 @@ import io.tallystick.cards.scheme.event.cardholder.MessageType;
 import io.tallystick.cards.scheme.event.cardholder.ResponseCode;
 import io.tallystick.cards.scheme.event.route.RouteKey;
 import io.tallystick.cards.scheme.table.BinRange;
+import io.tallystick.cards.scheme.table.Cap;
 import io.tallystick.cards.scheme.table.HoldTerms;
 import io.tallystick.cards.scheme.table.LinkRow;
 import io.tallystick.cards.scheme.table.Member;
@@ -43,6 +45,7 @@ final class Routing implements RouterHost {
   private final InstantSource clock;
   private final AcceptorEvents events;
   private final FailureLog failures;
+  private final CreditLimits credits;
   private final OwedLimits limits;
   private final Router router;
 
@@ -55,6 +58,7 @@ final class Routing implements RouterHost {
       RouterSettings settings) {
     this.calls = calls;
     this.directory = directory;
+    this.credits = new CreditLimits(calls);
     this.timers = timers;
     this.clock = clock;
     this.events = events;
@@ -173,6 +177,48 @@ final class Routing implements RouterHost {
     return directory
         .limits()
         .verify(CardholderAccounts.issuer(issuer, currency), amount, atNs, calls);
+  }
+
+  @Override
+  public CompletableFuture<Admission> admitCredit(CardRequest request, String issuer) {
+    ResponseCode code = directory.screenRouted(request, issuer);
+    if (code != ResponseCode.APPROVED) {
+      return CompletableFuture.completedFuture(Admission.of(code));
+    }
+    return refundLimit(request)
+        .map(cap -> credits.fits(cap, request.amount()))
+        .orElseGet(() -> CompletableFuture.completedFuture(true))
+        .thenCombine(
+            credits.hasAccount(request.acquirer(), request.currency()),
+            (fits, hasAccount) ->
+                fits
+                    ? placeForCredit(request.acquirer(), hasAccount)
+                    : Admission.of(ResponseCode.ISSUER_OVER_LIMIT));
+  }
+
+  private Admission placeForCredit(String acquirer, boolean hasAccount) {
+    if (!hasAccount) {
+      events.failure(
+          "original credits of %s get 91 until cards serve or cards table import has opened the account for their reservations"
+              .formatted(acquirer));
+    }
+    return hasAccount && directory.takeShare(acquirer)
+        ? new Admission(
+            ResponseCode.APPROVED,
+            /* isNearLimit= */ true,
+            hasSettled -> directory.shares().ended(acquirer, hasSettled))
+        : Admission.of(ResponseCode.LEDGER_UNAVAILABLE);
+  }
+
+  @Override
+  public CompletableFuture<Boolean> isCreditWithinLimit(CardRequest request, long atNs) {
+    return refundLimit(request)
+        .map(cap -> credits.verify(cap, request.amount(), atNs))
+        .orElseGet(() -> CompletableFuture.completedFuture(true));
+  }
+
+  private Optional<Cap> refundLimit(CardRequest request) {
+    return directory.tables().caps().ofRefunds(request.acquirer(), request.currency());
   }
 
   @Override

@@ -88,6 +88,10 @@ public final class Payload {
     return CardResponse.formatError(dialect.renumbered(element));
   }
 
+  boolean isOriginalCredit() {
+    return ProcessingCode.isOriginalCredit(text(Elements.PROCESSING_CODE));
+  }
+
   /** Whether element 48 begins with the word {@code PA}. The rest never becomes a string. */
   boolean allowsPartial() {
     byte[] data = elements.bytes(Elements.PRIVATE_DATA);

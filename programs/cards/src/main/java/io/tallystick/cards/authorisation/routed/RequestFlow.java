@@ -266,7 +266,12 @@ final class RequestFlow {
     if (arrival.payload().hasPin()) {
       return decline(REFUSE, ResponseCode.UNVERIFIED_DATA);
     }
-    RouterHost.Admission admission = host.admit(request, issuer);
+    return arrival.payload().isOriginalCredit()
+        ? host.admitCredit(request, issuer).thenCompose(this::reserveIfAdmitted)
+        : reserveIfAdmitted(host.admit(request, issuer));
+  }
+
+  private CompletableFuture<RequestState> reserveIfAdmitted(RouterHost.Admission admission) {
     if (!admission.isGranted()) {
       return decline(REFUSE, admission.code());
     }
@@ -300,11 +305,14 @@ final class RequestFlow {
 
   /** Only earlier reservations count, so the ledger's order decides among concurrent requests. */
   private CompletableFuture<RequestState> checkLimit() {
-    if (request.holdsNothing()) {
+    if (request.holdsNothing() && !found.isReservedCredit()) {
       return completedFuture(FORWARD);
     }
     Change.Decided overLimit = Change.Decided.overLimit(recorded.step());
-    return host.isWithinLimit(found.issuer(), found.currency(), request.amount(), recorded.atNs())
+    long atNs = recorded.atNs();
+    return (found.isReservedCredit()
+            ? host.isCreditWithinLimit(request, atNs)
+            : host.isWithinLimit(found.issuer(), found.currency(), request.amount(), atNs))
         .thenApply(isWithin -> isWithin ? FORWARD : propose(overLimit, Optional.empty()));
   }
 

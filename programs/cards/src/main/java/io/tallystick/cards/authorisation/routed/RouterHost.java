@@ -65,6 +65,12 @@ public interface RouterHost {
   /** Reads whether an amount fits an issuer's {@code stop_at} beside its holds as of a time. */
   CompletableFuture<Boolean> isWithinLimit(String issuer, String currency, long amount, long atNs);
 
+  /** Checks an original credit against the tables, and its acquirer's limit and share of holds. */
+  CompletableFuture<Admission> admitCredit(CardRequest request, String issuer);
+
+  /** Reads whether a credit fits its acquirer's limit beside the reservations as of a time. */
+  CompletableFuture<Boolean> isCreditWithinLimit(CardRequest request, long atNs);
+
   /** Counts a settled change of an issuer's reservations, in minor units. */
   void reserved(String issuer, String currency, long change);
 

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
 
-/** The classes of the first two digits of element 3. Only a debit's amount is reserved. */
+/** The classes of the first two digits of element 3. */
 public enum ProcessingCode {
   /** Purchase, pre-authorisation, cashback, account funding, quasi-cash, and unique transaction. */
   DEBIT(Kind.SALE, Set.of("00", "03", "09", "10", "11", "18")),
@@ -42,6 +42,11 @@ public enum ProcessingCode {
 
   public static boolean hasCashback(String element) {
     return element.startsWith("09");
+  }
+
+  /** Whether it is a credit that the issuer pays out at once, without waiting for clearing. */
+  public static boolean isOriginalCredit(String element) {
+    return element.startsWith("26") || element.startsWith("28");
   }
 
   public boolean includes(String element) {

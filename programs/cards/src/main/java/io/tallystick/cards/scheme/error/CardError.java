@@ -23,11 +23,11 @@ public enum CardError implements ErrorCode {
   AMOUNT_ABOVE_DEBT(UNPROCESSABLE, "The amount is more than the card member owes."),
   ARN_DIGITS_TAKEN(INVALID, "The `arn_digits` of one member overlap with a card range of another."),
   AUTHORISATION_NOT_FOUND(NOT_FOUND, "No authorisation has this network id."),
-  CAP_50(UNPROCESSABLE, "A member's debit position has reached 50 % of its cap."),
-  CAP_80(UNPROCESSABLE, "A member's debit position has reached 80 % of its cap."),
+  CAP_50(UNPROCESSABLE, "A member's exposure has reached 50 % of its limit `stop_at`."),
+  CAP_80(UNPROCESSABLE, "A member's exposure has reached 80 % of its limit `stop_at`."),
   CAP_95(
       UNPROCESSABLE,
-      "A member's debit position has reached 95 % of its cap. This alarm is urgent."),
+      "A member's exposure has reached 95 % of its limit `stop_at`. This alarm is urgent."),
   CARD_CURRENCY_DIFFERS(INVALID, "A row gives an existing card another currency."),
   CARD_DEMO_FAILED(UNPROCESSABLE, "The demonstration has approved no purchase."),
   CARD_EXPIRY_DIFFERS(INVALID, "Two rows of a file give one card different expiry dates."),
@@ -98,6 +98,7 @@ public enum CardError implements ErrorCode {
   MEMBER_LOST(
       INVALID,
       "The new table `members` lacks a member, or a currency of one, that has been in use."),
+  LIMIT_MISSING(INVALID, "An active member has no `stop_at` in one of its currencies."),
   MEMBER_OVER_LIMIT(UNPROCESSABLE, "The pay-out would take the member beyond its limit `stop_at`."),
   MEMBER_OVERDUE(
       UNPROCESSABLE,

@@ -79,6 +79,7 @@ public final class TableLoading {
       tables.refuseUnpayableFees();
     }
     tables.refuseUnpayableDisputeFees();
+    tables.caps().refuseMissing(files.keySet());
     tables.arnDigits().refuseTaken();
     if (changes.containsKey(TableName.BINS) && !tables.bins().routedIssuers().isEmpty()) {
       refuseRoutingOfKeptCards(before.bins(), tables.bins());

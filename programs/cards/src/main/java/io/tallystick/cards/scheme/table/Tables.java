@@ -39,7 +39,7 @@ public final class Tables {
   /** By fee and payer. */
   private final Map<String, FeeRules<SchemeFeeRow>> schemeFees = new TreeMap<>();
 
-  private final Map<String, Cap> caps = new TreeMap<>();
+  private final Caps caps;
   private final SettlementDays days = new SettlementDays();
   private final Holidays holidays;
   private final Reasons reasons = new Reasons();
@@ -71,12 +71,7 @@ public final class Tables {
             schemeFees
                 .computeIfAbsent(row.rule() + ' ' + row.payer(), fee -> new FeeRules<>())
                 .add(row.condition(), row.validFrom(), row));
-    for (Row row : known(rows, TableName.CAPS)) {
-      Cap cap = Cap.of(row);
-      if (caps.put(cap.member() + '/' + cap.currency(), cap) != null) {
-        throw row.malformed("cap", "each member has one cap in a currency");
-      }
-    }
+    caps = new Caps(known(rows, TableName.CAPS), members.values());
     distinct(rows(rows, TableName.DAYS), SettlementDay::of, days::add);
     holidays = new Holidays(rows(rows, TableName.HOLIDAYS));
     distinct(rows(rows, TableName.REASONS), ReasonRow::of, reasons::add);
@@ -270,14 +265,8 @@ public final class Tables {
     return holds.find(sale, LocalDate.EPOCH).map(HoldRow::terms).orElse(HoldTerms.usual(mcc));
   }
 
-  /** All caps. */
-  public Collection<Cap> caps() {
-    return Collections.unmodifiableCollection(caps.values());
-  }
-
-  /** A member's cap. */
-  public Optional<Cap> cap(String member, String currency) {
-    return Optional.ofNullable(caps.get(member + '/' + currency));
+  public Caps caps() {
+    return caps;
   }
 
   /** The latest moment of the table {@code closes} up to a time; empty without rows. */
@@ -354,7 +343,7 @@ public final class Tables {
           case BINS -> bins.ranges().stream().map(BinRange::texts);
           case INTERCHANGE -> interchange.rows().stream().map(InterchangeRow::texts);
           case SCHEME_FEES -> schemeFeeRows().map(SchemeFeeRow::texts);
-          case CAPS -> caps.values().stream().map(Cap::texts);
+          case CAPS -> caps.texts();
           case DAYS -> days.all().map(SettlementDay::texts);
           case SETTLEMENT_INSTRUCTIONS ->
               instructions.stream().map(one -> one.texts().toArray(String[]::new));

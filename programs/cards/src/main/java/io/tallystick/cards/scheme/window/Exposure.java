@@ -6,6 +6,7 @@ import io.tallystick.cards.scheme.table.Cap;
 import io.tallystick.client.Balances;
 import io.tallystick.program.ledger.CardholderAccounts;
 import io.tallystick.program.ledger.LedgerBalances;
+import io.tallystick.program.ledger.Reserves;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -50,6 +51,7 @@ public record Exposure(long holds, long credits, long position, long funds) {
       held.add(CreditAccounts.of(cap.member(), cap.currency()));
       booked.add(Accounts.position(cap.member(), cap.currency()));
       booked.add(Accounts.settlement(cap.member(), cap.currency()));
+      booked.add(Reserves.CARDS.account(Accounts.settlement(cap.member(), cap.currency())));
       booked.add(Accounts.debt(cap.member(), cap.currency()));
     }
     // In this order a hold that clears in between counts twice, rather than not at all.
@@ -66,7 +68,7 @@ public record Exposure(long holds, long credits, long position, long funds) {
         balances.get(CardholderAccounts.issuer(member, currency)).creditsPending(),
         balances.get(CreditAccounts.of(member, currency)).debitsPending(),
         balances.get(Accounts.position(member, currency)).net(),
-        balances.get(Accounts.settlement(member, currency)).available()
+        Reserves.CARDS.asHold(balances, Accounts.settlement(member, currency)).available()
             + balances.get(Accounts.debt(member, currency)).net());
   }
 }

@@ -155,7 +155,7 @@ public sealed interface Change {
             "The issuer approved with " + response + ", authorisation code " + authorisationCode;
         case DECLINED -> "The issuer declined with " + response;
         case TIMED_OUT -> "The issuer's answer was not recorded in time";
-        case OVER_LIMIT -> "The switch declined, since the issuer's stop_at was exceeded";
+        case OVER_LIMIT -> "The switch declined, since the paying member's stop_at was exceeded";
         case INVALID -> "The issuer's approval does not fit the request";
       };
     }
