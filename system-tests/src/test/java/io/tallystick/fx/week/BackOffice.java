@@ -116,9 +116,9 @@ final class BackOffice implements AutoCloseable {
           "/v1/accounts/control/policy",
           Map.of("version", 0, "approvals", 1, "change_approvals", 1, "approvers", approvers));
     }
-    do {
-      run(load);
-    } while (approveAll() > 0);
+    assertThat(execute(load, refusal)).as("%s", refusal).isEqualTo(4);
+    // The server loads the tables when it starts.
+    approveAll();
   }
 
   Instant now() {

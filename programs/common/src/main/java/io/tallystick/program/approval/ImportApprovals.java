@@ -3,87 +3,77 @@ package io.tallystick.program.approval;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.ChainResult;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.Evidence;
-import io.tallystick.program.event.ImportApprovalSet;
 import io.tallystick.program.event.ImportRequested;
 import io.tallystick.program.event.ImportRequested.Subject;
 import io.tallystick.program.event.ImportResumed;
-import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.event.ImportStored;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.program.ledger.NumberedTransfers;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
-import io.tallystick.program.ledger.Query;
+import io.tallystick.program.ledger.RequestState;
 import io.tallystick.program.ledger.RequestingLedger;
-import io.tallystick.program.ledger.Settled;
 import io.tallystick.program.ledger.SharedAccounts;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * Makes imports wait for the approvers of {@code control}, if the scheme has chosen that. The
- * choice is on the ledger, and applies to all programs of the participant.
+ * Makes imports wait for the approvers of {@code control}, if it has any.
  *
  * <p>An import has two stages, since it may not fit into a chain. The command first requests the
- * approval of a digest. When it is repeated, it computes the digest again, finds the approval and
- * imports. {@link RequestingLedger} handles declines and expiries.
+ * approval of a digest. The second stage computes the digest again, finds the approval and imports.
+ * For a file that is the repeated command. Any other request stores its arguments, from which
+ * {@link ApprovedChanges} runs the same code. {@link RequestingLedger} handles declines and
+ * expiries.
  */
 public final class ImportApprovals {
-  private static final Duration REMINDER = Duration.ofDays(4);
+  private static final String REPEAT =
+      "This takes effect when the requester repeats the command after the approval.";
 
   private final Ledger ledger;
-  private final NumberedTransfers periods;
+
+  /** The only request that a server may carry out; empty for a command. */
+  private final Optional<ImportRequested> approved;
 
   /** Reads a file. */
   public interface Reader<T> {
     T read(Path file) throws IOException;
   }
 
+  /** For a command, which requests the approvals that it lacks. */
   public ImportApprovals(Ledger ledger) {
     this.ledger = ledger;
-    this.periods =
-        new NumberedTransfers(ledger, period -> new ImportApprovalSet(period, true).id());
+    this.approved = Optional.empty();
+  }
+
+  /** Requests nothing, and throws {@code approval_outdated} for anything but this request. */
+  ImportApprovals(Ledger ledger, ImportRequested approved) {
+    this.ledger = ledger;
+    this.approved = Optional.of(approved);
   }
 
   public boolean isRequired() {
-    return isRunning(periods.last().number());
+    return isCarryingOut() || ledger.guardsImports();
   }
 
-  private boolean isRunning(int period) {
-    return period > 0 && !isGranted(new ImportApprovalSet(period, false).posting());
-  }
-
-  /** Takes effect at once: one person may tighten the rules. */
-  public void enable() {
-    int period = periods.last().number();
-    if (!isRunning(period)) {
-      ledger.open(SharedAccounts.anchors());
-      ledger.open(List.of(SharedAccounts.control()));
-      settles(List.of(new ImportApprovalSet(period + 1, true).posting()));
-    }
-  }
-
-  /** Returns whether it is off. Otherwise a request waits, whose approval turns it off. */
-  public boolean disable() {
-    int period = periods.last().number();
-    ImportApprovalSet off = new ImportApprovalSet(period, false);
-    return period == 0 || request(off.posting(), Evidence.NONE.and(off.text()));
+  /** Whether a server is carrying out a request that it has found approved. */
+  public boolean isCarryingOut() {
+    return approved.isPresent();
   }
 
   /**
-   * Whether rows may be entered now. Otherwise their approval has been requested. The caller must
-   * enter each row at most once, however often it is repeated.
+   * Whether the rows of a file may be entered now. Otherwise their approval has been requested. The
+   * caller must enter each row at most once, however often it is repeated.
    */
   public boolean admits(Subject subject, Supplier<ShownRows> rows) {
     if (!isRequired()) {
@@ -117,14 +107,33 @@ public final class ImportApprovals {
   }
 
   /**
-   * Requests the approval of changed tables, for a caller that has found it {@linkplain #isRequired
-   * required}.
+   * Makes a change and returns its result, or nothing while it waits for approval.
    *
-   * @param effects the parts of the change that always need approval. This request replaces their
-   *     own
-   * @return whether the change is approved
+   * @param arguments from which a server can make the same call
+   * @param change must have no effect if it is repeated
    */
-  public boolean requestTables(Subject subject, List<TableChange> changes, List<String> effects) {
+  public <T> Optional<T> change(
+      Subject subject, Supplier<ShownRows> rows, List<String> arguments, Supplier<T> change) {
+    if (!isRequired()) {
+      return Optional.of(change.get());
+    }
+    ShownRows shown = rows.get();
+    return carryOut(
+        requestOf(subject, shown, shown.sentences()), shown.sentences(), arguments, change);
+  }
+
+  /**
+   * Like {@link #change}, for a caller that has found approval {@linkplain #isRequired required}
+   * and has stored the new texts.
+   *
+   * @param effects what the change means for limits and bank accounts
+   */
+  public <T> Optional<T> changeTables(
+      Subject subject,
+      List<TableChange> changes,
+      List<String> effects,
+      List<String> arguments,
+      Supplier<T> load) {
     List<String> sentences = new ArrayList<>(effects);
     // Each table has its share, so that a long one cannot push another out of sight.
     changes.stream()
@@ -134,36 +143,8 @@ public final class ImportApprovals {
     SortedMap<String, Integer> numbers = new TreeMap<>();
     changes.forEach(change -> numbers.put(change.table(), change.number()));
     // The sentences contain each table's digest and the number of its change.
-    return resumes(ImportRequested.ofTables(subject, digest("", sentences), numbers), sentences);
-  }
-
-  /** The recently approved imports that are neither resumed nor overtaken, oldest first. */
-  public List<ImportRequested> awaitingRepeat(Instant now) {
-    List<Settled> approved = since(Codes.IMPORT_REQUEST, now.minus(REMINDER));
-    if (approved.isEmpty() || !isRequired()) {
-      return List.of();
-    }
-    // A rival may have been loaded while the request still waited.
-    List<ImportRequested> resumed =
-        since(Codes.IMPORT_APPROVAL, now.minus(REMINDER.multipliedBy(2))).stream()
-            .flatMap(row -> ImportResumed.read(row).stream())
-            .map(ImportResumed::request)
-            .toList();
-    return approved.stream()
-        .filter(row -> row.movement().debit().equals(Ops.CONTROL))
-        .map(ImportRequested::of)
-        .filter(request -> hasReminder(request) && resumed.stream().noneMatch(request::isEndedBy))
-        .toList();
-  }
-
-  private List<Settled> since(int code, Instant from) {
-    long fromNs = TimeUnit.SECONDS.toNanos(Math.max(0, from.getEpochSecond()));
-    return ledger.find(Query.of(code).between(fromNs, Long.MAX_VALUE));
-  }
-
-  /** A change of one trade has a button, whose user would have to sign the reminder's end too. */
-  private static boolean hasReminder(ImportRequested request) {
-    return request.subject() != Subject.TRADE_CHANGE;
+    ImportRequested request = ImportRequested.ofTables(subject, digest("", sentences), numbers);
+    return carryOut(request, sentences, arguments, load);
   }
 
   private static ImportRequested requestOf(Subject subject, ShownRows rows, List<String> lines) {
@@ -174,17 +155,54 @@ public final class ImportApprovals {
     return KeyedIds.hex(new KeyedIds("").digest(contentDigest + '\n' + String.join("\n", lines)));
   }
 
-  /** Requests an import. If it is approved, ends its reminder and returns true. */
+  /** Requests the import of a file. If it is approved, ends its reminder and returns true. */
   private boolean resumes(ImportRequested request, List<String> lines) {
-    boolean isApproved = request(request.posting(), Evidence.ofLines(lines));
-    if (isApproved && hasReminder(request)) {
+    boolean isApproved =
+        isApproved(request, Stream.concat(lines.stream(), Stream.of(REPEAT)).toList(), List.of());
+    if (isApproved) {
       settles(List.of(new ImportResumed(request).posting()));
     }
     return isApproved;
   }
 
-  private boolean request(Posting approval, Evidence evidence) {
-    return isGranted(approval) || settles(evidence.on(List.of(approval)));
+  private <T> Optional<T> carryOut(
+      ImportRequested request, List<String> lines, List<String> arguments, Supplier<T> change) {
+    if (isCarryingOut()) {
+      if (!approved.get().equals(request)) {
+        throw ProgramError.APPROVAL_OUTDATED.error(
+            "what it changes is no longer as the approver saw it");
+      }
+      return Optional.of(change.get());
+    }
+    if (!isApproved(request, lines, arguments)) {
+      return Optional.empty();
+    }
+    T result = change.get();
+    if (ApprovedImports.hasReminder(request)) {
+      settles(List.of(new ImportResumed(request).posting()));
+    }
+    return Optional.of(result);
+  }
+
+  private boolean isApproved(ImportRequested request, List<String> lines, List<String> arguments) {
+    Posting approval = request.posting();
+    if (isGranted(approval)) {
+      return true;
+    }
+    ledger.open(SharedAccounts.anchors());
+    List<Posting> chain = new ArrayList<>(Evidence.ofLines(lines).on(List.of(approval)));
+    chain.addAll(ImportStored.postings(request, arguments));
+    List<Posting> linked = Ops.chain(chain);
+    return !waitsWithOtherRows(linked) && settles(linked);
+  }
+
+  /**
+   * A request of 0.8 has other rows, so the ledger would refuse this chain while that one waits.
+   */
+  private boolean waitsWithOtherRows(List<Posting> chain) {
+    return ledger.requestState(chain) != RequestState.WAITING
+        && ledger.awaitingApproval().stream()
+            .anyMatch(row -> row.data().equals(chain.get(0).data()));
   }
 
   /** One person can settle another transfer under the same id, but cannot debit {@code control}. */
@@ -197,7 +215,7 @@ public final class ImportApprovals {
   }
 
   /** Returns false if the chain waits for approval, and throws if it is refused. */
-  private boolean settles(List<Posting> chain) {
+  boolean settles(List<Posting> chain) {
     ChainResult answer = ChainResult.of(ledger.submit(chain).join());
     if (!answer.result().isSettled() && !answer.result().isWaiting()) {
       throw TallystickException.of(

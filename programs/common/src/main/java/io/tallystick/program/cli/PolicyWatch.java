@@ -2,7 +2,6 @@ package io.tallystick.program.cli;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.program.approval.ImportApprovals;
 import io.tallystick.program.ledger.ApprovalPolicy.Flaw;
 import io.tallystick.program.ledger.Ledger;
 import java.time.Duration;
@@ -10,7 +9,6 @@ import java.util.Optional;
 
 /**
  * Raises an alarm when a server starts under a flawed policy of control, or the policy becomes one.
- * Warns likewise if import approval is off.
  */
 public final class PolicyWatch {
   private static final Duration BETWEEN_READS = Duration.ofMinutes(1);
@@ -18,7 +16,6 @@ public final class PolicyWatch {
   private final Ledger ledger;
   private final ServerLog log;
   private Optional<Flaw> reported = Optional.empty();
-  private boolean hasWarnedOfImports;
 
   PolicyWatch(Ledger ledger, ServerLog log) {
     this.ledger = ledger;
@@ -32,10 +29,8 @@ public final class PolicyWatch {
 
   void check() {
     Optional<Flaw> found;
-    boolean guardsImports;
     try {
       found = ledger.approvalPolicy().flaw();
-      guardsImports = new ImportApprovals(ledger).isRequired();
     } catch (TallystickException problem) {
       // No step passes meanwhile, and the other tasks report an outage of the ledger.
       if (problem.kind() == ErrorKind.UNAVAILABLE) {
@@ -48,11 +43,5 @@ public final class PolicyWatch {
       log.alarm("alarm: " + flaw.text(), flaw.code(), flaw.text());
     }
     reported = found;
-    if (!guardsImports && !hasWarnedOfImports) {
-      log.warning(
-          "import approval is off, so one person can change tables and import files in a member's or bank's name. In production, run ./tallystick %s import-approval enable"
-              .formatted(log.program()));
-    }
-    hasWarnedOfImports = !guardsImports;
   }
 }

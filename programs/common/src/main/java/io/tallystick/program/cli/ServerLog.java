@@ -77,19 +77,6 @@ public final class ServerLog {
     }
   }
 
-  /** Warns on the error output, so that scripts which read the log are not affected. */
-  void warning(String text) {
-    context
-        .err()
-        .println(
-            json ? event("warning").put("message", text).toString() : line("warning: " + text));
-    context.err().flush();
-  }
-
-  String program() {
-    return program;
-  }
-
   private String line(String text) {
     return time() + ' ' + TerminalText.of(text);
   }

@@ -8,7 +8,6 @@ import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.LedgerInfo;
 import io.tallystick.client.NewAccount;
-import io.tallystick.program.approval.ImportApprovals;
 import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.AccountKind;
 import io.tallystick.program.ledger.CardholderAccounts;
@@ -98,8 +97,8 @@ public final class DemoLedger {
 
   /** A demonstration loads tables and files without a second person. */
   private static Optional<String> approval(LedgerClient client) {
-    return new ImportApprovals(new RemoteLedger(client, any -> false)).isRequired()
-        ? Optional.of("import approval turned on")
+    return new RemoteLedger(client, any -> false).guardsImports()
+        ? Optional.of("approvers for the account control")
         : Optional.empty();
   }
 }

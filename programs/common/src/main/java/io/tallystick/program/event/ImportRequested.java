@@ -15,8 +15,8 @@ import java.util.Locale;
 import java.util.SortedMap;
 
 /**
- * A person requests an import. It is the debit of {@code control}, and has no other effect: the
- * import follows when its command is repeated.
+ * A person requests an import. It is the debit of {@code control}, and has no other effect. A
+ * server carries out a request with an {@link ImportStored}; any other needs its command again.
  *
  * @param digest of the content, of the version that it replaces, and of what the approver is shown,
  *     in hex
@@ -34,7 +34,8 @@ public record ImportRequested(Subject subject, String digest, String summary) im
     TRADES("Capture, amend or cancel trades in the banks' names"),
     TRADE_CHANGE("Amend or cancel a trade in a bank's name"),
     BANK_FILE("Book a file in the name of a settlement bank"),
-    PAYMENTS("Queue payments in the payers' names");
+    PAYMENTS("Queue payments in the payers' names"),
+    QUEUE_PAY_OUT("Pay out a bank's balance in the queue");
 
     private final String effect;
 
@@ -73,6 +74,16 @@ public record ImportRequested(Subject subject, String digest, String summary) im
   /** Whether an import is this one, or takes the number of one of its changes of tables. */
   public boolean isEndedBy(ImportRequested imported) {
     return subject == imported.subject && !Collections.disjoint(claims(), imported.claims());
+  }
+
+  /** Whether a later request is about the same tables, trade or amounts. */
+  public boolean isRenewedBy(ImportRequested later) {
+    return subject == later.subject
+        && withoutNumbers(summary).equals(withoutNumbers(later.summary));
+  }
+
+  private static String withoutNumbers(String summary) {
+    return summary.replaceAll(" \\(change [0-9]+\\)", "");
   }
 
   /** Cards number the changes of each table, and FX those of all tables together. */
@@ -115,7 +126,6 @@ public record ImportRequested(Subject subject, String digest, String summary) im
 
   @Override
   public String text() {
-    return title()
-        + ". This takes effect when the requester repeats the command after the approval.";
+    return title() + '.';
   }
 }

@@ -6,15 +6,14 @@ import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.SharedAccounts;
 import io.tallystick.program.ledger.TransferRow;
+import io.tallystick.protocol.Id;
 import java.util.Optional;
 
-/** The command of an approved import was repeated. It ends the reminder, and permits nothing. */
+/** A server or a repeated command has taken up an approved request. It permits nothing. */
 public record ImportResumed(ImportRequested request) implements Event {
   private static final String PREFIX = "resumed ";
 
-  /**
-   * Reads a transfer with {@link Codes#IMPORT_APPROVAL}; empty for an {@link ImportApprovalSet}.
-   */
+  /** Reads a transfer with {@link Codes#IMPORT_APPROVAL}; empty for its other events. */
   public static Optional<ImportResumed> read(TransferRow row) {
     return row.note().startsWith(PREFIX)
         ? Optional.of(
@@ -22,11 +21,12 @@ public record ImportResumed(ImportRequested request) implements Event {
         : Optional.empty();
   }
 
+  public Id id() {
+    return new KeyedIds("import-resumed:").of(KeyedIds.hex(request.id()));
+  }
+
   public Posting posting() {
-    return Posting.of(
-            new KeyedIds("import-resumed:").of(KeyedIds.hex(request.id())),
-            code(),
-            Ops.none(SharedAccounts.ANCHOR, SharedAccounts.ANCHORED))
+    return Posting.of(id(), code(), Ops.none(SharedAccounts.ANCHOR, SharedAccounts.ANCHORED))
         .with(note());
   }
 

@@ -16,7 +16,10 @@ public final class ProgramEvents {
     Optional<Event> none = Optional.empty();
     return switch (row.code()) {
       case Codes.IMPORT_APPROVAL ->
-          none.or(() -> ImportResumed.read(row)).or(() -> Optional.of(ImportApprovalSet.of(row)));
+          none.or(() -> ImportResumed.read(row))
+              .or(() -> ImportStored.read(row))
+              .or(() -> ImportDropped.read(row))
+              .or(() -> Optional.of(ImportApprovalSet.of(row)));
       case Codes.IMPORT_REQUEST -> Optional.of(ImportRequested.of(row));
       case Codes.CARD_LEASE, Codes.FX_LEASE -> none.or(() -> LeaseRecorded.read(row));
       case Codes.EVIDENCE -> Optional.of(EvidenceStated.of(row));

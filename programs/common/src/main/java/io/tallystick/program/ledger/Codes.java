@@ -257,7 +257,7 @@ public final class Codes {
   /** Takes the id of a requested credit that another has replaced; moves no money. */
   public static final int BANK_SUPERSEDED = 924;
 
-  /** Turns the approval of imports on or off; moves no money. */
+  /** The arguments or the end of an {@link #IMPORT_REQUEST}; moves no money. */
   public static final int IMPORT_APPROVAL = 925;
 
   /** The approval of changed tables or of a file; moves no money. */

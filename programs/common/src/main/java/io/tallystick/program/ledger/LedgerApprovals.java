@@ -10,6 +10,12 @@ public interface LedgerApprovals {
   ApprovalPolicy approvalPolicy();
 
   /**
+   * Whether imports, and pay-outs without a nostro account, need a second person: {@link
+   * Ops#CONTROL} has approvers, or has lost its policy and may have had some.
+   */
+  boolean guardsImports();
+
+  /**
    * Whether {@link Ops#CONTROL} once had a policy. Ask only after it answered {@link
    * Ops#NO_POLICY}, which it does both before its first policy and after the loss of one. The
    * operator is warned of a loss.

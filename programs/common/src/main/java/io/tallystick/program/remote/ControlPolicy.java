@@ -12,6 +12,8 @@ import io.tallystick.program.ledger.Posting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /** The policy of the account {@code control}, which determines the required approvals. */
@@ -19,7 +21,7 @@ public final class ControlPolicy {
   private static final String PATH = path(Ops.CONTROL);
 
   static final String LOST =
-      "the approval policy of control is lost, so payment orders and changes of nostros wait. An"
+      "the approval policy of control is lost, so pay-outs wait and imports are refused. An"
           + " operator sets it again with ./tallystick policy set control --file FILE; then"
           + " repeat the command. See docs/operate/recovery.md#policies-of-guarded-accounts";
 
@@ -43,16 +45,36 @@ public final class ControlPolicy {
     }
   }
 
-  static ApprovalPolicy read(LedgerClient client, String account) {
-    JsonNode shown;
+  /** Empty if the account does not exist. */
+  private static Optional<JsonNode> show(LedgerClient client, String account) {
     try {
-      shown = client.api().get(path(account));
+      return Optional.of(client.api().get(path(account)));
     } catch (TallystickException problem) {
       if (problem.kind() != ErrorKind.NOT_FOUND) {
         throw problem;
       }
-      return ApprovalPolicy.NO_APPROVERS;
+      return Optional.empty();
     }
+  }
+
+  /**
+   * @param withoutPolicy the answer if the account exists, but has no policy
+   */
+  static boolean hasApprovers(LedgerClient client, BooleanSupplier withoutPolicy) {
+    return show(client, Ops.CONTROL)
+        .map(
+            shown ->
+                shown.hasNonNull("policy")
+                    ? parse(shown).hasApprovers()
+                    : withoutPolicy.getAsBoolean())
+        .orElse(false);
+  }
+
+  static ApprovalPolicy read(LedgerClient client, String account) {
+    return show(client, account).map(ControlPolicy::parse).orElse(ApprovalPolicy.NO_APPROVERS);
+  }
+
+  private static ApprovalPolicy parse(JsonNode shown) {
     JsonNode policy = shown.path("policy");
     List<String> retired = new ArrayList<>();
     shown.path("retired_approvers").forEach(key -> retired.add(key.asText()));

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.program.event.Event;
-import io.tallystick.program.event.ImportApprovalSet;
 import io.tallystick.program.event.ImportRequested;
 import io.tallystick.program.event.ImportRequested.Subject;
 import io.tallystick.program.event.ProgramEvents;
@@ -24,12 +23,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The choice, and what an approval binds. */
+/** What an approval binds. */
 class ImportApprovalsTest {
   @TempDir Path folder;
   private final InMemoryLedger ledger = InMemoryLedger.signed(any -> false);
@@ -43,34 +43,27 @@ class ImportApprovalsTest {
     return approvals.admits(Subject.PAYMENTS, () -> new ShownRows().add("A pays B."));
   }
 
-  @Test
-  void onePersonTurnsItOnAndEachTimeTwoTurnItOff() {
-    for (int period = 1; period <= 2; period++) {
-      assertThat(admits(approvals)).isTrue();
-      assertThat(approvals.disable()).isTrue();
-      approvals.enable();
-      approvals.enable();
-      assertThat(approvals.disable()).isFalse();
-      ledger.declineAll();
-      assertThat(as(Requester.PERSON_AGAIN).disable()).isFalse();
-      assertThat(approvals.isRequired()).isTrue();
-      ledger.approveAll();
-      assertThat(approvals.isRequired()).isFalse();
-    }
+  @BeforeEach
+  void openControl() {
+    ledger.open(List.of(SharedAccounts.control()));
+    ledger.guardImports();
   }
 
   @Test
   void aTransferThatDoesNotDebitControlIsNoApproval() {
-    approvals.enable();
-    Posting off = new ImportApprovalSet(1, false).posting();
+    admits(approvals);
+    Posting request = ledger.waiting().get(0).rows().get(0);
+    ledger.expireAll();
     Movement none = Ops.none(SharedAccounts.ANCHOR, SharedAccounts.ANCHORED);
-    ledger.submit(List.of(Posting.of(off.id(), off.code(), none).with(off.note()))).join();
-    assertThat(approvals.isRequired()).isTrue();
+    ledger
+        .submit(List.of(Posting.of(request.id(), request.code(), none).with(request.note())))
+        .join();
+    assertThatThrownBy(() -> admits(approvals)).hasMessageContaining("refused");
+    assertThat(undone(Instant.ofEpochSecond(0, ledger.newestNs()))).isEmpty();
   }
 
   @Test
   void neitherALostPolicyNorAnExpiryNorADeclineIsADeadEnd() {
-    approvals.enable();
     ledger.setPolicy(InMemoryLedger.Policy.LOST);
     assertThatThrownBy(() -> admits(approvals)).hasMessageContaining("policy set control");
     ledger.setPolicy(InMemoryLedger.Policy.APPROVERS);
@@ -85,32 +78,37 @@ class ImportApprovalsTest {
   }
 
   private boolean loads(String table, String row) {
-    return approvals.requestTables(
-        Subject.CARD_TABLES,
-        List.of(new TableChange(table, 1, "", "h\n" + row, Set.of())),
-        List.of());
+    return approvals
+        .changeTables(
+            Subject.CARD_TABLES,
+            List.of(new TableChange(table, 1, "", "h\n" + row, Set.of())),
+            List.of(),
+            List.of(),
+            () -> row)
+        .isPresent();
+  }
+
+  private List<ImportRequested> undone(Instant now) {
+    return new ApprovedImports(ledger)
+        .undone(now).stream().map(ApprovedImports.Undone::request).toList();
   }
 
   @Test
   void aReminderLastsUntilTheImportIsResumedOvertakenOrOld() {
-    approvals.enable();
     loads("fees", "a");
     loads("fees", "b");
     loads("caps", "a");
     Instant now = Instant.ofEpochSecond(0, ledger.newestNs());
-    assertThat(approvals.awaitingRepeat(now)).isEmpty();
+    assertThat(undone(now)).isEmpty();
     ledger.approveAll();
-    assertThat(approvals.awaitingRepeat(now)).hasSize(3);
+    assertThat(undone(now)).hasSize(3);
     assertThat(loads("fees", "b")).isTrue();
-    assertThat(approvals.awaitingRepeat(now))
-        .extracting(ImportRequested::summary)
-        .containsExactly("caps (change 1)");
-    assertThat(approvals.awaitingRepeat(now.plus(Duration.ofDays(5)))).isEmpty();
+    assertThat(undone(now)).extracting(ImportRequested::summary).containsExactly("caps (change 1)");
+    assertThat(undone(now.plus(Duration.ofDays(8)))).isEmpty();
   }
 
   @Test
   void aCellCannotForgeALine() {
-    approvals.enable();
     loads("fees", "\"a\nNew line 3: \\n\"");
     assertThat(ProgramEvents.read(ledger.awaitingApproval().get(1)).orElseThrow().text())
         .hasLineCount(3);
@@ -131,7 +129,6 @@ class ImportApprovalsTest {
 
   @Test
   void theImportedBytesAreTheApprovedOnes() throws IOException {
-    approvals.enable();
     assertThat(imported("approved")).isEmpty();
     ledger.approveAll();
     assertThat(imported("edited")).isEmpty();
@@ -148,7 +145,6 @@ class ImportApprovalsTest {
 
   @Test
   void rowsThatDoNotFitAreCountedAndBound() {
-    approvals.enable();
     assertThat(approvals.admits(Subject.PAYMENTS, () -> manyRowsAnd("a"))).isFalse();
     assertThat(ledger.awaitingApproval().get(1).note())
         .startsWith(
@@ -192,6 +188,8 @@ class ImportApprovalsTest {
     "926, import trades 0a A; B",
     "926, import bank_file 0a A; B",
     "926, import payments 0a",
+    "925, stored anna fees 0a",
+    "925, dropped the trade is settled",
     "925, resumed import payments 0a"
   })
   void storedNotesPrintBackTheSame(int code, String note) {

@@ -3,7 +3,6 @@ package io.tallystick.program.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.tallystick.program.approval.ImportApprovals;
 import io.tallystick.program.ledger.ApprovalPolicy;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
@@ -13,7 +12,6 @@ import java.io.StringWriter;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,7 +41,6 @@ class PolicyWatchTest {
             return policy;
           }
         };
-    new ImportApprovals(ledger).enable();
     StringWriter text = new StringWriter();
     PrintWriter out = new PrintWriter(text);
     ProgramContext context =
@@ -57,30 +54,5 @@ class PolicyWatchTest {
         .hasSize(alarm == null ? 0 : 1)
         .allSatisfy(line -> assertThat(line).contains(alarm, "policy set control --approvers"));
     assertThat(catchThrowable(policy::requireEffective) != null).isEqualTo(fails);
-  }
-
-  @Test
-  void aServerWarnsOnItsErrorOutputEachTimeImportApprovalIsOff() {
-    InMemoryLedger ledger = InMemoryLedger.unsigned(any -> true);
-    StringWriter out = new StringWriter();
-    StringWriter err = new StringWriter();
-    ProgramContext context =
-        new ProgramContext(
-            new PrintWriter(out),
-            new PrintWriter(err),
-            any -> ledger,
-            InstantSource.system(),
-            Map.of());
-    PolicyWatch watch = new PolicyWatch(ledger, new ServerLog(context, "fx", /* json= */ false));
-    watch.check();
-    watch.check();
-    new ImportApprovals(ledger).enable();
-    watch.check();
-    assertThat(err.toString()).containsOnlyOnce("fx import-approval enable");
-    new ImportApprovals(ledger).disable();
-    ledger.approveAll();
-    watch.check();
-    assertThat(err.toString().lines()).hasSize(2);
-    assertThat(out.toString()).isEmpty();
   }
 }

@@ -15,6 +15,7 @@ import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.register.Registers;
 import io.tallystick.nostro.table.Nostro;
+import io.tallystick.options.ExitCode;
 import io.tallystick.program.approval.ImportApprovals;
 import io.tallystick.program.cli.MemberAmount;
 import io.tallystick.program.cli.ProgramJson;
@@ -133,13 +134,13 @@ final class BankLoadCommand extends BankCommand {
       context.out().flush();
       throw refusal.get();
     }
-    return waiting.exitCode(all.stream().anyMatch(WaitingFile.class::isInstance));
+    return all.stream().anyMatch(WaitingFile.class::isInstance) ? ExitCode.WAITS : DONE;
   }
 
   /** Prints a file's line, and returns its part of the JSON. */
   private Record report(String name, Optional<LoadedFile> loaded) {
     if (loaded.isEmpty()) {
-      printImportWaits(name);
+      printFileWaits(name);
       return new WaitingFile(name, true);
     }
     print(name + ": " + text(loaded.get()));

@@ -3,11 +3,9 @@ package io.tallystick.nostro.desk;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
 import io.tallystick.nostro.error.BankError;
-import io.tallystick.nostro.event.BankIds;
 import io.tallystick.nostro.event.NostroChangeRequested;
 import io.tallystick.nostro.event.NostroChangeRequested.Kind;
 import io.tallystick.nostro.money.AccountClaims;
-import io.tallystick.nostro.money.Approvals;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.money.NostroAccount;
@@ -19,7 +17,6 @@ import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.approval.GuardedChange;
 import io.tallystick.program.currency.MinorUnits;
 import io.tallystick.program.event.Evidence;
-import io.tallystick.program.ledger.Posting;
 import io.tallystick.protocol.Id;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,8 +30,8 @@ import java.util.stream.Stream;
 
 /**
  * Guards changes of the tables {@code nostros} and {@code settlement-instructions}. The first
- * decides whether pay-outs need a second person, and an account's name identifies what was booked
- * on it. The second decides where a member's money goes.
+ * decides whether pay-outs have orders, and an account's name identifies what was booked on it. The
+ * second decides where a member's money goes.
  */
 public final class NostroChanges {
   /** A chain that waits for approval has at most 256 rows. */
@@ -92,12 +89,12 @@ public final class NostroChanges {
       lines.add(new NostroChangeRequested(Kind.INSTRUCTIONS, Integer.toString(payees.size())));
     }
     String table = after.stream().map(this::text).collect(Collectors.joining("\n"));
-    List<Posting> rows = rows(lines, version, table + payees);
+    Id request = NostroChangeRequested.id(money.ids(), version, money.ids().digest(table + payees));
     Evidence shown = shown(evidence, former, payees);
     return new GuardedChange(
         Stream.concat(lines.stream().map(NostroChangeRequested::text), shown.sentences().stream())
             .toList(),
-        () -> Approvals.request(money, rows, shown));
+        money.ledger().find(request).isPresent());
   }
 
   /** Swept cash would come back as a member's pay-in, or count on two nostro accounts. */
@@ -212,17 +209,5 @@ public final class NostroChanges {
   /** Omits an unused cell, since the id of a request follows from the text of its rows. */
   private static String labelled(String label, String cell) {
     return cell.isEmpty() ? "" : ',' + label + ' ' + cell;
-  }
-
-  private List<Posting> rows(List<NostroChangeRequested> lines, String version, String content) {
-    BankIds ids = money.ids();
-    Id digest = ids.digest(content);
-
-    List<Posting> rows = new ArrayList<>();
-    for (NostroChangeRequested line : lines) {
-      rows.add(
-          line.posting(NostroChangeRequested.id(ids, version, digest, rows.size()), money.none()));
-    }
-    return rows;
   }
 }

@@ -4,15 +4,14 @@ import io.tallystick.program.event.Event;
 import io.tallystick.program.file.IsoText;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.KeyedIds;
-import io.tallystick.program.ledger.Movement;
-import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.TransferRow;
 import io.tallystick.protocol.Id;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A line of a change of {@code nostros} or {@code settlement-instructions}, for approval.
+ * A line of a change of {@code nostros} or {@code settlement-instructions}. Up to 0.8 each line was
+ * a transfer.
  *
  * @param subject what its kind describes; a long one is cut off
  */
@@ -49,16 +48,13 @@ public record NostroChangeRequested(Kind kind, String subject) implements Event 
   }
 
   /**
+   * The first line of a request that was approved by itself.
+   *
    * @param version of the tables that are replaced
    * @param digest of the new rows
-   * @param line in the request, from 0
    */
-  public static Id id(BankIds ids, String version, Id digest, int line) {
-    return ids.of("nostros/" + version + '/' + KeyedIds.hex(digest) + '/' + line);
-  }
-
-  public Posting posting(Id id, Movement none) {
-    return Posting.of(id, code(), none).with(note());
+  public static Id id(BankIds ids, String version, Id digest) {
+    return ids.of("nostros/" + version + '/' + KeyedIds.hex(digest) + "/0");
   }
 
   @Override
@@ -74,7 +70,7 @@ public record NostroChangeRequested(Kind kind, String subject) implements Event 
   @Override
   public String text() {
     return switch (kind) {
-      case EMPTIED -> "All nostro accounts are removed, so pay-outs then need no second person.";
+      case EMPTIED -> "All nostro accounts are removed, so pay-outs then get only an advice.";
       case LISTED ->
           "The nostro accounts will be " + subject + ". A currency's first account pays.";
       case DROPPED -> "Removes the nostro account " + subject + '.';

@@ -26,6 +26,12 @@ public record PayOut(String member, String currency, long amount, String referen
     return new PaymentOrder(amount, scale, reference, payee, nostro);
   }
 
+  /** What two people approve if its currency has no nostro account. No bank receives it. */
+  public PaymentOrder advice(int scale, Nostro.Use use) {
+    return order(
+        scale, new Instruction(member, currency, "", "", ""), Nostro.unlisted(currency, use));
+  }
+
   public PayOut withAmount(long other) {
     return new PayOut(member, currency, other, reference);
   }

@@ -85,6 +85,11 @@ public record PaymentOrder(
     return isFirstFormat() ? sent : SwiftText.forField21(sent);
   }
 
+  /** Whether it stands for a {@linkplain PayOut#advice pay-out without a nostro account}. */
+  public boolean isAdvice() {
+    return nostro.account().isEmpty();
+  }
+
   /** Whether it returns an unidentified credit. */
   public boolean isToPayer() {
     return payee.member().equals(PAYER);

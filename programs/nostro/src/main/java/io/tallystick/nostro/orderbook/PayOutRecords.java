@@ -65,6 +65,12 @@ public final class PayOutRecords {
         && requests.values().stream().anyMatch(request -> request.approvedNs().isPresent());
   }
 
+  /** Whether it was requested and paid without a nostro account. */
+  boolean isAdvised() {
+    return requests.values().stream().anyMatch(request -> request.order().isAdvice())
+        && rows.stream().anyMatch(row -> row.code() == Codes.PAY_OUT_FILE);
+  }
+
   boolean uses(Nostro nostro) {
     return requests.values().stream()
         .anyMatch(request -> request.order().nostro().name().equals(nostro.name()));

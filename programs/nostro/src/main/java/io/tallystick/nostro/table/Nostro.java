@@ -244,7 +244,10 @@ public record Nostro(
 
   /** Stands for the account of a currency that has no row in the table. */
   public static Nostro unlisted(String currency) {
-    return new Nostro(
-        "-", currency, Use.SETTLEMENT, "", "", "", "", ZoneOffset.UTC, LocalDate.EPOCH, 0);
+    return unlisted(currency, Use.SETTLEMENT);
+  }
+
+  public static Nostro unlisted(String currency, Use use) {
+    return new Nostro("-", currency, use, "", "", "", "", ZoneOffset.UTC, LocalDate.EPOCH, 0);
   }
 }

@@ -7,7 +7,6 @@ import io.tallystick.options.grammar.CommandRunner;
 import io.tallystick.options.grammar.Grammar;
 import io.tallystick.options.grammar.Noun;
 import io.tallystick.options.grammar.Word;
-import io.tallystick.program.cli.ImportApprovalCommands;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.ProgramFailures;
 import java.util.List;
@@ -21,7 +20,6 @@ public final class QueueCommandLine {
   private QueueCommandLine() {}
 
   public static CommandRunner create(ProgramContext context) {
-    Grammar.Task setUp = task("Require a second person", ImportApprovalCommands.create(context));
     Grammar.Task solver =
         task(
             "Study a file, without a server",
@@ -32,7 +30,7 @@ public final class QueueCommandLine {
         new Grammar(
             "tallystick queue",
             DESCRIPTION,
-            Stream.concat(onLedger(context, "").stream(), Stream.of(setUp, solver)).toList(),
+            Stream.concat(onLedger(context, "").stream(), Stream.of(solver)).toList(),
             List.of(
                 "submit A B EUR 12.50 --reference 17",
                 "solve queue.json --mode exact",

@@ -47,7 +47,7 @@ final class QueueLoadCommand extends LedgerCommand {
             .importFile(
                 Subject.PAYMENTS, file, path -> PaymentFile.shown(reader.read(path)), reader);
     if (admitted.isEmpty()) {
-      return importWaits("the file", waiting);
+      return fileWaits();
     }
     List<Payment> payments = admitted.get();
     new QueueDesk(ledger, context.clock()).enterAll(payments);

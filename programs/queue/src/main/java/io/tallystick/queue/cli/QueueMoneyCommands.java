@@ -1,5 +1,6 @@
 package io.tallystick.queue.cli;
 
+import io.tallystick.program.approval.ImportApprovals;
 import io.tallystick.program.cli.PaymentCommand;
 import io.tallystick.program.cli.PaymentReport;
 import io.tallystick.program.cli.RequestOptions;
@@ -21,7 +22,9 @@ final class QueueMoneyCommands {
     @Parameters(index = "0", paramLabel = "BANK", description = "The bank's short name.")
     String bank;
 
-    abstract PaymentOutcome move(QueueFunding funding, QueueFunding.Money money);
+    @Mixin final RequestOptions waiting = new RequestOptions();
+
+    abstract PaymentOutcome move(Ledger ledger, QueueFunding.Money money);
 
     @Override
     protected final int run(Ledger ledger) {
@@ -29,15 +32,9 @@ final class QueueMoneyCommands {
       long minorUnits = amount(amount, code);
       PaymentName name =
           PaymentTexts.typed(spec, () -> new PaymentName(bank.toUpperCase(Locale.ROOT), reference));
-      PaymentOutcome outcome =
-          move(new QueueFunding(ledger), new QueueFunding.Money(name, code, minorUnits));
+      PaymentOutcome outcome = move(ledger, new QueueFunding.Money(name, code, minorUnits));
       print(PaymentReport.of(outcome), Money.named(minorUnits, code));
-      return exitCode(outcome);
-    }
-
-    /** The exit code of an accepted payment. */
-    int exitCode(PaymentOutcome outcome) {
-      return DONE;
+      return waiting.exitCode(outcome.isWaiting());
     }
   }
 
@@ -46,26 +43,21 @@ final class QueueMoneyCommands {
           "Record a funding payment into the queue. The policy of control says who approves it.",
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} A EUR 700 --reference in-1"})
   static final class PayIn extends Move {
-    @Mixin final RequestOptions waiting = new RequestOptions();
-
     @Override
-    PaymentOutcome move(QueueFunding funding, QueueFunding.Money money) {
-      return funding.payIn(money, who());
-    }
-
-    @Override
-    int exitCode(PaymentOutcome outcome) {
-      return waiting.exitCode(outcome.isWaiting());
+    PaymentOutcome move(Ledger ledger, QueueFunding.Money money) {
+      return new QueueFunding(ledger).payIn(money, who());
     }
   }
 
   @Command(
-      description = "Pay out a bank's balance in the queue.",
+      description =
+          "Pay out a bank's balance in the queue. If control has approvers, serve books it after their approval.",
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} A EUR 50 --reference out-1"})
   static final class PayOut extends Move {
     @Override
-    PaymentOutcome move(QueueFunding funding, QueueFunding.Money money) {
-      return funding.payOut(money, who());
+    PaymentOutcome move(Ledger ledger, QueueFunding.Money money) {
+      return new QueueSteps(ledger, context.clock())
+          .payOut(money, who(), new ImportApprovals(ledger));
     }
   }
 }

@@ -2,7 +2,9 @@ package io.tallystick.queue.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.options.JsonText;
+import io.tallystick.program.approval.ApprovedChanges;
 import io.tallystick.program.cli.Attempts;
+import io.tallystick.program.cli.ChangeLog;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.PolicyWatch;
 import io.tallystick.program.cli.Scheduler;
@@ -62,8 +64,12 @@ final class QueueServeCommand extends LedgerCommand {
     if (!isJson()) {
       log.log("a run every " + everySeconds + " s", log.event("started"));
     }
-    try (Scheduler tasks = context.schedulers().create(2, log::failure)) {
+    try (Scheduler tasks = context.schedulers().create(3, log::failure)) {
       tasks.every(PAUSE, new Attempts(() -> rounds.turn(run -> log(run, log)), log::failure));
+      ApprovedChanges approved =
+          new ApprovedChanges(
+              ledger, new QueueSteps(ledger, context.clock()).approved(), new ChangeLog(log));
+      tasks.every(ApprovedChanges.PAUSE, new Attempts(approved::run, log::failure));
       PolicyWatch.start(tasks, ledger, log);
       return tasks.await();
     }

@@ -4,9 +4,7 @@ import io.tallystick.options.ZoneOption;
 import io.tallystick.program.approval.ImportApprovals;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.RequestOptions;
-import io.tallystick.program.event.ImportRequested.Subject;
 import io.tallystick.program.ledger.Ledger;
-import io.tallystick.queue.settle.QueueDesk;
 import io.tallystick.queue.settle.payment.Entry;
 import io.tallystick.queue.settle.payment.Payment;
 import io.tallystick.queue.settle.payment.Payment.Times;
@@ -14,6 +12,7 @@ import io.tallystick.queue.settle.payment.PaymentName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -91,11 +90,12 @@ final class QueueSubmitCommand extends LedgerCommand {
                     code,
                     PaymentTexts.priority(priority),
                     times));
-    if (!new ImportApprovals(ledger)
-        .admits(Subject.PAYMENTS, () -> PaymentFile.shown(List.of(payment)))) {
-      return importWaits("the payment", waiting);
+    Optional<Entry> entered =
+        new QueueSteps(ledger, context.clock()).submit(payment, new ImportApprovals(ledger));
+    if (entered.isEmpty()) {
+      return changeWaits("the payment");
     }
-    Entry entry = new QueueDesk(ledger, context.clock()).enter(payment);
+    Entry entry = entered.get();
     printJson(EntryView.of(List.of(entry)).single());
     print(EntryView.line(entry));
     return DONE;

@@ -105,13 +105,18 @@ public final class QueueFunding {
       forgotten.requireUnreserved(
           terms, amount -> requireFunds(new Money(money.name(), money.currency(), amount)));
     }
-    return treasury.payOut(
-        booking,
-        List.of(),
-        () -> {
-          new QueueGate(ledger).requirePayable(money.bank());
-          requireFunds(money);
-        });
+    return treasury.payOut(booking, List.of(), () -> requirePayable(money));
+  }
+
+  /** Refuses a pay-out to a bank that is paid nothing, or that lacks the funds. */
+  public void requirePayable(Money money) {
+    new QueueGate(ledger).requirePayable(money.bank());
+    requireFunds(money);
+  }
+
+  /** Throws {@code reference_used} if a different pay-out has its reference. */
+  public boolean isPaidOut(Money money) {
+    return treasury.isBooked(payOutBooking(money, ""));
   }
 
   private Booking payOutBooking(Money money, String who) {

@@ -92,7 +92,7 @@ class BilateralInBrowserTest {
     for (int request = 0; request <= PAGE_REQUESTS_MAX; request++) {
       String limit = Integer.toString(3_000_000 + request);
       Files.writeString(tables.resolve("members.csv"), members.replace("2000000", limit));
-      run(desk, "table", tables.toString());
+      assertThat(desk.run(new StringWriter(), "table", "import", tables.toString())).isEqualTo(4);
     }
   }
 

@@ -362,7 +362,9 @@ class DaysInBrowserTest {
     anna.awaitText("D is short of 90.00 USD");
     anna.look("default");
     anna.begin("Amend A/2");
-    anna.sign("A pays 1,100.00 USD", "MATCHED");
+    anna.press("Sign and send");
+    anna.sign("The server carries this out", WAITS);
+    ben.approve("Amend or cancel a trade", "A pays USD 1,100.00");
 
     anna.begin("Suspend D");
     anna.sign("its short positions become debts", WAITS);
@@ -397,7 +399,8 @@ class DaysInBrowserTest {
     for (String currency : List.of("EUR", "USD")) {
       anna.begin("Pay out " + currency + " to A");
       anna.press("Continue");
-      anna.sign("From fx:A:" + currency, "Done.");
+      anna.sign("no nostro account", WAITS);
+      ben.approve(currency + " to A");
     }
     await()
         .atMost(WAIT)

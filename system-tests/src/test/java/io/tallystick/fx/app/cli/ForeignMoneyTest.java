@@ -244,7 +244,7 @@ class ForeignMoneyTest {
 
       network.runApproved("cards pay-in B EUR 1000 --reference in-1");
       network.run(1, "cards pay-out B EUR 100.01 --reference o-2");
-      network.run(0, "cards pay-out B EUR 100.00 --reference o-3");
+      network.runTwice("cards pay-out B EUR 100.00 --reference o-3");
       assertThat(network.net("cards-owes:B:EUR")).isZero();
 
       network.runApproved("fx queue pay-in B EUR 1000 --reference in-1");
@@ -254,7 +254,7 @@ class ForeignMoneyTest {
           .contains("member_owes");
       network.runApproved("fx pay-in B SGD 700.00 --reference in-1");
       network.run(1, "fx queue pay-out B EUR 200.01 --reference o-1");
-      network.run(0, "fx queue pay-out B EUR 200.00 --reference o-1");
+      network.runTwice("fx queue pay-out B EUR 200.00 --reference o-1");
     }
   }
 
@@ -309,7 +309,7 @@ class ForeignMoneyTest {
       network.runApproved("cards quarantine");
       network.run(0, "cards check");
       network.run(0, "cards window close");
-      network.run(0, "cards pay-out A EUR 100 --reference o-1");
+      network.runTwice("cards pay-out A EUR 100 --reference o-1");
       assertThat(List.of("pos:A:EUR", "pos:B:EUR", "set:A:EUR", "set:B:EUR", "ext:B:EUR"))
           .map(network::net)
           .containsOnly(0L);

@@ -106,7 +106,7 @@ class SignedSearchTest {
             "17,A,B,buy,SGD,HKD,100000.00,610000.00,6.1" + dates,
             "9,B,A,sell,SGD,HKD,100000.00,610000.00,6.1" + dates,
             "10,B,A,sell,SGD,HKD,5000.00,30500.00,6.1" + dates);
-    network.run(0, "fx capture " + trades);
+    network.runTwice("fx capture " + trades);
   }
 
   private void clearAndDisputeASale(SignedDesk node, Network network) throws IOException {
@@ -125,19 +125,19 @@ class SignedSearchTest {
             "reason,stage,days,fee,currency",
             "fraud,chargeback,120,0,EUR",
             "fraud,representment,45,0,EUR");
-    network.run(0, "cards load " + reasons.getParent());
+    network.runTwice("cards load " + reasons.getParent());
     Path file = folder.resolve("file.tcf");
     try (FileWriter writer =
         new FileWriter(Files.newOutputStream(file), new FileHeader("A", 1, now))) {
       writer.add(sale());
     }
-    submit(node, file);
+    submit(node, network, file);
     try (FileWriter writer =
         new FileWriter(Files.newOutputStream(file), new FileHeader("B", 1, now))) {
       writer.add(
           DisputeRecord.parse("D|" + arn + "|C-1|chargeback|50000|EUR|fraud||", 2).orElseThrow());
     }
-    submit(node, file);
+    submit(node, network, file);
   }
 
   private RecordDraft sale() {
@@ -157,7 +157,7 @@ class SignedSearchTest {
         .set(Field.ENTRY, "chip");
   }
 
-  private void submit(SignedDesk node, Path file) {
+  private void submit(SignedDesk node, Network network, Path file) {
     List<String> words = new ArrayList<>(List.of("file", "submit", file.toString(), "--keep"));
     words.addAll(List.of("--out", folder.resolve("out").toString()));
     words.addAll(List.of("--card-keys", folder.resolve("keys.p12").toString()));
@@ -169,7 +169,8 @@ class SignedSearchTest {
     Map<String, String> environment = Map.of("USER", "anna", "TALLYSTICK_CARDS_PASSWORD", "secret");
     ProgramContext context =
         new ProgramContext(out, out, at -> at.ledger(1, Code::isOurs), node.clock, environment);
-    int exitCode = CardsCommandLine.create(context).execute(all);
-    assertThat(exitCode).as(written.toString()).isZero();
+    assertThat(CardsCommandLine.create(context).execute(all)).as(written::toString).isEqualTo(4);
+    network.approve();
+    assertThat(CardsCommandLine.create(context).execute(all)).as(written::toString).isZero();
   }
 }

@@ -115,10 +115,8 @@ class TwoPeopleTest {
         assertThat(text).contains("was done before");
 
         desk.writeTables("A,SGD,1000.00\n");
-        assertThat(run("load", tables)).as(text).isZero();
-        assertThat(text).contains("1 limits wait for a second person");
-        assertThat(run("load", tables)).as(text).isZero();
-        assertThat(text).as("asked again").contains("1 limits wait for a second person");
+        assertThat(run("load", tables)).as(text).isEqualTo(4);
+        assertThat(run("load", tables)).as("asked again: " + text).isEqualTo(4);
         approve(approver.api(), desk.ben);
         assertThat(run("load", tables)).as(text).isZero();
         assertThat(text).contains("short limit of A: SGD 1,000.00, was 0.00");

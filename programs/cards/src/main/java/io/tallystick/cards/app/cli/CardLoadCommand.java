@@ -6,6 +6,7 @@ import io.tallystick.cards.scheme.card.CardLoading;
 import io.tallystick.cards.scheme.file.WireNames;
 import io.tallystick.cards.scheme.token.CardKeys;
 import io.tallystick.cards.scheme.token.CardTokens;
+import io.tallystick.options.ExitCode;
 import io.tallystick.options.ReadingOption;
 import io.tallystick.program.approval.ImportApprovals;
 import io.tallystick.program.approval.ShownRows;
@@ -50,7 +51,7 @@ final class CardLoadCommand extends LedgerCommand {
     CardTokens tokens = new CardTokens(keys, first -> "");
     List<CardEntry> entries = CardFile.read(file, form.get(), tokens, this::warn);
     if (!new ImportApprovals(ledger).admits(Subject.CARDS, () -> shown(entries))) {
-      return importWaits("the file", waiting);
+      return fileWaits();
     }
     CardLoading.Loaded loaded =
         new CardLoading(ledger, context.err()::println)
@@ -73,7 +74,7 @@ final class CardLoadCommand extends LedgerCommand {
       warn("refused amounts: " + refused + ". Load them again under new references");
       return REFUSED;
     }
-    return waiting.exitCode(isWaiting);
+    return isWaiting ? ExitCode.WAITS : DONE;
   }
 
   /** References are not shown, since they may contain card numbers. */

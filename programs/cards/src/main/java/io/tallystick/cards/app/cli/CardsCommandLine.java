@@ -8,7 +8,6 @@ import io.tallystick.nostro.cli.BankCommands;
 import io.tallystick.options.grammar.CommandRunner;
 import io.tallystick.options.grammar.Grammar;
 import io.tallystick.options.grammar.Noun;
-import io.tallystick.program.cli.ImportApprovalCommands;
 import io.tallystick.program.cli.PostingCommands;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.ProgramFailures;
@@ -45,7 +44,6 @@ public final class CardsCommandLine {
                 "Get started",
                 context.verb("demo", DemoCommand::new),
                 table(),
-                ImportApprovalCommands.create(context),
                 context.verb("serve", ServeCommand::new)),
             task("Authorise", card(), authorisation(), acceptor(), issuer(), owedMessage()),
             task("Clear", file(), dispute()),

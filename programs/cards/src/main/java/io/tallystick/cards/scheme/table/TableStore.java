@@ -25,10 +25,10 @@ public final class TableStore {
         .posting(table.number());
   }
 
-  /** The text of the parts found in the ledger under a change's version. */
-  static String text(List<Settled> parts, TableChanged change) {
+  /** The text of the parts found in the ledger under a version. */
+  static String text(List<Settled> parts, String sha256) {
     String text = TablePartStored.join(parts.stream().map(TablePartStored::of).toList());
-    Checks.that(Plain.sha256(text).equals(change.sha256()), "a table's text has its version");
+    Checks.that(Plain.sha256(text).equals(sha256), "a table's text has its version");
     return text;
   }
 }

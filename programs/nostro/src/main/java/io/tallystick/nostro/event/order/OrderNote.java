@@ -48,8 +48,10 @@ public final class OrderNote {
     return "%s %s to %s"
             .formatted(Money.format(order.amount(), order.scale()), payee.currency(), name)
         + route(payee)
-        + ". The bank pays it from the nostro account %s (%s at %s)"
-            .formatted(order.nostro().name(), order.nostro().account(), order.nostro().bic());
+        + (order.isAdvice()
+            ? ". The currency has no nostro account, so staff instruct the bank from an advice"
+            : ". The bank pays it from the nostro account %s (%s at %s)"
+                .formatted(order.nostro().name(), order.nostro().account(), order.nostro().bic()));
   }
 
   /** Follows the payee's name, as in {@code , account 123, BIC BBBBDEFF}. */

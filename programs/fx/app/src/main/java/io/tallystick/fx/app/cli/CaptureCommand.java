@@ -50,7 +50,7 @@ final class CaptureCommand extends DeskCommand {
                 path -> files.show(path, form.get()),
                 path -> files.capture(path, Optional.empty(), form.get()));
     if (result.isEmpty()) {
-      return importWaits("the file", waiting);
+      return fileWaits();
     }
     try (CapturedFile captured = result.get()) {
       if (isJson()) {

@@ -17,7 +17,6 @@ import io.tallystick.fx.trades.load.TableFiles;
 import io.tallystick.fx.trades.load.VenueNames;
 import io.tallystick.fx.trades.tables.NewTables;
 import io.tallystick.fx.trades.tables.SharedTables;
-import io.tallystick.program.approval.ImportApprovals;
 import io.tallystick.program.calendar.Calendars;
 import io.tallystick.program.calendar.ShippedCalendars;
 import io.tallystick.program.calendar.StatedDay;
@@ -87,7 +86,7 @@ final class DeskFolder {
 
   /**
    * The desk's rules, from the tables in force on the ledger. The folder holds copies; its own
-   * tables apply only while the ledger has none, and import approval is off.
+   * tables apply only while the ledger has none, and {@code control} has no approvers.
    */
   DeskRules rules(Ledger ledger) throws IOException {
     SharedTables shared = new SharedTables(ledger);
@@ -102,7 +101,7 @@ final class DeskFolder {
               + tables()
               + ": load them with ./tallystick fx table import DIR");
     }
-    if (versions.isEmpty() && new ImportApprovals(ledger).isRequired()) {
+    if (versions.isEmpty() && ledger.guardsImports()) {
       throw ProgramError.TABLES_MISSING.error(
           "the ledger has no approved tables: load them with ./tallystick fx table import DIR");
     }

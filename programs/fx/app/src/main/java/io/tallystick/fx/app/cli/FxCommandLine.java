@@ -9,7 +9,6 @@ import io.tallystick.options.grammar.CommandRunner;
 import io.tallystick.options.grammar.Grammar;
 import io.tallystick.options.grammar.Noun;
 import io.tallystick.program.cli.CheckCommand;
-import io.tallystick.program.cli.ImportApprovalCommands;
 import io.tallystick.program.cli.PostingCommands;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.ProgramFailures;
@@ -62,7 +61,6 @@ public final class FxCommandLine {
                 "Get started",
                 context.verb("demo", DemoCommand::new),
                 table(),
-                ImportApprovalCommands.create(context),
                 context.verb("serve", ServeCommand::new)),
             task(
                 "Capture",

@@ -3,7 +3,6 @@ package io.tallystick.fx.app.cli;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.tallystick.fx.app.cli.DeskFolder.Loaded;
 import io.tallystick.fx.app.kind.DeskKind;
-import io.tallystick.fx.app.kind.Desks;
 import io.tallystick.fx.trades.calendar.ValueDates;
 import io.tallystick.fx.trades.desk.Desk;
 import io.tallystick.fx.trades.load.BankTableFiles;
@@ -17,15 +16,9 @@ import io.tallystick.fx.trades.report.Amounts;
 import io.tallystick.fx.trades.report.HolidayTrades;
 import io.tallystick.fx.trades.tables.LimitChange;
 import io.tallystick.fx.trades.tables.LimitResult;
-import io.tallystick.fx.trades.tables.SharedTables;
-import io.tallystick.nostro.desk.NostroChanges;
-import io.tallystick.nostro.money.AccountClaims;
-import io.tallystick.nostro.money.BankBooks;
-import io.tallystick.nostro.money.BankTables;
-import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.options.ExitCode;
 import io.tallystick.options.ReadingOption;
-import io.tallystick.program.approval.GuardedChange;
-import io.tallystick.program.approval.TableWait;
+import io.tallystick.program.approval.ImportApprovals;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.Minor;
 import io.tallystick.program.cli.RequestOptions;
@@ -34,11 +27,9 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,9 +40,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Load reference data: members, limits, rates, currencies, matching, holidays, nostros,"
           + " settlement-instructions, day, fix-sessions, venue-names, own-bank, netting (.csv or .xlsx).",
-      "Tables missing from the folder stay unchanged. If the policy of control asks for approval of"
-          + " new limits, nostros or settlement instructions, load again once they are approved. With import approval on, every change needs approval. The tables apply to every desk on"
-          + " this ledger."
+      "Tables missing from the folder stay unchanged. The tables apply to every desk on this ledger.",
+      "If control has approvers, a change waits for them with exit code 4, and serve loads it once it is approved."
     },
     footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} tables"})
 final class LoadCommand extends LedgerCommand {
@@ -74,7 +64,6 @@ final class LoadCommand extends LedgerCommand {
       boolean inForce,
       List<Limit> limitsChanged,
       List<Limit> limitsWaiting,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean nostrosWaiting,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OnHoliday> tradesOnHolidays,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean waiting) {}
 
@@ -102,7 +91,8 @@ final class LoadCommand extends LedgerCommand {
     Rates before = loaded.tables().inForce().map(DeskTables::rates).orElse(Rates.NONE);
     new LoadRules(loaded.files(), loaded.names())
         .check(tables, before, ratesChecked, context.clock().instant());
-    Desk desk = Desks.open(ledger, loaded.rules(), place.snapshot(), context.clock());
+    TableImport importer = new TableImport(ledger, place, context.clock());
+    Desk desk = importer.open(loaded);
     if (loaded.names().contains(TableFiles.NOSTROS)) {
       BankTableFiles.warnings(loaded.files(), loaded.rules().scales())
           .forEach(context.err()::println);
@@ -115,55 +105,18 @@ final class LoadCommand extends LedgerCommand {
       DeskRules rules = loaded.rules();
       rules.venueNames().warnings(rules.fixSessions()).forEach(context.err()::println);
     }
-    MemberMoney money =
-        DeskKind.of(loaded.rules()).bank(loaded.rules(), () -> desk, new BankBooks()).money(ledger);
-    BankTables former =
-        loaded.tables().before().isEmpty()
-            ? new BankTables(List.of(), List.of(), List.of())
-            : place.rules(ledger).banks();
-    BankTables banks = loaded.rules().banks();
-    GuardedChange ofBanks =
-        new NostroChanges(money, loaded.rules().scales()::of)
-            .check(former, banks, banksVersion(ledger));
-    LimitResult limits = desk.load(loaded.tables().with(ofBanks));
-    if (limits.tablesWait() != TableWait.NONE) {
-      return limits.tablesWait() == TableWait.GUARDED_PART
-          ? nostrosWait(loaded.names())
-          : tablesWait(loaded.names());
-    }
-    if (desk.isUpToDate()) {
-      new AccountClaims(money).update(former.nostros(), banks.nostros());
-      // Updates the folder's copies, which fx calendar show reads without a server.
-      place.rules(ledger);
+    LimitResult limits = importer.load(desk, loaded, new ImportApprovals(ledger));
+    if (limits.tablesWait()) {
+      printJson(new Answer(loaded.names(), false, List.of(), List.of(), List.of(), true));
+      printChangeWaits("the change of tables");
+      return ExitCode.WAITS;
     }
     HolidayTrades onHolidays =
         loaded.names().contains(TableFiles.HOLIDAYS)
             ? HolidayTrades.of(desk.book(), new ValueDates(loaded.rules().calendars()))
             : HolidayTrades.NONE;
     report(loaded, desk.isUpToDate(), limits, before, onHolidays);
-    return waiting.exitCode(!limits.waiting().isEmpty());
-  }
-
-  private static String banksVersion(Ledger ledger) {
-    Map<String, Instant> since = new SharedTables(ledger).since();
-    return since.getOrDefault(TableFiles.NOSTROS, Instant.EPOCH)
-        + "/"
-        + since.getOrDefault(TableFiles.INSTRUCTIONS, Instant.EPOCH);
-  }
-
-  private int tablesWait(Collection<String> names) {
-    printJson(new Answer(names, false, List.of(), List.of(), false, List.of(), true));
-    printImportWaits("the change of tables");
-    return waiting.exitCode(true);
-  }
-
-  private int nostrosWait(Collection<String> names) {
-    printJson(new Answer(names, false, List.of(), List.of(), true, List.of(), false));
-    print(
-        "a change of settlement-instructions or nostros waits for a second person, and the other tables with it: "
-            + APPROVALS);
-    print("once it is approved, run this command again");
-    return waiting.exitCode(true);
+    return limits.waiting().isEmpty() ? DONE : ExitCode.WAITS;
   }
 
   private void report(
@@ -175,8 +128,7 @@ final class LoadCommand extends LedgerCommand {
             .toList();
     List<Limit> changed = Limit.of(limits.changed());
     printJson(
-        new Answer(
-            loaded.names(), inForce, changed, Limit.of(limits.waiting()), false, moved, false));
+        new Answer(loaded.names(), inForce, changed, Limit.of(limits.waiting()), moved, false));
     tell(loaded.names(), inForce, limits, loaded.rules());
     DeskKind kind = DeskKind.of(loaded.rules());
     loaded

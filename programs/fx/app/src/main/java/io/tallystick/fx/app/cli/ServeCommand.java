@@ -20,11 +20,14 @@ import io.tallystick.fx.trades.desk.Desk;
 import io.tallystick.fx.trades.history.SharedTail;
 import io.tallystick.fx.trades.load.DeskRules;
 import io.tallystick.fx.trades.report.Amounts;
+import io.tallystick.fx.trades.tables.SharedTables;
 import io.tallystick.nostro.cli.BankLog;
 import io.tallystick.nostro.desk.BankDesk;
 import io.tallystick.nostro.desk.OverdueAlarms;
 import io.tallystick.options.lease.LeasedProgram;
+import io.tallystick.program.approval.ApprovedChanges;
 import io.tallystick.program.cli.Attempts;
+import io.tallystick.program.cli.ChangeLog;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.PolicyWatch;
 import io.tallystick.program.cli.ProgramJson;
@@ -33,6 +36,7 @@ import io.tallystick.program.cli.ServerLog;
 import io.tallystick.program.cli.WarmUp;
 import io.tallystick.program.console.ConsoleOption;
 import io.tallystick.program.console.ProgramConsole;
+import io.tallystick.program.event.ImportRequested.Subject;
 import io.tallystick.program.health.HealthOption;
 import io.tallystick.program.health.ProgramHealth;
 import io.tallystick.program.lease.ServerRole;
@@ -42,6 +46,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
@@ -61,7 +66,7 @@ import picocli.CommandLine.Mixin;
 final class ServeCommand extends LedgerCommand {
   private static final Duration PAUSE = Duration.ofMillis(500);
 
-  private static final int TASKS = 8;
+  private static final int TASKS = 9;
   private static final Duration BETWEEN_BANK_FILES = Duration.ofSeconds(5);
 
   @Mixin final DeskFolder place = new DeskFolder();
@@ -148,6 +153,10 @@ final class ServeCommand extends LedgerCommand {
             LeasedProgram.FX, connected, place.folder, context.clock(), context.nanoTime(), log);
     Ledger ledger = role.ledger();
     bank = new DeskBank(new DeskOfFolder(place, context.clock()));
+    if (new SharedTables(ledger).inForce().isEmpty()) {
+      // No desk can work, or take the lease, until its first tables are in force.
+      approvedChanges(connected).run();
+    }
     service = open(ledger);
     banks = new BankDesk(ledger, bank, place.bank(), context.clock(), new BankLog(log));
     overdue = new OverdueAlarms(ledger, bank, context.clock(), log);
@@ -182,11 +191,27 @@ final class ServeCommand extends LedgerCommand {
       gateway.ifPresent(one -> health.activeWhile(() -> role.isActive() && one.hasTriedAllPorts()));
       tasks.every(PAUSE, Attempts.of(deskTask(ledger), log));
       tasks.every(BETWEEN_BANK_FILES, Attempts.of(role.whileActive(this::serveBanks), log));
+      tasks.every(
+          ApprovedChanges.PAUSE, Attempts.of(role.whileActive(approvedChanges(ledger)::run), log));
       gateway.ifPresent(one -> startSessions(one, tasks));
       PolicyWatch.start(tasks, ledger, log);
       health.started();
       return tasks.await();
     }
+  }
+
+  /** Each change opens a desk of its own, since a desk is confined to one thread. */
+  private ApprovedChanges approvedChanges(Ledger ledger) {
+    DeskOfFolder desks = new DeskOfFolder(place, context.clock());
+    return new ApprovedChanges(
+        ledger,
+        Map.of(
+            Subject.FX_TABLES,
+            new TableImport(ledger, place, context.clock())::loadApproved,
+            Subject.TRADE_CHANGE,
+            (arguments, approvals) ->
+                new OperatorChanges(desks.desk(ledger), approvals).makeApproved(arguments)),
+        new ChangeLog(log));
   }
 
   private void reportCertificates(Optional<FixSettings> fixSettings) {

@@ -1,10 +1,8 @@
 package io.tallystick.fx.app.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.fx.formats.file.ShownTrades;
 import io.tallystick.fx.trades.book.ChangeRequest;
 import io.tallystick.fx.trades.book.NearMiss;
-import io.tallystick.fx.trades.book.TradeId;
 import io.tallystick.fx.trades.book.TradeState;
 import io.tallystick.fx.trades.book.TradeView;
 import io.tallystick.fx.trades.desk.Desk;
@@ -16,9 +14,9 @@ import io.tallystick.fx.trades.report.NearMissList;
 import io.tallystick.fx.trades.report.TradeList;
 import io.tallystick.program.approval.ImportApprovals;
 import io.tallystick.program.cli.RequestOptions;
-import io.tallystick.program.event.ImportRequested.Subject;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -113,6 +111,10 @@ final class TradeCommands {
 
   /** Changes one trade and shows the result. */
   abstract static class Change extends DeskCommand {
+    final OperatorChanges changes(Desk desk) {
+      return new OperatorChanges(desk, new ImportApprovals(ledger()));
+    }
+
     final void show(TradeView view, DeskRules rules) {
       TradeList list = new TradeList(rules.scales());
       printJson(list.json(view));
@@ -148,17 +150,11 @@ final class TradeCommands {
 
     @Override
     int run(Desk desk, DeskRules rules) {
-      TradeId trade = trade(id);
-      ImportApprovals approvals = new ImportApprovals(ledger());
-      if (approvals.isRequired()) {
-        TradeView before = find(desk, id);
-        ShownTrades shown = new ShownTrades(rules);
-        if (!before.state().isEnd()
-            && !approvals.admits(Subject.TRADE_CHANGE, () -> shown.cancellation(before))) {
-          return importWaits("the cancellation", waiting);
-        }
+      Optional<TradeView> cancelled = changes(desk).cancel(find(desk, id));
+      if (cancelled.isEmpty()) {
+        return changeWaits("the cancellation");
       }
-      TradeView view = desk.cancel(trade);
+      TradeView view = cancelled.get();
       show(view, rules);
       boolean isRequested = kind().awaitsConsent(view);
       if (isRequested) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tallystick.fx.app.kind.Desks;
 import io.tallystick.fx.club.desk.ClubDesk;
 import io.tallystick.fx.trades.ledger.Code;
+import io.tallystick.options.ExitCode;
+import io.tallystick.program.cli.ManualScheduler;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.queue.settle.chain.QueueCode;
@@ -107,7 +109,8 @@ abstract class BankedDesk {
   int run(String line) {
     StringWriter written = new StringWriter();
     PrintWriter out = new PrintWriter(written);
-    ProgramContext context = new ProgramContext(out, out, options -> ledger, this::now, Map.of());
+    ProgramContext context =
+        ManualScheduler.in(new ProgramContext(out, out, options -> ledger, this::now, Map.of()));
     isQueue = line.startsWith("queue");
     boolean hasFolder = !isQueue && !line.matches("bank (order|item) .*");
     String words = hasFolder ? line + " --folder " + place().folder : line;
@@ -125,7 +128,7 @@ abstract class BankedDesk {
 
   /** Runs a command, has a second person approve it, and repeats it. */
   String approved(String line) {
-    ok(line);
+    assertThat(run(line)).as(line + ": " + text).isIn(ExitCode.DONE, ExitCode.WAITS);
     ledger.approveAll();
     return ok(line);
   }

@@ -55,7 +55,7 @@ class BilateralPaymentTest extends OwnDesk {
   @Test
   void aLimitNeedsASecondPerson() throws IOException {
     limitOfB("5000");
-    assertThat(ok("table import " + folder.resolve("tables"))).contains("wait for a second person");
+    assertThat(run("table import " + folder.resolve("tables"))).isEqualTo(4);
   }
 
   @Test

@@ -2,7 +2,7 @@ package io.tallystick.fx.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.program.approval.ImportApprovals;
+import io.tallystick.program.console.ImportTasks;
 import io.tallystick.program.ledger.WaitingRow;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,25 +13,25 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** With import approval on, one person changes no table, and enters nothing for a bank. */
+/** If control has approvers, one person changes no table, and enters nothing for a bank. */
 class DeskImportApprovalTest extends BankedDesk {
   private String tables;
 
   @BeforeEach
-  void enable() {
-    new ImportApprovals(ledger).enable();
+  void guardImports() {
+    ledger.guardImports();
     tables = "table import " + folder.resolve("tables");
   }
 
   /** Runs a command that has to wait. Returns what the approver reads. */
   private String requested(String line) {
-    assertThat(run(line + " --fail-if-waiting")).as(line + ": " + text).isEqualTo(4);
+    assertThat(run(line)).as(line + ": " + text).isEqualTo(4);
     return ledger.awaitingApproval().stream().map(WaitingRow::note).collect(Collectors.joining());
   }
 
   private void approve(String line) {
     assertThat(ledger.approveAll()).containsExactly("created");
-    assertThat(run(line + " --fail-if-waiting")).as(line + ": " + text).isZero();
+    assertThat(run(line)).as(line + ": " + text).isZero();
   }
 
   private String cutOff(String time) throws IOException {
@@ -117,7 +117,8 @@ class DeskImportApprovalTest extends BankedDesk {
             .formatted(today().format(DateTimeFormatter.ofPattern("yyMMdd")));
     String line = "bank import " + Files.writeString(folder.resolve("s.txt"), statement);
     assertThat(requested(line)).contains("Total of credits: SGD 500.00", "B/x");
-    assertThat(ok(line + " --json")).contains("\"file\" : \"s.txt\", \"waiting\" : true");
+    requested(line + " --json");
+    assertThat(text).contains("\"file\" : \"s.txt\", \"waiting\" : true");
     assertThat(ledger.net("fx:B:SGD")).isZero();
     approve(line);
     ok(line);
@@ -137,5 +138,54 @@ class DeskImportApprovalTest extends BankedDesk {
       approve(line);
       assertThat(ledger.net("pay:A:SGD")).isEqualTo(before - 5_00);
     }
+  }
+
+  @Test
+  void theServerLoadsTheApprovedTablesWithTheirLimitsButNoRival() throws IOException {
+    table("limits", "member,currency,short_limit", "D,HKD,70000");
+    table("settlement-instructions", "member,currency,bic,account", "A,SGD,ABNKSGSG,999");
+    requested(tables);
+    requested(cutOff("21:00"));
+    ledger.approveAll();
+
+    assertThat(ok("serve"))
+        .containsOnlyOnce("approved and carried out")
+        .containsOnlyOnce("alarm: approved, but not carried out");
+    assertThat(ledger.net("line:D:HKD")).isEqualTo(-70_000_00);
+    assertThat(ok("table show settlement-instructions")).contains("999");
+    assertThat(ok("table show matching")).doesNotContain("21:00");
+    assertThat(ledger.waiting()).isEmpty();
+  }
+
+  @Test
+  void theServerAmendsAndCancelsButOnlyWhatTheApproverSaw() throws IOException {
+    approved(trades());
+    requested("trade amend A/1 --like B/1");
+    requested("trade cancel B/1");
+    ledger.approveAll();
+    assertThat(ok("serve")).containsOnlyOnce("alarm: approved, but not carried out");
+    assertThat(ok("trade list --bank B")).contains("MATCHED");
+
+    assertThat(requested("trade cancel B/1")).contains("and its match");
+    ledger.approveAll();
+    assertThat(ok("serve")).containsOnlyOnce("approved and carried out");
+    assertThat(ok("trade list --bank B")).contains("CANCELLED");
+    assertThat(ImportTasks.ofFx(ledger, now())).isEmpty();
+  }
+
+  @Test
+  void theQueuesServerBooksApprovedPaymentsAndPayOutsThatAreStillFunded() {
+    approved("queue pay-in A SGD 10 --reference 1");
+    requested("queue submit A B SGD 5 --reference 2 --priority urgent");
+    requested("queue pay-out A SGD 3 --reference out-1 --fail-if-waiting");
+    requested("queue pay-out A SGD 4 --reference out-2 --fail-if-waiting");
+    ok("queue serve");
+    assertThat(ledger.net("pay:A:SGD")).isEqualTo(10_00);
+
+    ledger.approveAll();
+    assertThat(ok("queue serve")).containsOnlyOnce("A has insufficient funds");
+    assertThat(ledger.net("pay:A:SGD")).isEqualTo(2_00);
+    assertThat(ok("queue pay-out A SGD 3 --reference out-1")).contains("was done before");
+    assertThat(ImportTasks.ofFx(ledger, now())).hasSize(1);
   }
 }

@@ -85,7 +85,7 @@ class FxCommandLineTest {
             + "USD,15:00,America/New_York,1\n");
     assertThat(run("schedule")).isEqualTo(1);
     assertThat(text.toString()).contains("load them with ./tallystick fx table import DIR");
-    assertThat(run("load", tables.toString())).as(text.toString()).isZero();
+    assertThat(run("load", tables.toString())).as(text.toString()).isEqualTo(4);
     assertThat(text.toString()).contains("2 limits wait for a second person");
     ledger.approveAll();
     assertThat(run("load", tables.toString())).isZero();
@@ -352,7 +352,7 @@ class FxCommandLineTest {
     Files.writeString(
         news.resolve("members.csv"),
         "member,name,aggregate_limit_usd\nA,Alpha,60000000\nB,Beta,50000000\nC,Gamma,0\n");
-    assertThat(run("load", news.toString())).isZero();
+    assertThat(run("load", news.toString())).isEqualTo(4);
     assertThat(text.toString())
         .startsWith("1 limits wait for a second person, and the tables with them")
         .contains("aggregate short limit of A: USD 60,000,000.00, was 50,000,000.00");

@@ -26,6 +26,7 @@ import io.tallystick.fx.trades.tables.NewTables;
 import io.tallystick.fx.trades.tables.SharedTables;
 import io.tallystick.fx.trades.tables.TableLoading;
 import io.tallystick.fx.trades.tables.TablePolicy;
+import io.tallystick.program.approval.ImportApprovals;
 import io.tallystick.program.calendar.HolidayTable;
 import io.tallystick.program.ledger.Ledger;
 import java.time.Instant;
@@ -185,14 +186,15 @@ public abstract class Desk {
     return new SessionTasks(history);
   }
 
-  /**
-   * Puts this desk's tables and their limits in force. Where approval is required, call it again
-   * once the change is approved.
-   */
+  /** Puts this desk's tables and their limits in force, unless they have to wait for approval. */
   public LimitResult load(NewTables fresh) {
+    return load(fresh, new ImportApprovals(ledger));
+  }
+
+  public LimitResult load(NewTables fresh, ImportApprovals approvals) {
     shared.keep(fresh.texts().values());
     catchUp();
-    return new TableLoading(ledger, history, rules, tablePolicy()).load(fresh);
+    return new TableLoading(ledger, history, rules, tablePolicy()).load(fresh, approvals);
   }
 
   /** Whether the desk's tables are still in force. If not, open a new desk. */

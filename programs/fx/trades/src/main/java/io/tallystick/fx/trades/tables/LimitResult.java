@@ -1,6 +1,5 @@
 package io.tallystick.fx.trades.tables;
 
-import io.tallystick.program.approval.TableWait;
 import io.tallystick.protocol.Id;
 import java.util.List;
 import java.util.Optional;
@@ -11,13 +10,13 @@ import java.util.Optional;
  * @param changed limits now in force
  * @param waiting limits that await approval; load them again once they are approved
  * @param approval id of the first transfer awaiting approval
- * @param tablesWait a request other than that of the limits, for which everything waits
+ * @param tablesWait whether the whole change awaits approval
  */
 public record LimitResult(
     List<LimitChange> changed,
     List<LimitChange> waiting,
     Optional<Id> approval,
-    TableWait tablesWait) {
+    boolean tablesWait) {
   public LimitResult {
     changed = List.copyOf(changed);
     waiting = List.copyOf(waiting);

@@ -13,6 +13,7 @@ import io.tallystick.program.calendar.Calendars;
 import io.tallystick.program.calendar.HolidayTable;
 import io.tallystick.program.calendar.ShippedCalendars;
 import io.tallystick.program.ledger.Body;
+import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.NumberedTransfers;
 import io.tallystick.program.ledger.Posting;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -119,6 +121,23 @@ public final class SharedTables {
         }
       }
     }
+  }
+
+  /** The arguments of a request for approval: each table's name, and the version of its text. */
+  List<String> arguments(List<TableChange> changes) {
+    return changes.stream()
+        .flatMap(change -> Stream.of(change.table(), KeyedIds.hex(ids.digest(change.after()))))
+        .toList();
+  }
+
+  /** The texts that a request for approval has stored, by table name. */
+  public Map<String, String> requested(List<String> arguments) {
+    Map<String, String> texts = new HashMap<>();
+    for (int at = 0; at < arguments.size(); at += 2) {
+      Id version = KeyedIds.ofDigest(HexFormat.of().parseHex(arguments.get(at + 1)));
+      texts.put(arguments.get(at), text(version));
+    }
+    return texts;
   }
 
   /** The number of the next change, from 1. */

@@ -13,23 +13,28 @@ import io.tallystick.fx.trades.history.Steps;
 import io.tallystick.fx.trades.ledger.Refusals;
 import io.tallystick.fx.trades.ledger.TableVersions;
 import io.tallystick.fx.trades.load.DeskRules;
-import io.tallystick.fx.trades.load.DeskTables;
+import io.tallystick.fx.trades.load.TableFiles;
+import io.tallystick.program.approval.GuardedChange;
 import io.tallystick.program.approval.ImportApprovals;
-import io.tallystick.program.approval.TableWait;
+import io.tallystick.program.approval.TableChange;
 import io.tallystick.program.event.ImportRequested.Subject;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.protocol.Id;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * Puts tables in force and aligns the short limits on the ledger with them. Where limits change,
- * both are subject to approval. With import approval on, one request covers the whole change.
+ * Puts tables in force and aligns the short limits on the ledger with them. One request for
+ * approval covers the whole change.
  */
 public final class TableLoading {
 
   private static final String WHAT = "new limits";
+
+  private static final Set<String> OF_BANKS = Set.of(TableFiles.NOSTROS, TableFiles.INSTRUCTIONS);
 
   private final History history;
   private final Steps steps;
@@ -51,25 +56,71 @@ public final class TableLoading {
    * Applies the differences. Members and currencies with balances or open trades cannot be removed.
    * Changes approved earlier take effect.
    */
-  public LimitResult load(NewTables fresh) {
+  public LimitResult load(NewTables fresh, ImportApprovals approvals) {
+    fresh
+        .inForce()
+        .ifPresent(before -> RowsInUse.check(before, rules.tables(), ledger, history, policy));
+    int number = shared.nextNumber();
+    if (!isNew(rules.versions(), fresh) || !approvals.isRequired()) {
+      return apply(fresh, number, approvals.isCarryingOut());
+    }
+    KindChange.requireKept(fresh.inForce(), rules.tables(), history, ledger);
+    List<TableChange> changes = shared.differences(fresh, number);
+    List<LimitChange> limits = next(fresh);
+    if (isApprovedInParts(changes, fresh.banks(), limits)) {
+      return apply(fresh, number, approvals.isCarryingOut());
+    }
+    List<String> effects = new ArrayList<>(fresh.banks().effects());
+    requested(limits).forEach(limit -> effects.add(limit.text()));
+    return approvals
+        .changeTables(
+            Subject.FX_TABLES,
+            changes,
+            effects,
+            shared.arguments(changes),
+            () -> apply(fresh, number, /* isApproved= */ true))
+        .orElse(new LimitResult(List.of(), List.of(), Optional.empty(), true));
+  }
+
+  /** Up to 0.8, limits and bank accounts had requests of their own. */
+  private boolean isApprovedInParts(
+      List<TableChange> changes, GuardedChange banks, List<LimitChange> limits) {
+    return changes.stream()
+        .map(TableChange::table)
+        .allMatch(
+            table ->
+                OF_BANKS.contains(table)
+                    ? banks.isApprovedAlone()
+                    : table.equals("limits") && !limits.isEmpty() && isApproved(limits));
+  }
+
+  private boolean isApproved(List<LimitChange> limits) {
+    Id first = LimitsRequested.chain(requested(limits), history.turns().lastOfLimits()).get(0).id();
+    return ledger.find(first).isPresent();
+  }
+
+  /**
+   * Takes as many steps as the limits require.
+   *
+   * @param number of the change of tables; no other change can take it
+   * @param isApproved whether the approval of the tables covers their limits
+   */
+  private LimitResult apply(NewTables fresh, int number, boolean isApproved) {
     TableVersions versions = rules.versions();
-    DeskTables tables = rules.tables();
-    fresh.inForce().ifPresent(before -> RowsInUse.check(before, tables, ledger, history, policy));
     List<LimitChange> changed = new ArrayList<>();
     Retries retries = new Retries(WHAT);
     while (true) {
       boolean isNew = isNew(versions, fresh);
       if (isNew) {
-        KindChange.requireKept(fresh.inForce(), tables, history, ledger);
+        KindChange.requireKept(fresh.inForce(), rules.tables(), history, ledger);
       }
       List<LimitChange> next = next(isNew ? fresh : NewTables.NONE);
       if (next.isEmpty() && !isNew) {
-        return new LimitResult(changed, List.of(), Optional.empty(), TableWait.NONE);
+        return new LimitResult(changed, List.of(), Optional.empty(), false);
       }
       long after = history.turns().lastOfLimits();
-      int number = shared.nextNumber();
       Optional<LimitResult> waiting =
-          isNew ? requestTables(fresh, number, next, after) : requestLimits(changed, next, after);
+          isApproved ? Optional.empty() : requestLimits(changed, next, after);
       if (waiting.isPresent()) {
         return waiting.get();
       }
@@ -111,30 +162,6 @@ public final class TableLoading {
     return all.subList(0, Math.min(all.size(), LimitRows.CHANGES_MAX));
   }
 
-  /**
-   * Requests the approvals that new tables need. Empty once they are given.
-   *
-   * @param number of the change of tables
-   */
-  private Optional<LimitResult> requestTables(
-      NewTables fresh, int number, List<LimitChange> limits, long after) {
-    ImportApprovals approvals = new ImportApprovals(ledger);
-    if (approvals.isRequired()) {
-      List<String> effects = new ArrayList<>(fresh.banks().effects());
-      requested(limits).forEach(limit -> effects.add(limit.text()));
-      return approvals.requestTables(Subject.FX_TABLES, shared.differences(fresh, number), effects)
-          ? Optional.empty()
-          : waitsFor(TableWait.WHOLE_CHANGE);
-    }
-    return fresh.banks().requestAlone()
-        ? requestLimits(List.of(), limits, after)
-        : waitsFor(TableWait.GUARDED_PART);
-  }
-
-  private static Optional<LimitResult> waitsFor(TableWait request) {
-    return Optional.of(new LimitResult(List.of(), List.of(), Optional.empty(), request));
-  }
-
   /** Requests the approval of limits. Empty once it is given. */
   private Optional<LimitResult> requestLimits(
       List<LimitChange> done, List<LimitChange> changes, long after) {
@@ -147,8 +174,7 @@ public final class TableLoading {
       throw Refusals.error(WHAT, ordered);
     }
     return ordered.isWaiting()
-        ? Optional.of(
-            new LimitResult(done, changes, Optional.of(order.get(0).id()), TableWait.NONE))
+        ? Optional.of(new LimitResult(done, changes, Optional.of(order.get(0).id()), false))
         : Optional.empty();
   }
 
