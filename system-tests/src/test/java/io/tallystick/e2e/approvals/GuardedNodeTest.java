@@ -291,7 +291,7 @@ class GuardedNodeTest {
       assertThat(gateway.post("/v1/participants/bank-a/keys", key).body()).contains("created");
       String policy =
           "{\"version\":%d,\"transfer_max\":80,\"approvers\":[\"%s\"],\"approvals\":1,"
-              + "\"approvals_above\":%d}";
+              + "\"approvals_above\":%d,\"change_approvals\":0}";
       String first = policy.formatted(0, KeyIds.text(alice.id()), 50);
       assertThat(single(gateway, "8000", 5)).contains("authorisation_required");
       assertThat(gateway.post("/v1/accounts/vault/policy", first).statusCode()).isEqualTo(200);

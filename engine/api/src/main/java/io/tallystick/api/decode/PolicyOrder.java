@@ -63,7 +63,7 @@ public record PolicyOrder(Policy policy, long ifVersion) {
     private long approvals;
     private long approvalsAbove;
     private long approvalSeconds = Policy.APPROVAL_SECONDS_DEFAULT;
-    private long changeApprovals;
+    private long changeApprovals = NOT_GIVEN;
     private boolean distinctParticipants;
     private final Map<Id, String> keyNames = new HashMap<>();
 
@@ -88,7 +88,8 @@ public record PolicyOrder(Policy policy, long ifVersion) {
               small(approvals),
               approvalsAbove,
               approvalSeconds,
-              small(changeApprovals),
+              // Otherwise the owner alone could remove the approvers.
+              small(changeApprovals == NOT_GIVEN ? Math.min(approvals, 1) : changeApprovals),
               distinctParticipants,
               keyNames),
           version);

@@ -55,6 +55,23 @@ class PolicyOrderTest {
   }
 
   @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          'approvals':0                      | 0
+          'approvals':2                      | 1
+          'approvals':2,'change_approvals':0 | 0
+          'approvals':0,'change_approvals':2 | 2
+          """)
+  void aPolicyThatRequiresApprovalsRequiresOneForItsChangeByDefault(String fields, int expected) {
+    String json =
+        "{'version':0,'approvers':['%1$s1','%1$s2'],%2$s}".formatted("0".repeat(31), fields);
+    assertThat(read(json).policy().changeApprovals()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"approvals", "change_approvals"})
   void moreApprovalsThanApproversAreToldWhatTheBoundIs(String field) {
     String json = "{'version':0,'approvers':['" + "0".repeat(31) + "1'],'" + field + "':2}";

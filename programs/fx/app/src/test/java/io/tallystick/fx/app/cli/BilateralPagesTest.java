@@ -163,9 +163,9 @@ class BilateralPagesTest extends OwnDesk {
   @Test
   void theLimitOfACounterpartyIsItsExposureLimit() throws IOException {
     limitOfB("1500");
-    assertThat(ok("table import " + folder.resolve("tables")))
-        .contains("exposure limit of B: USD 1,500.00");
-    assertThat(FxEvents.read(ledger.awaitingApproval().get(0)).orElseThrow().text())
+    ledger.guardImports();
+    assertThat(run("table import " + folder.resolve("tables"))).isEqualTo(4);
+    assertThat(ledger.awaitingApproval().get(1).note())
         .contains("The exposure limit of B changes from USD 0.00 to 1500.00.");
   }
 

@@ -278,6 +278,7 @@ class PaymentRunTest extends PayingDesk {
     instructionOfC("AGNTUS33,,2C");
     importTables();
     instructionOfC("AGNTUS33,INTMUS33,2C");
+    ledger.guardImports();
     run(command);
 
     assertThat(requests()).contains("through INTMUS33");

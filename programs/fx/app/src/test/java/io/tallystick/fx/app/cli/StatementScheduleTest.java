@@ -39,6 +39,7 @@ final class StatementScheduleTest extends OwnDesk {
   @Test
   void emptyColumnsAreNotStored() throws IOException {
     habitsOfDollars(",");
+    ledger.guardImports();
     assertThat(ok("table import " + folder.resolve("tables"))).doesNotContain("wait");
     assertThat(place().tables().resolve("nostros.csv")).content().doesNotContain("statement");
   }
@@ -46,7 +47,8 @@ final class StatementScheduleTest extends OwnDesk {
   @Test
   void theApproverSeesNewHabits() throws IOException {
     habitsOfDollars("skips-numbers separate,8:00");
-    ok("table import " + folder.resolve("tables"));
+    ledger.guardImports();
+    run("table import " + folder.resolve("tables"));
     assertThat(ledger.awaitingApproval())
         .anyMatch(
             row -> row.note().contains(",statements separate skips-numbers,statement due 08:00"));
