@@ -399,7 +399,9 @@ class DaysInBrowserTest {
     for (String currency : List.of("EUR", "USD")) {
       anna.begin("Pay out " + currency + " to A");
       anna.press("Continue");
-      anna.sign("no nostro account", WAITS);
+      anna.awaitText("Payment order of");
+      anna.press("Sign and send");
+      anna.sign("was requested", WAITS);
       ben.approve(currency + " to A");
     }
     await()

@@ -161,7 +161,7 @@ class ForeignMoneyTest {
                   + "trade_date,value_date",
               "17,A,B,buy" + terms,
               "9,B,A,sell" + terms);
-      network.run(0, "fx capture " + trades);
+      network.runTwice("fx capture " + trades);
       network.run(0, "fx value-date open " + today);
 
       network.run(1, "fx settle");
