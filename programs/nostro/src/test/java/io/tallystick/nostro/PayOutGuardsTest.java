@@ -329,7 +329,6 @@ final class PayOutGuardsTest {
     assertThat(program.pay(PAY_OUT).outcome()).isEqualTo(PaymentOutcome.WAITING);
     assertThat(program.returns().giveBack(bank.items().get(0).name(), payer, "anna").outcome())
         .isEqualTo(PaymentOutcome.WAITING);
-    assertThat(isApproved(List.of(NOSTRO), List.of(NOSTRO, row("EUR2", "77")), "1")).isFalse();
     program.serve();
     assertThat(bank.has("NORTH")).isEqualTo(100_00);
     assertThat(program.out).doesNotExist();
@@ -402,17 +401,13 @@ final class PayOutGuardsTest {
         NOSTRO.openingBalance());
   }
 
-  private boolean isApproved(List<Nostro> before, List<Nostro> after, String version) {
-    return isApproved(
-        new BankTables(before, List.of(), List.of()),
-        new BankTables(after, List.of(), List.of()),
-        version);
+  private List<String> effects(List<Nostro> before, List<Nostro> after) {
+    return effects(
+        new BankTables(before, List.of(), List.of()), new BankTables(after, List.of(), List.of()));
   }
 
-  private boolean isApproved(BankTables before, BankTables after, String version) {
-    return new NostroChanges(bank.money, currency -> 2)
-        .check(before, after, version)
-        .requestAlone();
+  private List<String> effects(BankTables before, BankTables after) {
+    return new NostroChanges(bank.money, currency -> 2).check(before, after, "1").effects();
   }
 
   private static BankTables paying(String... accounts) {
@@ -424,41 +419,33 @@ final class PayOutGuardsTest {
   }
 
   @Test
-  void aMembersNewAccountIsApprovedBesideItsOldOne() {
-    assertThat(isApproved(paying("OLD"), paying(), "1")).isTrue();
-    assertThat(isApproved(paying("OLD"), paying("NEW"), "1")).isFalse();
-    assertThat(bank.ledger.awaitingApproval())
-        .anySatisfy(row -> assertThat(row.note()).contains("M0 in EUR", ",NEW", ",OLD"));
-    bank.ledger.approveAll();
-
-    assertThat(isApproved(paying("OLD"), paying("NEW"), "1")).isTrue();
-    assertThat(isApproved(paying("OLD"), paying("OTHER"), "1")).isFalse();
-    assertThat(isApproved(paying(), paying("NEW"), "2")).isFalse();
+  void aMembersNewAccountIsShownBesideItsOldOne() {
+    assertThat(effects(paying("OLD"), paying())).isEmpty();
+    assertThat(effects(paying("OLD"), paying("NEW")))
+        .anySatisfy(text -> assertThat(text).contains("M0 in EUR", ",NEW", ",OLD"));
   }
 
   @Test
   void theAccountsOfManyMembersFitIntoOneRequest() {
     String[] accounts = Collections.nCopies(1_000, "9".repeat(34)).toArray(String[]::new);
-    assertThat(isApproved(paying(), paying(accounts), "1")).isFalse();
-    assertThat(bank.ledger.awaitingApproval()).hasSizeBetween(2, 256);
+    assertThat(String.join(" ", effects(paying(), paying(accounts))))
+        .hasSizeLessThan(20_000)
+        .contains("900 further accounts are not shown");
   }
 
   @Test
-  void aChangeOfNostrosNeedsItsOwnApprovalAndKeepsAccountsInUse() {
+  void aChangeOfNostrosKeepsAccountsInUse() {
     List<Nostro> table = List.of(NOSTRO);
-    assertThat(isApproved(table, table, "1")).isTrue();
-    assertThat(isApproved(table, List.of(), "1")).isFalse();
-    bank.ledger.approveAll();
-    assertThat(isApproved(table, List.of(), "1")).isTrue();
-    assertThat(isApproved(table, List.of(), "3")).isFalse();
+    assertThat(effects(table, table)).isEmpty();
+    assertThat(effects(table, List.of())).isNotEmpty();
 
     program.payApproved(PAY_OUT);
 
     for (List<Nostro> next :
         List.of(List.<Nostro>of(), List.of(row("MAIN", "123")), List.of(row("EUR1", "456")))) {
-      assertThat(refusal(() -> isApproved(table, next, "1"))).isEqualTo("nostro_lost");
+      assertThat(refusal(() -> effects(table, next))).isEqualTo("nostro_lost");
     }
-    assertThat(isApproved(table, List.of(row("EUR1", "37040044/123")), "1")).isFalse();
+    assertThat(effects(table, List.of(row("EUR1", "37040044/123")))).isNotEmpty();
   }
 
   @Test

@@ -90,7 +90,7 @@ final class Scheme {
   /** Under every third seed, tables and files need a second person. */
   void load(List<BankAccount> accounts) {
     if (world.seed % 3 == 0) {
-      approved("cards import-approval enable");
+      world.ledger.guardImports();
     }
     cardMembers("cards", Set.of());
     cardTables();

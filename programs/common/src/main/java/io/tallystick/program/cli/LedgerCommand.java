@@ -2,6 +2,7 @@ package io.tallystick.program.cli;
 
 import io.tallystick.base.Lazy;
 import io.tallystick.base.TallystickException;
+import io.tallystick.options.ExitCode;
 import io.tallystick.program.currency.Money;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
@@ -67,20 +68,32 @@ public abstract class LedgerCommand extends ProgramCommand {
 
   private record Waiting(boolean waiting) {}
 
-  /**
-   * Reports that nothing was imported, since a request waits. Returns the exit code.
-   *
-   * @param what such as {@code the file}
-   */
-  protected final int importWaits(String what, RequestOptions options) {
+  /** Reports that a file was not imported, since a request waits. Returns the exit code. */
+  protected final int fileWaits() {
     printJson(new Waiting(true));
-    printImportWaits(what);
-    return options.exitCode(true);
+    printFileWaits("the file");
+    return ExitCode.WAITS;
   }
 
-  protected final void printImportWaits(String what) {
-    print(what + ' ' + WAITS);
+  protected final void printFileWaits(String name) {
+    print(name + ' ' + WAITS);
     print("once it is approved, run this command again");
+  }
+
+  /**
+   * Reports a request that the server carries out after its approval. Returns the exit code.
+   *
+   * @param what such as {@code the amendment}
+   */
+  protected final int changeWaits(String what) {
+    printJson(new Waiting(true));
+    printChangeWaits(what);
+    return ExitCode.WAITS;
+  }
+
+  protected final void printChangeWaits(String what) {
+    print(what + ' ' + WAITS);
+    print("once it is approved, serve carries it out; without a server, run this command again");
   }
 
   private record Csv(String table, String csv) {}

@@ -28,6 +28,11 @@ public enum ProgramError implements ErrorCode {
       "Too many requests wait for a second person. Approve or decline some, and repeat the step. A server repeats its own."),
   APPROVAL_EXPIRED(
       UNPROCESSABLE, "A request for a second person's approval expired before anyone approved it."),
+  APPROVAL_OUTDATED(
+      UNPROCESSABLE, "The tables or the trade changed between a request and its approval."),
+  APPROVED_NOT_DONE(
+      UNPROCESSABLE,
+      "Alarm: the server could not [carry out an approved request](../operate/security/import-approval.md#if-the-server-cannot-carry-it-out)."),
   APPROVERS_UNKNOWN(
       UNPROCESSABLE,
       "The account `control` has no policy, so the program cannot tell who approves its steps."),

@@ -99,6 +99,11 @@ public class ForwardingLedger implements Ledger {
   }
 
   @Override
+  public boolean guardsImports() {
+    return ledger.guardsImports();
+  }
+
+  @Override
   public ApprovalPolicy approvalPolicy() {
     return ledger.approvalPolicy();
   }

@@ -139,6 +139,11 @@ public final class RemoteLedger implements Ledger {
   }
 
   @Override
+  public boolean guardsImports() {
+    return ControlPolicy.hasApprovers(client, this::isPolicyLost);
+  }
+
+  @Override
   public OptionalLong refusedAmount(Id id) {
     return client.transfer(TransferId.of(id)).stream()
         .filter(found -> !found.isCreated())

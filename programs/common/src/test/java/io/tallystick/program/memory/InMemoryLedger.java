@@ -82,6 +82,7 @@ public final class InMemoryLedger extends ProgramReads {
   private boolean isPolicyLost;
   private LedgerIdentity identity =
       new LedgerIdentity(UUID.randomUUID().toString(), /* isDrill= */ false);
+  private boolean isSetUpAlone = true;
   private final SortedMap<Long, List<Settled>> discarded = new TreeMap<>();
   private Optional<Restore> restore = Optional.empty();
   private Optional<Path> snapshotFolder = Optional.empty();
@@ -259,6 +260,19 @@ public final class InMemoryLedger extends ProgramReads {
   }
 
   // --- approvals ---
+
+  /**
+   * Makes imports, and pay-outs without a nostro account, follow the policy as on a node. Until
+   * then they pass, so that a test of something else loads its tables and files in one step.
+   */
+  public synchronized void guardImports() {
+    isSetUpAlone = false;
+  }
+
+  @Override
+  public synchronized boolean guardsImports() {
+    return !isSetUpAlone && policy().map(set -> !set.approvers().isEmpty()).orElse(isPolicyLost);
+  }
 
   /** Starts {@code control} with an empty journal: without requests and declines. */
   public synchronized void setPolicy(Policy next) {

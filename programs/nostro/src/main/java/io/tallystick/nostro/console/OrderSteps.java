@@ -129,6 +129,7 @@ final class OrderSteps {
   }
 
   private Action requestAgain(PaymentOrder order) {
+    Nostro.Use use = order.nostro().use();
     String effect = "Asks the approvers again for the order " + name(order) + '.';
     Action again = new Action("Request again", effect, repeat(PayOut.of(order), amount(order)));
     if (accounts.terms() instanceof PrefundedTerms) {
@@ -136,7 +137,7 @@ final class OrderSteps {
     }
     return again
         .then(List.of("--again"))
-        .then(options(order.nostro().use(), accounts.folders().orders()))
+        .then(options(use, accounts.folder(order.payee().currency(), use)))
         .concerns(order.payOut())
         .previewed();
   }

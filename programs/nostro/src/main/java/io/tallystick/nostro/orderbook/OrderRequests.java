@@ -231,7 +231,9 @@ public final class OrderRequests {
   /** Leaves out those that were last requested before a time, and never approved. */
   private List<Unpaid> unpaidSince(long requestedFromNs) {
     List<PayOutRecords> unplaced =
-        orders.catchUp().query(index -> index.select(one -> one.placed.isEmpty()));
+        orders
+            .catchUp()
+            .query(index -> index.select(one -> one.placed.isEmpty() && !one.isAdvised()));
     long validFromNs = validFromNs();
     List<Unpaid> all = new ArrayList<>();
     for (PayOutRecords records : unplaced) {

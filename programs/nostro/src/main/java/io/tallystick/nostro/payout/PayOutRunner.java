@@ -162,14 +162,16 @@ public final class PayOutRunner {
     }
     PayOut payOut = PayOut.of(order);
     // An order that was approved under other tables requests a new approval.
-    Nostro nostro =
-        tables
-            .payingFrom(payOut.currency(), order.nostro().use())
-            .orElseThrow(() -> nostroMissing(payOut));
+    Optional<Nostro> nostro = tables.payingFrom(payOut.currency(), order.nostro().use());
+    if (nostro.isEmpty() && !order.isAdvice()) {
+      throw nostroMissing(payOut);
+    }
     PayOuts payOuts = payOuts(tables);
-    return payOuts.isPaidByBank(payOut, () -> OrderBook.of(money).due(payOut.key()))
-        ? Optional.empty()
-        : payOuts.pay(payOut, nostro, who).file();
+    if (payOuts.isPaidByBank(payOut, () -> OrderBook.of(money).due(payOut.key()))) {
+      return Optional.empty();
+    }
+    return (nostro.isPresent() ? payOuts.pay(payOut, nostro.get(), who) : payOuts.pay(payOut, who))
+        .file();
   }
 
   /** Requests or books the automatic pay-outs that are due. */

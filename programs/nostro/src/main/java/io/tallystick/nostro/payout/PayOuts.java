@@ -164,8 +164,8 @@ public final class PayOuts {
   }
 
   /**
-   * Pays a member: by an order if the table {@code nostros} has the currency, and otherwise at
-   * once, with an advice.
+   * Pays a member: by an order if the table {@code nostros} has the currency, and otherwise with an
+   * advice.
    *
    * @param who pays, for the note
    */
@@ -186,7 +186,11 @@ public final class PayOuts {
     Posting entry = fileDue(payOut, /* isAdvice= */ true, newWriter(), isLeft);
     try {
       program.requirePayable(ledger, payOut.member());
-      program.payment(ledger, payOut, booker, who).move(List.of(entry));
+      MemberPayment payment = program.payment(ledger, payOut, booker, who);
+      if (ledger.guardsImports() && !isAdviceApproved(payOut, use, payment)) {
+        return Paid.withoutOrder(PaymentOutcome.WAITING);
+      }
+      payment.move(List.of(entry));
     } catch (TallystickException e) {
       requireOvertaken(payOut, entry, e);
     }
@@ -223,6 +227,19 @@ public final class PayOuts {
     return place(order.quoting(payment.quotes().stream().findFirst().orElse("")), payment);
   }
 
+  private boolean isAdviceApproved(PayOut payOut, Nostro.Use use, MemberPayment payment) {
+    payment.refuseUnfunded();
+    return isApproved(payOut.advice(program.scale(ledger, payOut.currency()), use), payment);
+  }
+
+  /** Requests the approval unless it is given. */
+  private boolean isApproved(PaymentOrder order, MemberPayment payment) {
+    if (booker == Booker.SERVER) {
+      requests.requireRoom(order);
+    }
+    return requests.isApproved(order, payment.evidence());
+  }
+
   /** Places the return of a credit. */
   Paid placeReturn(PaymentOrder order, MemberPayment payment) throws IOException {
     files.requireBookings();
@@ -249,10 +266,7 @@ public final class PayOuts {
         }
         payment.refuseUnfunded();
         new NostroFunds(money).require(order, tables, payment::freeCash);
-        if (booker == Booker.SERVER) {
-          requests.requireRoom(order);
-        }
-        if (!requests.isApproved(order, payment.evidence())) {
+        if (!isApproved(order, payment)) {
           return Paid.withoutOrder(PaymentOutcome.WAITING);
         }
         isLeft = files.prepare(booker, /* isAdvice= */ false);

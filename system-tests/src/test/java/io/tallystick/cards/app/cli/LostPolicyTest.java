@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +30,7 @@ class LostPolicyTest {
 
   @ParameterizedTest(name = "control was debited: {0}")
   @ValueSource(booleans = {true, false})
-  void aChangeOfNostrosWaitsUntilThePolicyIsSetAgain(boolean wasDebited) throws Exception {
+  void aChangeOfTablesIsRefusedUntilThePolicyIsSetAgain(boolean wasDebited) throws Exception {
     Path data = folder.resolve("ledger");
     Path tables = Files.createDirectory(folder.resolve("tables"));
     Files.writeString(tables.resolve("members.csv"), "member,currencies\nA,EUR\n");
@@ -38,13 +39,15 @@ class LostPolicyTest {
       assertThat(load(node, tables, "111")).as("before the first policy: %s", text).isZero();
       ControlPolicy.askNobody(node.ledger());
       if (wasDebited) {
-        assertThat(load(node, tables, "222")).as(text).isZero();
+        assertThat(run(node, "member", "pay-in", "A", "EUR", "1", "--reference", "in-1"))
+            .as(text)
+            .isZero();
       }
     }
     Files.move(data.resolve("policies"), folder.resolve("lost"));
 
     try (TestNode node = TestNode.in(data).embed()) {
-      assertThat(load(node, tables, "333")).as(text).isEqualTo(4);
+      assertThat(load(node, tables, "333")).as(text).isEqualTo(1);
       assertThat(text).contains("policy of control is lost");
       assertThat(nostros(node)).doesNotContain(",333,");
 
@@ -65,13 +68,17 @@ class LostPolicyTest {
         tables.resolve("nostros.csv"),
         "nostro,currency,use,bic,account,own_bic,from,opening_balance\n"
             + "EUR-%1$s,EUR,settlement,MOCKDEFF,%1$s,TALYDEFF,2026-01-05,0\n".formatted(account));
+    return run(node, "table", "import", tables.toString());
+  }
+
+  private int run(TestNode node, String... words) {
     StringWriter written = new StringWriter();
     PrintWriter out = new PrintWriter(written, true);
     ProgramContext context =
         new ProgramContext(out, out, CardsMain::connect, Clock.systemUTC(), Map.of());
-    String[] arguments = {
-      "load", tables.toString(), "--fail-if-waiting", "--url", node.url().toString()
-    };
+    String[] arguments =
+        Stream.concat(Stream.of(words), Stream.of("--url", node.url().toString()))
+            .toArray(String[]::new);
     int exitCode = CardsCommandLine.create(context).execute(arguments);
     text = written.toString();
     return exitCode;

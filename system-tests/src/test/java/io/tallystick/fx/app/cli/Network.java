@@ -146,6 +146,13 @@ final class Network implements AutoCloseable {
     return text;
   }
 
+  /** Runs a command that waits for a second person, and again after the approval. */
+  void runTwice(String line) {
+    run(4, line + " --fail-if-waiting");
+    assertThat(approve()).as(line).containsExactly("settled");
+    run(0, line + " --fail-if-waiting");
+  }
+
   /** Ben approves all waiting requests. Returns their states. */
   List<String> approve() {
     return approveWith(ben);

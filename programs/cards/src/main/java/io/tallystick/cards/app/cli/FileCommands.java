@@ -81,7 +81,7 @@ final class FileCommands {
           new Exchange(file.toAbsolutePath().getParent(), out, clearing, context.clock())
               .clearIf(file, admission);
       if (result.isEmpty()) {
-        return importWaits("the file", waiting);
+        return fileWaits();
       }
       ClearedFile cleared = result.get();
       new LostMessages(ledger, out).run();

@@ -3,14 +3,17 @@ package io.tallystick.cards.app.cli;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.tallystick.base.TerminalText;
 import io.tallystick.cards.scheme.table.Catalogue;
+import io.tallystick.cards.scheme.table.RequestedTables;
 import io.tallystick.cards.scheme.table.Row;
 import io.tallystick.cards.scheme.table.TableFiles;
 import io.tallystick.cards.scheme.table.TableLoading;
 import io.tallystick.cards.scheme.table.TableName;
 import io.tallystick.cards.settlement.bank.CardBank;
 import io.tallystick.nostro.table.BankTableRows;
+import io.tallystick.options.ExitCode;
 import io.tallystick.options.ReadingOption;
-import io.tallystick.program.approval.TableWait;
+import io.tallystick.program.approval.ApprovedChanges;
+import io.tallystick.program.approval.ImportApprovals;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.Ledger;
@@ -36,7 +39,7 @@ import picocli.CommandLine.Parameters;
       "Load reference data: members, bins, interchange, scheme-fees, caps, days, reasons, closes,"
           + " funding, holidays, links, holds (.csv or .xlsx).",
       "Tables missing from the folder stay unchanged. Creates the members' accounts.",
-      "If control has approvers, a change of nostros or settlement-instructions needs them. With import approval on, every change does. Load again once it is approved."
+      "If control has approvers, a change waits for them with exit code 4, and serve loads it once it is approved."
     },
     footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} tables"})
 final class LoadCommand extends LedgerCommand {
@@ -47,9 +50,7 @@ final class LoadCommand extends LedgerCommand {
   @Mixin final RequestOptions waiting = new RequestOptions();
 
   private record Answer(
-      List<String> changed,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean nostrosWaiting,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean waiting) {}
+      List<String> changed, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean waiting) {}
 
   @Override
   protected int run(Ledger ledger) throws IOException {
@@ -71,12 +72,13 @@ final class LoadCommand extends LedgerCommand {
     require(!files.isEmpty(), folder + " contains none of " + String.join(", ", names));
     boolean first = new Catalogue(ledger).inForce(Long.MAX_VALUE).isEmpty();
     IssuerSwitch issuers = new IssuerSwitch(ledger);
-    TableLoading.Result result = new CardBank().load(ledger, files, who());
+    TableLoading.Result result =
+        new CardBank().load(ledger, files, who(), new ImportApprovals(ledger));
     issuers.notice(files.containsKey(TableName.MEMBERS)).ifPresent(this::warn);
     files.getOrDefault(TableName.NOSTROS, List.of()).stream()
         .flatMap(row -> BankTableRows.warnings(row::text).stream())
         .forEach(context.err()::println);
-    if (result.waitsFor() == TableWait.NONE) {
+    if (!result.isWaiting()) {
       new Catalogue(ledger)
           .latest(
               Set.of(
@@ -89,8 +91,8 @@ final class LoadCommand extends LedgerCommand {
           .forEach(this::warn);
     }
     report(files, result);
-    if (result.waitsFor() != TableWait.NONE) {
-      return waiting.exitCode(true);
+    if (result.isWaiting()) {
+      return ExitCode.WAITS;
     }
     if (first) {
       context
@@ -104,19 +106,19 @@ final class LoadCommand extends LedgerCommand {
     return DONE;
   }
 
+  /** Loads the tables of an approved request, for a server. */
+  static ApprovedChanges.Change approved(Ledger ledger, CardBank bank) {
+    return (arguments, approvals) -> {
+      RequestedTables tables = RequestedTables.read(ledger, arguments);
+      bank.load(ledger, tables.rows(), tables.who(), approvals);
+    };
+  }
+
   private void report(Map<TableName, List<Row>> files, TableLoading.Result result) {
     List<String> names = result.changed().stream().map(TableName::wireName).toList();
-    TableWait wait = result.waitsFor();
-    printJson(new Answer(names, wait == TableWait.GUARDED_PART, wait == TableWait.WHOLE_CHANGE));
-    if (wait == TableWait.WHOLE_CHANGE) {
-      printImportWaits("the change of tables");
-      return;
-    }
-    if (wait == TableWait.GUARDED_PART) {
-      print(
-          "a change of settlement-instructions or nostros waits for a second person, and the other tables with it: "
-              + APPROVALS);
-      print("once it is approved, run this command again");
+    printJson(new Answer(names, result.isWaiting()));
+    if (result.isWaiting()) {
+      printChangeWaits("the change of tables");
       return;
     }
     for (TableName table : files.keySet()) {

@@ -27,14 +27,17 @@ import io.tallystick.nostro.cli.BankLog;
 import io.tallystick.nostro.desk.BankDesk;
 import io.tallystick.nostro.desk.OverdueAlarms;
 import io.tallystick.options.lease.LeasedProgram;
+import io.tallystick.program.approval.ApprovedChanges;
 import io.tallystick.program.calendar.Cooldown;
 import io.tallystick.program.cli.Attempts;
+import io.tallystick.program.cli.ChangeLog;
 import io.tallystick.program.cli.ForeignView;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.cli.PolicyWatch;
 import io.tallystick.program.cli.Scheduler;
 import io.tallystick.program.cli.ServerLog;
 import io.tallystick.program.console.ConsoleOption;
+import io.tallystick.program.event.ImportRequested.Subject;
 import io.tallystick.program.health.HealthOption;
 import io.tallystick.program.health.ProgramHealth;
 import io.tallystick.program.lease.ServerRole;
@@ -47,6 +50,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -121,7 +125,7 @@ final class ServeCommand extends LedgerCommand {
     try (Closeable probes = healthOption.open(health, ledger, log);
         Closeable browsers =
             console.start(pages.console(CardsCommandLine.inside(context)), connection, log);
-        Scheduler tasks = context.schedulers().create(9, log::failure)) {
+        Scheduler tasks = context.schedulers().create(10, log::failure)) {
       health.certificate("ledger", connection.certificates());
       console.certificateExpiry().ifPresent(expiry -> health.certificate("console", expiry));
       role.start(tasks, health, Optional.empty());
@@ -140,6 +144,12 @@ final class ServeCommand extends LedgerCommand {
               () -> reports.run()));
       tasks.every(BETWEEN_ROUNDS, inFolder(() -> {}, new LostMessages(ledger, out)::run));
       tasks.every(BETWEEN_ROUNDS, banks(ledger));
+      ApprovedChanges approved =
+          new ApprovedChanges(
+              ledger,
+              Map.of(Subject.CARD_TABLES, LoadCommand.approved(ledger, bank)),
+              new ChangeLog(log));
+      tasks.every(ApprovedChanges.PAUSE, Attempts.of(role.whileActive(approved::run), log));
       PolicyWatch.start(tasks, ledger, log);
       health.started();
       return tasks.await();

@@ -218,15 +218,18 @@ public final class Catalogue {
 
   /** The text that a change put in force, as CSV. */
   public String text(Settled change) {
-    TableChanged changed = TableChanged.of(change);
-    // Its parts settled between the first part and the change.
-    long fromNs = ledger.find(TablePartStored.id(changed.sha256(), 0)).orElseThrow().timestampNs();
-    Query parts =
-        Query.of(Code.TABLE_PART).with(version(change)).between(fromNs, change.timestampNs());
-    return TableStore.text(ledger.find(parts), changed);
+    return text(TableChanged.of(change).sha256(), change.timestampNs());
   }
 
-  private static List<Row> parse(TableName table, String text) {
+  /** A stored text, whose parts settled between its first part and a time. */
+  String text(String sha256, long toNs) {
+    long fromNs = ledger.find(TablePartStored.id(sha256, 0)).orElseThrow().timestampNs();
+    Query parts =
+        Query.of(Code.TABLE_PART).with(TablePartStored.version(sha256)).between(fromNs, toNs);
+    return TableStore.text(ledger.find(parts), sha256);
+  }
+
+  static List<Row> parse(TableName table, String text) {
     try {
       List<Row> rows =
           TableFiles.read(table, new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));

@@ -10,7 +10,6 @@ import io.tallystick.client.RowResult;
 import io.tallystick.program.approval.GuardedChange;
 import io.tallystick.program.approval.ImportApprovals;
 import io.tallystick.program.approval.TableChange;
-import io.tallystick.program.approval.TableWait;
 import io.tallystick.program.event.ImportRequested.Subject;
 import io.tallystick.program.ledger.Body;
 import io.tallystick.program.ledger.Ledger;
@@ -23,21 +22,31 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 
 /** Puts tables in force: stores their text in the ledger, then their version. */
 public final class TableLoading {
+  private static final Set<TableName> OF_BANKS =
+      Set.of(TableName.NOSTROS, TableName.SETTLEMENT_INSTRUCTIONS);
+
   private final Ledger ledger;
+  private final ImportApprovals approvals;
 
   /**
    * @param changed tables that have a new version now; none while the change waits
    */
-  public record Result(List<TableName> changed, TableWait waitsFor) {}
+  public record Result(List<TableName> changed, boolean isWaiting) {}
 
   public TableLoading(Ledger ledger) {
+    this(ledger, new ImportApprovals(ledger));
+  }
+
+  public TableLoading(Ledger ledger, ImportApprovals approvals) {
     this.ledger = ledger;
+    this.approvals = approvals;
   }
 
   /**
@@ -49,8 +58,7 @@ public final class TableLoading {
    */
   public List<TableName> load(Map<TableName, List<Row>> files, String who) {
     Result result = load(files, who, (before, after) -> GuardedChange.NONE);
-    Checks.that(
-        result.waitsFor() == TableWait.NONE, "a caller that cannot wait has import approval off");
+    Checks.that(!result.isWaiting(), "a caller that cannot wait has no approvers");
     return result.changed();
   }
 
@@ -72,7 +80,8 @@ public final class TableLoading {
     tables.refuseLost(before);
     Map<TableName, TableChange> changes = new EnumMap<>(TableName.class);
     for (TableName table : files.keySet()) {
-      change(catalogue, table, tables.text(table)).ifPresent(change -> changes.put(table, change));
+      difference(catalogue, table, tables.text(table))
+          .ifPresent(change -> changes.put(table, change));
     }
     if (changes.containsKey(TableName.MEMBERS) || changes.containsKey(TableName.SCHEME_FEES)) {
       // Existing tables of earlier releases may violate this rule.
@@ -86,13 +95,8 @@ public final class TableLoading {
     }
     // Before the tables are in force, so that every member has accounts when its files are cleared.
     ledger.open(MemberAccounts.of(tables));
-    TableWait wait = request(List.copyOf(changes.values()), guard.apply(before, tables));
-    if (wait != TableWait.NONE || changes.isEmpty()) {
-      return new Result(List.of(), wait);
-    }
-    changes.values().forEach(change -> submitParts(TableStore.parts(change.after())));
-    putInForce(changes, who);
-    return new Result(List.copyOf(changes.keySet()), TableWait.NONE);
+    GuardedChange guarded = guard.apply(before, tables);
+    return changes.isEmpty() ? new Result(List.of(), false) : change(changes, guarded, who);
   }
 
   /** Their balances could no longer be spent, and their holds would not be posted. */
@@ -113,18 +117,25 @@ public final class TableLoading {
     }
   }
 
-  private TableWait request(List<TableChange> changes, GuardedChange guarded) {
-    ImportApprovals approvals = new ImportApprovals(ledger);
-    if (!changes.isEmpty() && approvals.isRequired()) {
-      return approvals.requestTables(Subject.CARD_TABLES, changes, guarded.effects())
-          ? TableWait.NONE
-          : TableWait.WHOLE_CHANGE;
+  private Result change(Map<TableName, TableChange> changes, GuardedChange guarded, String who) {
+    changes.values().forEach(change -> submitParts(TableStore.parts(change.after())));
+    boolean isApproved = guarded.isApprovedAlone() && OF_BANKS.containsAll(changes.keySet());
+    if (isApproved || !approvals.isRequired()) {
+      return putInForce(changes, who);
     }
-    return guarded.requestAlone() ? TableWait.NONE : TableWait.GUARDED_PART;
+    return approvals
+        .changeTables(
+            Subject.CARD_TABLES,
+            List.copyOf(changes.values()),
+            guarded.effects(),
+            RequestedTables.arguments(changes.values(), who),
+            () -> putInForce(changes, who))
+        .orElse(new Result(List.of(), true));
   }
 
   /** Empty if the text is in force already. */
-  private static Optional<TableChange> change(Catalogue catalogue, TableName table, String text) {
+  private static Optional<TableChange> difference(
+      Catalogue catalogue, TableName table, String text) {
     Optional<Settled> inForce = catalogue.inForce(table, Long.MAX_VALUE);
     Optional<TableChanged> last = inForce.map(TableChanged::of);
     if (last.isPresent() && last.get().sha256().equals(Plain.sha256(text))) {
@@ -147,7 +158,7 @@ public final class TableLoading {
   }
 
   /** In one chain, so that tables which were approved together never apply in part. */
-  private void putInForce(Map<TableName, TableChange> changes, String who) {
+  private Result putInForce(Map<TableName, TableChange> changes, String who) {
     List<Posting> rows = new ArrayList<>();
     changes.forEach(
         (table, change) ->
@@ -159,6 +170,7 @@ public final class TableLoading {
       refuseIfTaken(tables.get(at), results.get(at));
     }
     Answers.allSettled(results);
+    return new Result(tables, false);
   }
 
   private static void refuseIfTaken(TableName table, RowResult result) {

@@ -27,7 +27,7 @@ import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.orderbook.OrderRequests;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
-import io.tallystick.program.approval.TableWait;
+import io.tallystick.program.approval.ImportApprovals;
 import io.tallystick.program.calendar.Calendars;
 import io.tallystick.program.currency.Money;
 import io.tallystick.program.file.Pacs009;
@@ -100,11 +100,9 @@ public final class CardBank implements PrefundedProgram {
     return Money.scale(currency);
   }
 
-  /**
-   * Puts tables in force. A change of {@code nostros} or {@code settlement-instructions} is always
-   * subject to approval.
-   */
-  public TableLoading.Result load(Ledger ledger, Map<TableName, List<Row>> files, String who) {
+  /** Puts tables in force, unless they have to wait for approval. */
+  public TableLoading.Result load(
+      Ledger ledger, Map<TableName, List<Row>> files, String who, ImportApprovals approvals) {
     Catalogue catalogue = new Catalogue(ledger, parsed);
     String version =
         Stream.of(TableName.NOSTROS, TableName.SETTLEMENT_INSTRUCTIONS)
@@ -113,7 +111,7 @@ public final class CardBank implements PrefundedProgram {
             .collect(Collectors.joining("/"));
     List<Nostro> former = tables(ledger).nostros();
     TableLoading.Result result =
-        new TableLoading(ledger)
+        new TableLoading(ledger, approvals)
             .load(
                 files,
                 who,
@@ -121,7 +119,7 @@ public final class CardBank implements PrefundedProgram {
                     new NostroChanges(
                             new CardMoney(ledger, books, after.members().values()), Money::scale)
                         .check(ofBanks(before), ofBanks(after), version));
-    if (result.waitsFor() == TableWait.NONE) {
+    if (!result.isWaiting()) {
       new AccountClaims(money(ledger)).update(former, tables(ledger).nostros());
     }
     return result;

@@ -1,11 +1,20 @@
 package io.tallystick.cards.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.cards.scheme.file.Samples;
+import io.tallystick.cards.scheme.ledger.Accounts;
 import io.tallystick.cards.scheme.ledger.Code;
 import io.tallystick.cards.scheme.table.TableSamples;
+import io.tallystick.cards.settlement.bank.CardBank;
+import io.tallystick.program.approval.ApprovedChanges;
+import io.tallystick.program.cli.ChangeLog;
+import io.tallystick.program.cli.ManualScheduler;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.program.cli.ServerLog;
+import io.tallystick.program.event.ImportRequested.Subject;
+import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.WaitingRow;
 import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
@@ -21,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With import approval on, one person changes no table, and imports no member's file. */
+/** If control has approvers, one person changes no table, and imports no member's file. */
 class CardImportApprovalTest {
   @TempDir Path folder;
   @TempDir Path tables;
@@ -29,8 +38,8 @@ class CardImportApprovalTest {
   private String text;
 
   @BeforeEach
-  void enableAndLoad() throws IOException {
-    assertThat(run("import-approval enable")).isZero();
+  void loadTables() throws IOException {
+    ledger.guardImports();
     Files.writeString(
         tables.resolve("members.csv"), "member,name,bic,currencies\n" + TableSamples.MEMBERS);
     Files.writeString(
@@ -40,30 +49,33 @@ class CardImportApprovalTest {
     approve(fee(0));
   }
 
+  private ProgramContext context(StringWriter written) {
+    PrintWriter out = new PrintWriter(written);
+    return new ProgramContext(
+        out,
+        out,
+        any -> ledger,
+        () -> Instant.ofEpochSecond(0, ledger.newestNs()),
+        Map.of("TALLYSTICK_CARDS_PASSWORD", "secret"));
+  }
+
   private int run(String line) {
     StringWriter written = new StringWriter();
-    PrintWriter out = new PrintWriter(written);
-    ProgramContext context =
-        new ProgramContext(
-            out,
-            out,
-            any -> ledger,
-            () -> Instant.EPOCH,
-            Map.of("TALLYSTICK_CARDS_PASSWORD", "secret"));
-    int exitCode = CardsCommandLine.create(context).execute(line.split(" "));
+    ProgramContext context = context(written);
+    int exitCode = CardsCommandLine.create(ManualScheduler.in(context)).execute(line.split(" "));
     text = written.toString();
     return exitCode;
   }
 
   /** Runs a command that has to wait. Returns what the approver reads. */
   private String requested(String line) {
-    assertThat(run(line + " --fail-if-waiting")).as(line + ": " + text).isEqualTo(4);
+    assertThat(run(line)).as(line + ": " + text).isEqualTo(4);
     return ledger.awaitingApproval().stream().map(WaitingRow::note).collect(Collectors.joining());
   }
 
   private void approve(String line) {
     assertThat(ledger.approveAll()).containsExactly("created");
-    assertThat(run(line + " --fail-if-waiting")).as(line + ": " + text).isZero();
+    assertThat(run(line)).as(line + ": " + text).isZero();
   }
 
   private String fee(int fixed) throws IOException {
@@ -128,12 +140,84 @@ class CardImportApprovalTest {
     assertThat(text).contains("new cards: 1");
   }
 
+  private String serve() {
+    assertThat(run("serve --folder " + folder.resolve("cards") + keys())).as(text).isZero();
+    return text;
+  }
+
+  private String shown(String table) {
+    assertThat(run("table show " + table)).as(text).isZero();
+    return text;
+  }
+
   @Test
-  void turningItOffWaits() throws IOException {
-    assertThat(requested("import-approval disable")).contains("One person can then change tables");
-    run("import-approval show");
-    assertThat(text).startsWith("import approval is on");
-    approve("import-approval disable");
-    assertThat(run(fee(77) + " --fail-if-waiting")).isZero();
+  void theServerLoadsTheApprovedTablesAndNotTheFolders() throws IOException {
+    requested(fee(77) + " --by anna");
+    fee(88);
+    serve();
+    assertThat(shown("interchange")).doesNotContain("77");
+    ledger.approveAll();
+
+    assertThat(serve()).containsOnlyOnce("approved and carried out");
+    assertThat(shown("interchange")).contains(",77,");
+    assertThat(ledger.latest(Query.of(Code.TABLE)).orElseThrow().note()).endsWith("by anna");
+    assertThat(run(fee(77))).isZero();
+    assertThat(serve()).doesNotContain("carried out");
+  }
+
+  @Test
+  void theServerLoadsChangesOfOtherTablesButNoRival() throws IOException {
+    requested(fee(77));
+    requested(fee(88));
+    Files.writeString(tables.resolve("caps.csv"), "member,currency,cap\nA,EUR,12345\n");
+    requested(fee(0));
+    ledger.approveAll();
+
+    assertThat(serve()).containsOnlyOnce("alarm: approved, but not carried out");
+    assertThat(shown("interchange")).contains(",77,");
+    assertThat(shown("caps")).contains("12345");
+    assertThat(ledger.waiting()).isEmpty();
+  }
+
+  @Test
+  void aServerThatCrashesAtAnyStepLeavesTheTableLoadedOnce() throws IOException {
+    for (int step = 0; step < 3; step++) {
+      requested(fee(10 + step));
+      ledger.approveAll();
+      ApprovedChanges crashing =
+          new ApprovedChanges(
+              ledger,
+              Map.of(Subject.CARD_TABLES, LoadCommand.approved(ledger, new CardBank())),
+              new ChangeLog(new ServerLog(context(new StringWriter()), "cards", false)));
+      ledger.loseAnswerAfter(step);
+      assertThatThrownBy(crashing::run).isInstanceOf(InMemoryLedger.AnswerLostException.class);
+
+      assertThat(serve()).doesNotContain("alarm: approved");
+      assertThat(shown("interchange")).contains("," + (10 + step) + ',');
+      assertThat(ledger.latest(Query.of(Code.TABLE)).orElseThrow().data().data32())
+          .isEqualTo(2 + step);
+    }
+  }
+
+  @Test
+  void aPayOutWithoutANostroWaitsAndTheServerBooksIt() {
+    run("member pay-in A EUR 100 --reference in-1");
+    ledger.approveAll();
+    String payOut = "member pay-out A EUR 30 --out " + folder.resolve("out") + " --reference ";
+    assertThat(requested(payOut + "out-1 --fail-if-waiting")).contains("30.00");
+    ledger.declineAll();
+    requested(payOut + "out-2 --fail-if-waiting");
+    serve();
+    assertThat(ledger.net(Accounts.settlement("A", "EUR"))).isEqualTo(100_00);
+
+    ledger.approveAll();
+    serve();
+    serve();
+    assertThat(ledger.net(Accounts.settlement("A", "EUR"))).isEqualTo(70_00);
+    assertThat(folder.resolve("cards/payments").toFile().list()).hasSize(1);
+    run("bank order list");
+    assertThat(text).contains("A/EUR/out-1", "not_approved").doesNotContain("out-2");
+    assertThat(run(payOut + "out-2")).isZero();
+    assertThat(text).contains("was done before");
   }
 }

@@ -58,8 +58,6 @@ class TypedPayInTest {
             + "EUR-1,EUR,settlement,DEUTDEFF,123,TALYDEFF,"
             + DAY
             + '\n');
-    assertThat(run(0, List.of("load", folder.toString()))).contains("nostros waits");
-    ledger.approveAll();
     run(0, List.of("load", folder.toString()));
     String day = DateTimeFormatter.ofPattern("uuMMdd").format(DAY);
     statement = folder.resolve("statement.txt");

@@ -260,6 +260,7 @@ class ReceiptMatchingTest extends OwnDesk {
   void aToleranceNeedsTwoPeople() throws IOException {
     open("no");
     nostroTerms("no", "50");
+    ledger.guardImports();
     run("table import " + folder.resolve("tables"));
     assertThat(ledger.awaitingApproval())
         .anyMatch(row -> row.note().contains("claim tolerance 50"));
