@@ -12,7 +12,6 @@ import io.tallystick.cards.scheme.file.Field;
 import io.tallystick.cards.scheme.file.RecordDraft;
 import io.tallystick.cards.scheme.file.Samples;
 import io.tallystick.cards.scheme.table.TableName;
-import io.tallystick.cards.scheme.table.TableSamples;
 import io.tallystick.cards.scheme.window.Suspensions;
 import io.tallystick.cards.settlement.audit.Audit;
 import io.tallystick.cards.settlement.bank.CardBank;
@@ -55,8 +54,6 @@ final class CreditScript {
     Clearer.load(
         ledger,
         Map.of(
-            TableName.MEMBERS,
-            TableSamples.MEMBERS.replaceAll("(?m)^[AB],.*", "$0,,,forwarded"),
             TableName.CAPS,
             "A,EUR,1000\nA,USD,0",
             TableName.INTERCHANGE,
