@@ -101,13 +101,14 @@ public final class ApprovalView {
   }
 
   /**
-   * Prints what an approval covers, followed by names and notes. These are not signed, unless the
-   * transfer's {@code user_data_128} is the digest of its note.
+   * Prints a program's evidence, then what an approval covers, followed by names and notes. These
+   * are not signed, unless the transfer's {@code user_data_128} is the digest of its note.
    */
   public void request(JsonNode waiting, PrintWriter out) {
-    subject(waiting).print(out);
     ApprovalStatement statement = ApprovalStatement.of(waiting);
     byte[] rows = statement.isOfTransfers() ? statement.subject() : new byte[0];
+    printEvidence(waiting, rows, out);
+    subject(waiting).print(out);
     for (int at = 0; at < rows.length; at += TransferRequest.BYTES) {
       printTerms(rows, at, out);
     }
@@ -121,7 +122,9 @@ public final class ApprovalView {
     printAnnotations(waiting, rows, 0, out);
     int at = 0;
     for (JsonNode leg : waiting.path("legs")) {
-      printAnnotations(leg, rows, at, out);
+      if (!isEvidence(leg, rows, at)) {
+        printAnnotations(leg, rows, at, out);
+      }
       at += TransferRequest.BYTES;
     }
   }
@@ -152,17 +155,31 @@ public final class ApprovalView {
     }
     if (transfer.has("note")) {
       String note = Json.text(transfer, "note");
-      out.println(isSigned(note, rows, at) ? signedNote(note) : "note: " + note);
+      out.println(
+          (isSigned(note, rows, at) ? "note, signed by its digest: " : "note: ")
+              + RequestNotes.text(note));
     }
   }
 
-  /**
-   * Notes have no control characters, so programs write a line feed as {@code \n}. It counts only
-   * after a full stop, unlike in {@code C:\new}. The indent keeps a line from posing as a field.
-   */
-  static String signedNote(String note) {
-    return "note, signed by its digest: "
-        + note.replace(".\\n", "." + System.lineSeparator() + "  ");
+  /** The indent keeps a line from posing as a field. */
+  private static void printEvidence(JsonNode waiting, byte[] rows, PrintWriter out) {
+    StringBuilder notes = new StringBuilder();
+    int at = 0;
+    for (JsonNode leg : waiting.path("legs")) {
+      if (isEvidence(leg, rows, at)) {
+        notes.append(Json.text(leg, "note"));
+      }
+      at += TransferRequest.BYTES;
+    }
+    if (!notes.isEmpty()) {
+      out.println("for the approver, signed by its digest:");
+      RequestNotes.lines(notes.toString()).forEach(line -> out.println("  " + line));
+    }
+  }
+
+  private static boolean isEvidence(JsonNode leg, byte[] rows, int at) {
+    return isSigned(Json.text(leg, "note"), rows, at)
+        && TransferRequest.code(rows, at) == RequestNotes.EVIDENCE;
   }
 
   private static boolean isSigned(String note, byte[] rows, int at) {

@@ -177,7 +177,7 @@ async function review({ action, dialog }, rows) {
 
 /** @param {import('./action-run.js').Outcome} outcome */
 function verdict({ exit_code: exitCode, is_waiting: isWaiting, has_changed: hasChanged, stopped, hasSigned, output }) {
-  if (stopped) return ['warn', `Stopped: ${stopped}. ${hasSigned ? 'The transfers before these were sent.' : 'Nothing was booked.'}`];
+  if (stopped) return ['warn', `Stopped: ${stopped}. ${hasSigned ? `The transfers before these were sent.${isWaiting ? '' : ' Nothing waits for approval.'}` : 'Nothing was booked.'}`];
   if (isWaiting) return ['info', 'Requested. It waits for a second person, who finds it on this page.'];
   if (exitCode !== 0) return ['bad', `Not completed. ${failureText(output)}`];
   return hasChanged ? ['good', 'Done.'] : ['warn', `Nothing changed in the ledger. ${failureText(output)}`];

@@ -1,9 +1,10 @@
 // The modal dialog of a program's page, and the transfers that it lists.
 import { isApproval, movesMoney } from './action-check.js';
-import { decision, isEvidence } from './action-words.js';
+import { decision } from './action-words.js';
+import { evidenceNotice, isEvidence } from './evidence.js';
 import { meaning } from './notes.js';
 import { askedAmount, lifetime, transferTerms } from './signed-terms.js';
-import { facts, h, notice, patch } from './view.js';
+import { facts, h, patch } from './view.js';
 
 /** A dialog that stays above the page while that is refreshed. Only one is open at a time. */
 export class Dialog {
@@ -95,9 +96,7 @@ const words = (row) => row.text || row.note;
 export function transferList(rows) {
   const moving = rows.filter(movesMoney);
   const markers = rows.filter((row) => !movesMoney(row) && !isEvidence(row) && (!isApproval(row) || row.note));
-  const evidence = rows.filter(isEvidence).map(words).join('');
-  const lines = evidence.split('\n');
-  const decided = decision(rows).row?.text;
+  const decided = decision(rows).text;
   const described = rows.filter((row) => row.text && row.text !== row.note);
   const hasOwnWords = (row) => Boolean(row.note) && words(row) !== decided;
   const isPlainRecord = (row) => !hasOwnWords(row) && row.amount === '0';
@@ -107,7 +106,7 @@ export function transferList(rows) {
   const amount = (row) => row.shown ?? (row.amount && askedAmount(row));
   return [
     decided && h('p', null, h('b', null, decided)),
-    evidence && notice('warn', lines.length === 1 ? evidence : h('ul', null, lines.map((line) => h('li', null, line)))),
+    evidenceNotice(rows, decided),
     moving.length > 0 && h('ul', { class: 'transfers', 'aria-label': 'Transfers' }, moving.map((row) => h('li', null,
       h('span', null, kind(row), flags(row)), h('b', null, amount(row)),
       accounts(row), note(row)))),

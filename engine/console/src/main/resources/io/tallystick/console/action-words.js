@@ -1,5 +1,6 @@
 // The programs' requests and a command's failures, in words. Pure.
 import { isApproval, movesMoney } from './action-check.js';
+import { summary } from './evidence.js';
 import { money } from './format.js';
 
 const member = (row) => row.credit_account_id.split(':')[1];
@@ -8,28 +9,20 @@ const payIn = (row) => `Pay-in of ${money(row.amount, row)} by ${member(row)}`;
 /** By code: the titles of requests whose member and amount are in the transfer, and not in its note. */
 const TITLES = { 722: payIn, 762: (row) => `Write off ${money(row.amount, row)} of the debt of ${member(row)}`, 820: payIn };
 
-/** The text of `FixingEvent.Voided`. One request may void several nets. */
-const VOID = /^Voids (\S+), /;
-const isVoid = (row) => row.code === 870 && VOID.test(row.text ?? '');
-
-/** Whether a row is that of `Evidence.java`. A waiting one counts only if the approval covers its note. */
-export const isEvidence = (row) => row.code === 923 && row.isNoteSigned !== false;
+const sentences = (text) => /^(.+?)(?:\. (.*)|\.?)$/s.exec(text ?? '')?.slice(1) ?? [];
 
 /**
- * What a chain decides: the event of its debit of `control`, or else that of its first record, or of its first row.
+ * What a chain decides: its summary, the event of its debit of `control`, or else that of its first record, or of its first row.
  *
  * @param {import('./action-check.js').Row[]} rows with the texts of their events
- * @returns {{title?: string, rest?: string, row?: import('./action-check.js').Row}} `rest` continues the title
+ * @returns {{title?: string, rest?: string, text?: string}} `rest` continues the title. `text` is always that of the event
  */
 export function decision(rows) {
   const noted = rows.filter((one) => one.note && one.code !== 923);
   const row = noted.find(isApproval) ?? noted.find((one) => one.ledger === 'OPS' || TITLES[one.code]) ?? noted[0];
-  if (row && movesMoney(row) && TITLES[row.code]) return { title: TITLES[row.code](row), rest: row.text, row };
-  const [, title, rest] = /^(.+?)(?:\. (.*)|\.?)$/s.exec(row?.text ?? '') ?? [];
-  const further = noted.filter((one) => one !== row && isVoid(row) && isVoid(one));
-  if (further.length === 0) return { title, rest, row };
-  return { title: `Voids ${[row, ...further].map((one) => VOID.exec(one.text)[1]).join(', ')}`,
-    rest: [row, ...further].map((one) => one.text).join(' '), row };
+  if (row && movesMoney(row) && TITLES[row.code]) return { title: TITLES[row.code](row), rest: row.text, text: row.text };
+  const [title, rest] = sentences(summary(rows) ?? row?.text);
+  return { title, rest, text: row?.text };
 }
 
 /**

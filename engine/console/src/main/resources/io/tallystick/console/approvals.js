@@ -1,5 +1,7 @@
 // Requests that wait for approval, and exactly what an approval or a decline signs.
+import { decision } from './action-words.js';
 import { find, get, ifAllowed, ledgersOf, post, segment, withQuery } from './api.js';
+import { evidenceNotice, summary } from './evidence.js';
 import { fromNow, money, time } from './format.js';
 import { digestId, findTransfer } from './ids.js';
 import { fromBase64, openKey, sign } from './keys.js';
@@ -150,7 +152,7 @@ function content(state, actions, only) {
 function subject({ signed, rows }) {
   if (signed.policy) return 'Change of the policy';
   if (rows[0].refunds) return `${rows[0].shown}, a refund of ${rows[0].refunds},`;
-  return rows.length > 1 ? `${rows.length} linked transfers` : rows[0].shown;
+  return rows.length > 1 ? (summary(rows) && decision(rows).title) ?? `${rows.length} linked transfers` : rows[0].shown;
 }
 
 function card(request, state, actions) {
@@ -160,6 +162,7 @@ function card(request, state, actions) {
   const progress = hasEnded ? badge('No longer waiting') : badge(`${request.approvals_counted} of ${request.approvals_needed} approvals`, 'warn');
   const result = state.results.get(statement);
   return todo({ key: statement, title: [subject(request), ' at ', link('accounts', signed.account, request.guarded), ' ', progress] },
+    rows?.length > 1 && evidenceNotice(rows, `${subject(request)}.`),
     facts(...(signed.policy ? policyTerms(request) : rows.length === 1 ? transferTerms(rows[0]) : []),
       ['Requested by', key ? [request.requester_name && `${request.requester_name} of `, request.requester ?? 'the operator', ', key ', h('code', null, key)] : 'Unknown: the request was not signed'],
       ['Requested', time(request.opened_at)], !hasEnded && ['Expires', `${time(request.expires_at)}, ${fromNow(request.expires_at)}`]),

@@ -2,6 +2,7 @@
 import { decision } from './action-words.js';
 import { find, get, ifAllowed, scaled, segment, withQuery } from './api.js';
 import { decode, waitingRequests } from './approvals.js';
+import { noteText } from './evidence.js';
 import { requireNoCardNumber } from './feed.js';
 import { filterForm, mistakeOf } from './filter.js';
 import { time } from './format.js';
@@ -88,7 +89,7 @@ const hasAmount = (row) => row.ledger !== 'OPS' && (row.amount !== '0' || row.re
 
 function details({ transfers }) {
   const moved = (row) => hasAmount(row) && `${row.shown}${row.from ? ` from ${row.from} to ${row.to}` : ''}`;
-  return transfers.flatMap((row) => [moved(row), row.text || row.note]).filter(Boolean);
+  return transfers.flatMap((row) => [moved(row), row.text || noteText(row.note)]).filter(Boolean);
 }
 
 const amounts = ({ transfers }) => transfers.filter(hasAmount).map((row) => row.shown);

@@ -1,8 +1,8 @@
 // The requests that wait for a second person, in words, on the page of their tasks.
 import { Dialog, allTerms, button, tickBox, transferList } from './action-view.js';
-import { isEvidence } from './action-words.js';
 import { find, ifAllowed } from './api.js';
 import { reasonInput, submit, typedReason } from './approvals.js';
+import { isEvidence } from './evidence.js';
 import { fromNow, time } from './format.js';
 import { keyInput } from './keyring.js';
 import { openKey } from './keys.js';

@@ -1,4 +1,5 @@
 // Every term of a statement in words. Nothing is rounded or abridged, since an approver signs exactly this.
+import { isEvidence, noteText } from './evidence.js';
 import { amount, duration, money } from './format.js';
 import { meaning } from './notes.js';
 import { ANY_AMOUNT } from './records.js';
@@ -61,7 +62,7 @@ function references(row) {
  */
 export function transferTerms(row, refer = link) {
   return [['Kind', effect(row, refer)], ['Amount', row.shown], ['Payer', payer(row, refer)], ['Payee', payee(row, refer)],
-    ['Code', row.code || null], ['Note', marked(row.note, row.isNoteSigned)], ['Name', marked(row.name, false)], ...references(row)];
+    ['Code', row.code || null], ['Note', marked(noteText(row.note), row.isNoteSigned)], ['Name', marked(row.name, false)], ...references(row)];
 }
 
 /**
@@ -76,7 +77,7 @@ export function chainTerms(id, rows) {
   return table(`chain-${id.slice(2, 10)}`, [
     column('Kind', effect), { title: 'Amount', number: true, text: (row) => row.shown }, column('Payer', payer), column('Payee', payee),
     { title: 'Code', number: true, text: (row) => row.code },
-    { title: 'Note', text: (row) => row.note, cell: (row) => row.note && whole(marked(row.note, row.isNoteSigned)) },
+    { title: 'Note', text: (row) => row.note, cell: (row) => row.note && whole(marked(isEvidence(row) ? 'Shown above' : noteText(row.note), row.isNoteSigned)) },
     column('References', (row) => whole(marked(row.name, false), references(row).map(([name, value]) => h('small', null, ` ${name} `, value)))),
   // An approver signs every row, so none is hidden on a further page.
   ], rows, '', { key: (row) => row.index, pageRows: rows.length });

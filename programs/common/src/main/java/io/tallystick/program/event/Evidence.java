@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a requester typed, overrode or accepted, in sentences for the second person.
+ * What a requester typed, overrode or accepted, and any doubt, in sentences for the second person.
+ * It is stored as text, since {@code approval list} and the node's console have no program to ask.
  *
  * <p>An approval signs transfers, but not their notes. Evidence is therefore a transfer of its own
  * whose {@code user_data_128} is the digest of its note. The other rows of the request keep their
@@ -19,9 +20,23 @@ import java.util.Optional;
 public record Evidence(List<String> sentences) {
   public static final Evidence NONE = new Evidence(List.of());
 
+  /** Begins a {@link #summary}. {@code evidence.js} depends on it. */
+  private static final String SUMMARY = "Summary: ";
+
   /** Evidence that is shown line by line. No text within a line can begin another. */
   public static Evidence ofLines(List<String> lines) {
     return new Evidence(List.of(String.join("\n", lines.stream().map(Evidence::oneLine).toList())));
+  }
+
+  /** The first line of evidence whose first sentence is to be the request's title. */
+  public static String summary(String text) {
+    return SUMMARY + text;
+  }
+
+  /** Returns a copy that begins with further lines. */
+  public Evidence below(List<String> lines) {
+    String rest = sentences.isEmpty() ? "" : '\n' + String.join(" ", sentences);
+    return new Evidence(List.of(ofLines(lines).sentences.get(0) + rest));
   }
 
   static String oneLine(String text) {

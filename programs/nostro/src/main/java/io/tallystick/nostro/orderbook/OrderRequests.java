@@ -163,7 +163,12 @@ public final class OrderRequests {
 
   /** Records orders whose digests two people have approved together, as a payment run. */
   public void recordApproved(List<PaymentOrder> approved) {
-    for (Body body : Body.of(approved.stream().map(order -> List.of(rows.order(order))).toList())) {
+    recordAll(approved.stream().map(rows::order).toList());
+  }
+
+  /** Submits records of orders, each by itself. */
+  public void recordAll(List<Posting> records) {
+    for (Body body : Body.of(records.stream().map(List::of).toList())) {
       for (RowResult result : ledger.submit(body.rows()).join()) {
         Approvals.outcome(List.of(result), "the payment order");
       }
@@ -292,7 +297,9 @@ public final class OrderRequests {
     if (atControl.stream().anyMatch(row -> row.data().data64() == tag)) {
       return Stage.AWAITING_APPROVAL;
     }
-    return ledger.find(money.ids().run(tag)).isPresent() ? Stage.APPROVED : Stage.NOT_APPROVED;
+    return ledger.find(money.ids().run(tag)).filter(row -> row.data().data64() == tag).isPresent()
+        ? Stage.APPROVED
+        : Stage.NOT_APPROVED;
   }
 
   /** The pay-outs whose request was declined or has expired. */

@@ -51,6 +51,8 @@ public final class Action {
     then(words);
     books(
         Term.routine(Codes.SNAPSHOT_ANCHOR),
+        // It follows an order's request, which a refusal to sign it would leave waiting.
+        Term.routine(Codes.BANK_ORDER_REQUEST),
         Term.routine(Codes.PAY_OUT_FILE, Codes.FILE_WRITTEN_PREFIX, ""));
   }
 

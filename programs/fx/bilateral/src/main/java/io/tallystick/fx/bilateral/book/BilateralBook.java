@@ -118,6 +118,8 @@ public final class BilateralBook implements SettlementBook {
       open(payment.fixing().counterparty()).apply(payment, atNs);
     } else if (event instanceof RunEvent.Listed part) {
       runs.apply(part);
+    } else if (event instanceof RunEvent.Lapsed lapsed) {
+      runs.apply(lapsed);
     } else if (event instanceof CounterpartyEvent decision) {
       open(decision.counterparty()).decide(decision, atNs);
     } else if (event instanceof ReceiptEvent receipt) {

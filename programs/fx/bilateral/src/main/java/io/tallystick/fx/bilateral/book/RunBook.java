@@ -19,26 +19,37 @@ public final class RunBook {
   private final Map<RunEvent.Approved, Run> runs = new LinkedHashMap<>();
 
   /**
-   * @param orders their digests
+   * @param orders their digests; none once the run has lapsed
    */
   public record Run(
       @JsonProperty("terms") RunEvent.Approved terms,
       @JsonProperty("orders") List<String> orders,
       @JsonProperty("remarks") List<String> remarks,
-      @JsonProperty("listedAt") Instant listedAt) {}
+      @JsonProperty("listedAt") Instant listedAt,
+      @JsonProperty("scheduled") boolean isScheduled) {}
 
   /** Oldest first. */
   public List<Run> all() {
     return List.copyOf(runs.values());
   }
 
+  /** The last that has not lapsed. */
   public Optional<Run> latest(String currency, LocalDate valueDate) {
+    return of(currency, valueDate)
+        .filter(run -> !run.orders.isEmpty())
+        .reduce((earlier, later) -> later);
+  }
+
+  public int nextNumber(String currency, LocalDate valueDate) {
+    return of(currency, valueDate).mapToInt(run -> run.terms.number()).max().orElse(0) + 1;
+  }
+
+  private Stream<Run> of(String currency, LocalDate valueDate) {
     return runs.values().stream()
         .filter(
             run ->
                 run.terms.total().currency().equals(currency)
-                    && run.terms.valueDate().equals(valueDate))
-        .reduce((earlier, later) -> later);
+                    && run.terms.valueDate().equals(valueDate));
   }
 
   void put(Run run) {
@@ -48,12 +59,19 @@ public final class RunBook {
   void apply(RunEvent.Listed part) {
     runs.values().removeIf(run -> run.listedAt.plus(KEPT).isBefore(part.at()));
     Run before =
-        runs.getOrDefault(part.run(), new Run(part.run(), List.of(), List.of(), part.at()));
+        runs.getOrDefault(part.run(), new Run(part.run(), List.of(), List.of(), part.at(), false));
     put(
         new Run(
             part.run(),
             Stream.concat(before.orders.stream(), part.orders().stream()).toList(),
             Stream.concat(before.remarks.stream(), part.remarks().stream()).toList(),
-            part.at()));
+            part.at(),
+            part.isScheduled()));
+  }
+
+  /** The run keeps its number, or an equal one would get the id that the lapse has taken. */
+  void apply(RunEvent.Lapsed lapsed) {
+    runs.computeIfPresent(
+        lapsed.run(), (terms, run) -> new Run(terms, List.of(), List.of(), run.listedAt, false));
   }
 }

@@ -42,7 +42,7 @@ import java.util.stream.Collectors;
  */
 public final class Decisions {
   /** A chain that waits for approval has at most 256 rows. */
-  private static final int ROWS_MAX = 250;
+  private static final int ROWS_MAX = 256;
 
   private static final Ids IDS = new Ids();
 
@@ -97,6 +97,9 @@ public final class Decisions {
     }
     return request(
         "void",
+        Summary.of(
+            "Void %d nets or gross trades",
+            fixings.size(), fixings.stream().flatMap(one -> one.legs().stream()).map(Leg::amount)),
         Evidence.NONE,
         key -> {
           List<Posting> rows = new ArrayList<>();
@@ -268,13 +271,15 @@ public final class Decisions {
    * @param rows for the key of an attempt
    */
   PaymentOutcome request(String what, Evidence evidence, Function<String, List<Posting>> rows) {
+    return request(what, Summary.OF_ONE, evidence, rows);
+  }
+
+  /** The same for a step that may concern several items. */
+  PaymentOutcome request(
+      String what, Summary summary, Evidence evidence, Function<String, List<Posting>> rows) {
     IntFunction<List<Posting>> chain =
         attempt -> {
           List<Posting> all = new ArrayList<>(rows.apply("decision/" + attempt));
-          if (all.size() > ROWS_MAX) {
-            throw DeskError.FIXINGS_TOO_MANY.error(
-                "one approval cannot cover this many payables and receivables: name fewer");
-          }
           String ids =
               all.stream().map(row -> KeyedIds.hex(row.id())).collect(Collectors.joining());
           all.add(
@@ -282,7 +287,12 @@ public final class Decisions {
                   IDS.of("bilateral/control/" + ids),
                   Code.BILATERAL,
                   Ops.approval(Accounts.TURNED)));
-          return evidence.on(Ops.chain(all));
+          List<Posting> whole = summary.above(evidence, all).on(Ops.chain(all));
+          if (whole.size() > ROWS_MAX) {
+            throw DeskError.FIXINGS_TOO_MANY.error(
+                "one approval cannot cover this many payables and receivables: name fewer");
+          }
+          return whole;
         };
     RowResult result = ChainResult.of(new ChainAttempts(desk.ledger()).request(chain)).result();
     desk.history().catchUp();

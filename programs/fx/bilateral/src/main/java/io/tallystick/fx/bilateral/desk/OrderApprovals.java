@@ -6,16 +6,20 @@ import io.tallystick.fx.bilateral.desk.OrderSteps.Payable;
 import io.tallystick.fx.bilateral.event.RunEvent;
 import io.tallystick.fx.bilateral.rules.Timetable;
 import io.tallystick.nostro.event.order.OrderNote;
+import io.tallystick.nostro.event.order.OrderRequested;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.orderbook.OrderRequests;
 import io.tallystick.program.ledger.KeyedIds;
+import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.RequestState;
 import io.tallystick.protocol.Id;
 import java.time.LocalDate;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +36,7 @@ public final class OrderApprovals {
   private final BilateralDesk desk;
   private final MemberMoney money;
   private final OrderRequests requests;
-  private final Map<String, RunBook.Run> latestRuns = new HashMap<>();
+  private final Map<String, Deque<RunBook.Run>> runsByDigest = new HashMap<>();
   private final Map<RunEvent.Approved, RunRequest.State> states = new HashMap<>();
   private final Lazy<Set<Id>> waitingAlone = new Lazy<>(this::readWaiting);
 
@@ -40,7 +44,8 @@ public final class OrderApprovals {
     UNREQUESTED,
     WAITING,
     /**
-     * Declined, expired, or left out of a run by its requester. Only a person requests it again.
+     * Declined, expired, left out of a run by its requester, or a further attempt whose request was
+     * never signed. Only a person requests it again.
      */
     DECLINED,
     APPROVED,
@@ -55,7 +60,12 @@ public final class OrderApprovals {
     desk.settlements()
         .runs()
         .all()
-        .forEach(run -> run.orders().forEach(digest -> latestRuns.put(digest, run)));
+        .forEach(run -> run.orders().forEach(digest -> runsOf(digest).addFirst(run)));
+  }
+
+  /** Newest first. */
+  private Deque<RunBook.Run> runsOf(String digest) {
+    return runsByDigest.computeIfAbsent(digest, any -> new ArrayDeque<>(1));
   }
 
   /** By the tables in force; empty if they lack the nostro account or the instruction. */
@@ -73,10 +83,10 @@ public final class OrderApprovals {
   }
 
   public Stage of(Payable payable) {
-    return order(payable).map(this::stage).orElse(Stage.UNREQUESTED);
+    return order(payable).map(order -> stage(payable, order)).orElse(Stage.UNREQUESTED);
   }
 
-  private Stage stage(PaymentOrder order) {
+  private Stage stage(Payable payable, PaymentOrder order) {
     return requests
         .recordedStage(order)
         .map(
@@ -86,16 +96,30 @@ public final class OrderApprovals {
                   case WITHDRAWN -> Stage.WITHDRAWN;
                   case AWAITING_APPROVAL, NOT_APPROVED -> ofRequested(order);
                 })
-        .orElse(Stage.UNREQUESTED);
+        .orElseGet(() -> ofUnrecorded(payable, order));
+  }
+
+  /**
+   * A person's request is recorded only after it is signed. Only a person begins a further attempt,
+   * so a server that requested it would let that person approve it.
+   */
+  private Stage ofUnrecorded(Payable payable, PaymentOrder order) {
+    boolean isBegun = payable.leg().orders().attempt() > 1 && !wasRequested(payable);
+    return isBegun || run(order).isPresent() || waitsAlone(order)
+        ? ofRequested(order)
+        : Stage.UNREQUESTED;
   }
 
   private Stage ofRequested(PaymentOrder order) {
     return switch (run(order).map(this::state).orElse(RunRequest.State.ENDED)) {
       case APPROVED -> Stage.APPROVED;
       case UNSENT, WAITING -> Stage.WAITING;
-      case ENDED ->
-          waitingAlone.get().contains(OrderNote.digest(order)) ? Stage.WAITING : Stage.DECLINED;
+      case UNSIGNED, ENDED -> waitsAlone(order) ? Stage.WAITING : Stage.DECLINED;
     };
+  }
+
+  private boolean waitsAlone(PaymentOrder order) {
+    return waitingAlone.get().contains(OrderNote.digest(order));
   }
 
   private Set<Id> readWaiting() {
@@ -104,8 +128,11 @@ public final class OrderApprovals {
         .collect(Collectors.toSet());
   }
 
+  /** The latest run that has the order, other than an unsigned one. */
   private Optional<RunBook.Run> run(PaymentOrder order) {
-    return Optional.ofNullable(latestRuns.get(KeyedIds.hex(OrderNote.digest(order))));
+    return runsOf(KeyedIds.hex(OrderNote.digest(order))).stream()
+        .filter(run -> state(run) != RunRequest.State.UNSIGNED)
+        .findFirst();
   }
 
   RunRequest.State state(RunBook.Run run) {
@@ -139,8 +166,44 @@ public final class OrderApprovals {
             run -> state(run) == RunRequest.State.UNSENT || state(run) == RunRequest.State.WAITING);
   }
 
+  /** The run of a currency and value date that a person has begun, but not signed. */
+  Optional<RunBook.Run> unsignedRun(String currency, LocalDate valueDate) {
+    return desk.settlements()
+        .runs()
+        .latest(currency, valueDate)
+        .filter(run -> state(run) == RunRequest.State.UNSIGNED);
+  }
+
+  /**
+   * Records that these orders were requested, if a person has signed their run. The run leaves the
+   * book after some days, and a declined order must stay declined.
+   */
+  void recordSigned(List<Payable> payables) {
+    List<Posting> rows = new ArrayList<>();
+    for (Payable payable : payables) {
+      order(payable)
+          .ifPresent(
+              order ->
+                  run(order)
+                      .map(run -> RunRequest.tag(run.terms()))
+                      .ifPresent(tag -> rows.add(requested(order, tag, "run/" + tag))));
+    }
+    if (!rows.isEmpty()) {
+      requests.recordAll(rows);
+    }
+  }
+
+  Posting requested(PaymentOrder order, long tag, String key) {
+    return new OrderRequested(order).inRun(money.ids(), money.none(), tag, key);
+  }
+
+  boolean isUnrecorded(Payable payable) {
+    return order(payable).filter(order -> requests.recordedStage(order).isEmpty()).isPresent();
+  }
+
   /** Gives each of these orders whose run is approved the record that its booking requires. */
   public void record(List<Payable> payables) {
+    recordSigned(payables.stream().filter(this::isUnrecorded).toList());
     List<PaymentOrder> approved = new ArrayList<>();
     for (Payable payable : payables) {
       order(payable)

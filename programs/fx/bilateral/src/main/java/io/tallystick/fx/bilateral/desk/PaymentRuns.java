@@ -16,8 +16,8 @@ import io.tallystick.nostro.event.order.OrderNote;
 import io.tallystick.nostro.event.order.OrderRequested;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PayOut;
-import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.program.error.ProgramError;
+import io.tallystick.program.event.Evidence;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
@@ -28,12 +28,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
 /**
  * Requests payment runs. A run is listed in a step of the desk, so at most one waits for a currency
  * and value date, whichever processes request it. Its approval books nothing: each order is checked
  * and booked by itself.
+ *
+ * <p>Listing and request are signed separately, and {@code control} bars only the key of the
+ * request from approving. So a person's run is submitted only by the call that has listed it. Until
+ * then it changes no payable, and only postpones the schedule's run until it lapses.
  */
 public final class PaymentRuns {
   /** The records of this many orders fit into one step. The rest makes a further run. */
@@ -49,6 +55,14 @@ public final class PaymentRuns {
       return new Group(payable.leg().currency(), payable.fixing().valueDate());
     }
   }
+
+  /**
+   * A person's step.
+   *
+   * @param run to be submitted after the rows: a new one, or the one that waits
+   * @param payables of a new run
+   */
+  private record Plan(List<Posting> rows, Optional<RunBook.Run> run, List<Payable> payables) {}
 
   public PaymentRuns(BilateralDesk desk, MemberMoney money) {
     this.desk = desk;
@@ -71,28 +85,50 @@ public final class PaymentRuns {
 
   /**
    * Requests the runs whose time has come. While {@code control} is full, they stay listed, and a
-   * later call requests them.
+   * later call requests them. Unsigned runs lapse here.
    *
    * @param unheld only selects the currencies and dates, so it may be outdated
    */
   public void requestDue(List<PayOut> unheld) {
     OrderApprovals before = new OrderApprovals(desk, money);
-    List<Group> groups =
-        unheld.stream()
-            .flatMap(one -> desk.orders().find(one).stream())
-            .filter(one -> Set.of(Stage.UNREQUESTED, Stage.WAITING).contains(before.of(one)))
-            .map(Group::of)
-            .distinct()
-            .toList();
-    for (Group group : groups) {
-      boolean isListed =
-          before.waitingRun(group.currency, group.valueDate).isEmpty()
-              && desk.take("payment run", key -> planDue(group, key));
-      OrderApprovals approvals = isListed ? new OrderApprovals(desk, money) : before;
-      latest(group)
-          .filter(run -> approvals.state(run) == RunRequest.State.UNSENT)
-          .ifPresent(this::submitIfRoom);
+    List<Payable> payables =
+        unheld.stream().flatMap(one -> desk.orders().find(one).stream()).toList();
+    // A command may have ended between its request and these records.
+    before.recordSigned(payables.stream().filter(before::isUnrecorded).toList());
+    for (Group group : payables.stream().map(Group::of).distinct().toList()) {
+      if (lapseIfOverdue(group, before).isPresent()) {
+        desk.take(
+            "lapse of a payment run",
+            key -> lapseIfOverdue(group, new OrderApprovals(desk, money)).stream().toList());
+      }
     }
+    payables.stream()
+        .filter(one -> Set.of(Stage.UNREQUESTED, Stage.WAITING).contains(before.of(one)))
+        .map(Group::of)
+        .distinct()
+        .forEach(group -> requestDue(group, before));
+  }
+
+  private Optional<Posting> lapseIfOverdue(Group group, OrderApprovals approvals) {
+    return unsigned(group, approvals)
+        .filter(request -> request.isOverdue(desk.clock().instant()))
+        .map(RunRequest::lapse);
+  }
+
+  private Optional<RunRequest> unsigned(Group group, OrderApprovals approvals) {
+    return approvals
+        .unsignedRun(group.currency, group.valueDate)
+        .map(run -> new RunRequest(run, money));
+  }
+
+  private void requestDue(Group group, OrderApprovals before) {
+    boolean isListed =
+        before.waitingRun(group.currency, group.valueDate).isEmpty()
+            && desk.take("payment run", key -> planDue(group, key));
+    OrderApprovals approvals = isListed ? new OrderApprovals(desk, money) : before;
+    latest(group)
+        .filter(run -> approvals.state(run) == RunRequest.State.UNSENT)
+        .ifPresent(this::submitIfRoom);
   }
 
   private void submitIfRoom(RunBook.Run run) {
@@ -109,11 +145,20 @@ public final class PaymentRuns {
 
   private List<Posting> planDue(Group group, String key) {
     OrderApprovals approvals = new OrderApprovals(desk, money);
-    if (approvals.waitingRun(group.currency, group.valueDate).isPresent()) {
+    if (approvals.waitingRun(group.currency, group.valueDate).isPresent()
+        || unsigned(group, approvals).isPresent()) {
       return List.of();
     }
     List<Payable> ready = ready(group, approvals, Set.of(Stage.UNREQUESTED));
-    return isTime(group, ready) ? rows(group, ready, approvals, key) : List.of();
+    if (ready.isEmpty() || !isTime(group, ready)) {
+      return List.of();
+    }
+    RunBook.Run run = run(group, ready, approvals, /* isScheduled= */ true);
+    List<Posting> rows = listing(run, key);
+    long tag = RunRequest.tag(run.terms());
+    ready.forEach(
+        one -> rows.add(approvals.requested(approvals.order(one).orElseThrow(), tag, key)));
+    return rows;
   }
 
   /** Each set time allows one run, also if no server was running at that time. */
@@ -138,7 +183,8 @@ public final class PaymentRuns {
    *
    * @param without payables that wait until a person requests them again
    * @param isAgain whether to include those that were declined, have expired, or were left out
-   * @throws TallystickException {@code run_waiting}, {@code request_declined}, {@code nothing_open}
+   * @throws TallystickException {@code run_waiting}, {@code run_lapsed}, {@code request_declined},
+   *     {@code nothing_open}
    */
   public PaymentOutcome request(
       String currency, LocalDate valueDate, Set<FixingName> without, boolean isAgain) {
@@ -146,14 +192,19 @@ public final class PaymentRuns {
     Group group = new Group(currency, valueDate);
     Set<Stage> stages =
         isAgain ? Set.of(Stage.UNREQUESTED, Stage.DECLINED) : Set.of(Stage.UNREQUESTED);
-    desk.take("payment run", key -> plan(group, without, stages, key));
-    OrderApprovals approvals = new OrderApprovals(desk, money);
-    Optional<RunBook.Run> waiting = approvals.waitingRun(currency, valueDate);
-    if (waiting.isPresent()) {
-      return new RunRequest(waiting.get(), money).submit()
-          ? PaymentOutcome.DONE
-          : PaymentOutcome.WAITING;
+    AtomicReference<Plan> plan = new AtomicReference<>();
+    desk.take(
+        "payment run",
+        key -> {
+          plan.set(plan(group, without, stages, key));
+          return plan.get().rows;
+        });
+    if (plan.get().run.isPresent()) {
+      boolean isApproved = new RunRequest(plan.get().run.get(), money).submit();
+      new OrderApprovals(desk, money).recordSigned(plan.get().payables);
+      return isApproved ? PaymentOutcome.DONE : PaymentOutcome.WAITING;
     }
+    OrderApprovals approvals = new OrderApprovals(desk, money);
     if (ready(group, approvals, Set.of(Stage.DECLINED)).stream()
         .anyMatch(one -> !without.contains(one.fixing().name()))) {
       throw ProgramError.REQUEST_DECLINED.error(
@@ -167,7 +218,7 @@ public final class PaymentRuns {
     return PaymentOutcome.DONE_BEFORE;
   }
 
-  private List<Posting> plan(Group group, Set<FixingName> without, Set<Stage> stages, String key) {
+  private Plan plan(Group group, Set<FixingName> without, Set<Stage> stages, String key) {
     OrderApprovals approvals = new OrderApprovals(desk, money);
     List<Posting> rows = new ArrayList<>();
     without.forEach(name -> leavingOut(name, group, approvals, key).ifPresent(rows::add));
@@ -181,8 +232,13 @@ public final class PaymentRuns {
           "the payment run %s waits: have it approved or declined, then request the other payables"
               .formatted(waiting.get().terms().name()));
     }
-    rows.addAll(rows(group, ready, approvals, key));
-    return rows;
+    if (ready.isEmpty()) {
+      return new Plan(rows, waiting, ready);
+    }
+    unsigned(group, approvals).map(RunRequest::lapse).ifPresent(rows::add);
+    RunBook.Run run = run(group, ready, approvals, /* isScheduled= */ false);
+    rows.addAll(listing(run, key));
+    return new Plan(rows, Optional.of(run), ready);
   }
 
   /** A request that no run has counts as declined, so the server does not make it either. */
@@ -203,7 +259,7 @@ public final class PaymentRuns {
     return approvals
         .order(payable)
         .filter(order -> stage == Stage.UNREQUESTED)
-        .map(order -> record(order, OrderRequested.NO_RUN, key));
+        .map(order -> approvals.requested(order, OrderRequested.NO_RUN, key));
   }
 
   private List<Payable> ready(Group group, OrderApprovals approvals, Set<Stage> stages) {
@@ -215,40 +271,41 @@ public final class PaymentRuns {
         .toList();
   }
 
-  private List<Posting> rows(
-      Group group, List<Payable> payables, OrderApprovals approvals, String key) {
-    if (payables.isEmpty()) {
-      return List.of();
-    }
-    List<PaymentOrder> orders =
-        payables.stream().map(one -> approvals.order(one).orElseThrow()).toList();
-    List<String> digests = orders.stream().map(OrderNote::digest).map(KeyedIds::hex).toList();
+  private RunBook.Run run(
+      Group group, List<Payable> payables, OrderApprovals approvals, boolean isScheduled) {
+    List<String> digests =
+        payables.stream()
+            .map(one -> KeyedIds.hex(OrderNote.digest(approvals.order(one).orElseThrow())))
+            .toList();
     Timetable timetable = desk.timetable();
     Instant now = desk.clock().instant();
     LocalDate day = timetable.paymentDate(group.currency, group.valueDate, now);
-    RunEvent.Approved run =
+    RunEvent.Approved terms =
         new RunEvent.Approved(
             group.valueDate,
-            latest(group).map(last -> last.terms().number()).orElse(0) + 1,
+            desk.settlements().runs().nextNumber(group.currency, group.valueDate),
             payables.stream().map(one -> one.leg().open()).reduce(Amount::plus).orElseThrow(),
-            orders.size(),
+            digests.size(),
             timetable.tables().cutOffs().get(group.currency).on(day),
             RunRequest.digest(digests));
-    List<Posting> rows = new ArrayList<>();
-    for (int from = 0; from < digests.size(); from += DIGESTS_OF_NOTE) {
-      List<String> part = digests.subList(from, Math.min(digests.size(), from + DIGESTS_OF_NOTE));
-      rows.add(new RunEvent.Listed(run, now, part, List.of()).posting(key));
-    }
-    for (String remark : RunRemarks.of(desk, money, approvals, payables)) {
-      rows.add(new RunEvent.Listed(run, now, List.of(), List.of(remark)).posting(key));
-    }
-    long tag = RunRequest.tag(run);
-    orders.forEach(order -> rows.add(record(order, tag, key)));
-    return rows;
+    List<String> remarks = new ArrayList<>(List.of(Evidence.summary(terms.text())));
+    remarks.addAll(RunRemarks.of(desk, money, approvals, payables));
+    return new RunBook.Run(terms, digests, remarks, now, isScheduled);
   }
 
-  private Posting record(PaymentOrder order, long tag, String key) {
-    return new OrderRequested(order).inRun(money.ids(), money.none(), tag, key);
+  private static List<Posting> listing(RunBook.Run run, String key) {
+    BiFunction<List<String>, List<String>, Posting> part =
+        (orders, remarks) ->
+            new RunEvent.Listed(run.terms(), run.listedAt(), orders, remarks, run.isScheduled())
+                .posting(key);
+    List<String> digests = run.orders();
+    List<Posting> rows = new ArrayList<>();
+    for (int from = 0; from < digests.size(); from += DIGESTS_OF_NOTE) {
+      int to = Math.min(digests.size(), from + DIGESTS_OF_NOTE);
+      rows.add(part.apply(digests.subList(from, to), List.of()));
+    }
+    run.remarks().forEach(remark -> rows.add(part.apply(List.of(), List.of(remark))));
+    return rows;
   }
 
   private Optional<RunBook.Run> latest(Group group) {

@@ -3,6 +3,7 @@ package io.tallystick.fx.bilateral.desk;
 import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.book.Leg;
 import io.tallystick.fx.bilateral.book.Receipt;
+import io.tallystick.fx.bilateral.event.Amount;
 import io.tallystick.fx.bilateral.event.FixingName;
 import io.tallystick.fx.bilateral.event.ReceiptEvent;
 import io.tallystick.fx.bilateral.rules.ReceiptMatch;
@@ -30,14 +31,14 @@ import java.util.stream.Collectors;
  */
 public final class ReceiptDecisions {
   /** Leaves room in an approval's 256 rows for the evidence. */
-  private static final int ROWS_MAX = 200;
+  private static final int ROWS_MAX = 190;
 
   private final BilateralDesk desk;
 
   /**
    * @param rows for the key of an attempt
    */
-  private record Part(String evidence, Function<String, List<Posting>> rows) {}
+  private record Part(Amount amount, String evidence, Function<String, List<Posting>> rows) {}
 
   ReceiptDecisions(BilateralDesk desk) {
     this.desk = desk;
@@ -69,9 +70,11 @@ public final class ReceiptDecisions {
       }
       parts.add(
           new Part(
-              "Entry %s: %s.".formatted(entry.name(), proposal.text()), key -> rows(match, key)));
+              entry.rest(),
+              "Entry %s: %s.".formatted(entry.name(), proposal.text()),
+              key -> rows(match, key)));
     }
-    return request(parts);
+    return request("Confirm %d entries", parts);
   }
 
   /** Books entries as the bank's own money, which ends their proposals and holds. */
@@ -86,11 +89,12 @@ public final class ReceiptDecisions {
       }
       parts.add(
           new Part(
+              entry.rest(),
               "Entry %s: %s is our own money, and settles no trade."
                   .formatted(entry.name(), entry.describe()),
               key -> desk.entries().assign(entry, own, key)));
     }
-    return request(parts);
+    return request("Book %d entries as our own money", parts);
   }
 
   /** Settles fixings of one counterparty with an entry, in their order and as far as it goes. */
@@ -140,8 +144,12 @@ public final class ReceiptDecisions {
                     Evidence.NONE.and(
                         "Entry %s: %s is booked to %s."
                             .formatted(entry.name(), entry.describe(), owner)));
+    Summary summary =
+        Summary.of(
+            "Settle %d nets or gross trades with one entry",
+            parts.size(), parts.stream().map(ReceiptEvent.Applied::amount));
     return desk.decisions()
-        .request("receipt", evidence, key -> rows(new ReceiptMatch(entry, parts, 0), key));
+        .request("receipt", summary, evidence, key -> rows(new ReceiptMatch(entry, parts, 0), key));
   }
 
   /**
@@ -195,7 +203,7 @@ public final class ReceiptDecisions {
   }
 
   /** Makes as few requests as hold the parts. */
-  private PaymentOutcome request(List<Part> parts) {
+  private PaymentOutcome request(String action, List<Part> parts) {
     List<List<Part>> requests = new ArrayList<>();
     int room = 0;
     for (Part part : parts) {
@@ -219,6 +227,7 @@ public final class ReceiptDecisions {
           desk.decisions()
               .request(
                   "receipt",
+                  Summary.of(action, some.size(), some.stream().map(Part::amount)),
                   evidence,
                   key -> some.stream().flatMap(part -> part.rows.apply(key).stream()).toList());
       outcome = outcome.isWaiting() ? outcome : next;

@@ -108,7 +108,9 @@ public final class RefusalSteps {
     }
     Evidence evidence =
         new Evidence(named.stream().map(one -> one.id() + ": " + describe(one) + '.').toList());
-    return desk.decisions().request("dismissal", evidence, key -> ending(named, key + left));
+    Summary summary = Summary.of("Dismiss %d refused messages", named.size(), Stream.empty());
+    return desk.decisions()
+        .request("dismissal", summary, evidence, key -> ending(named, key + left));
   }
 
   static List<Posting> ending(List<RefusedReport> refusals, String key) {

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Requests one approval for paying several payables before their counterparties have paid. */
 final class Releases {
@@ -39,13 +38,16 @@ final class Releases {
                     one -> one.name().counterparty(), TreeMap::new, Collectors.toList()));
     List<CounterpartyEvent> events = new ArrayList<>();
     List<String> lines = new ArrayList<>();
+    List<Amount> released = new ArrayList<>();
     byCounterparty.forEach(
         (counterparty, fixings) -> {
           SettlementRisk risk = rules.risk(counterparty, fixings);
           if (isNeeded(fixings, risk)) {
             events.addAll(events(fixings, risk));
-            lines.add(
-                "We pay %s %s.".formatted(counterparty, String.join(" and ", payables(fixings))));
+            released.addAll(payables(fixings));
+            List<String> totals =
+                Amount.totals(payables(fixings).stream()).stream().map(Amount::text).toList();
+            lines.add("We pay %s %s.".formatted(counterparty, String.join(" and ", totals)));
           }
         });
     return events.isEmpty()
@@ -53,6 +55,7 @@ final class Releases {
         : desk.decisions()
             .request(
                 "release",
+                Summary.of("Release %d payables", released.size(), released.stream()),
                 Evidence.ofLines(lines),
                 key -> events.stream().map(event -> event.posting(key)).toList());
   }
@@ -80,13 +83,11 @@ final class Releases {
     return events;
   }
 
-  /** The open total in each currency. */
-  private static List<String> payables(List<Fixing> fixings) {
-    Stream<Amount> open =
-        fixings.stream()
-            .flatMap(one -> one.legs().stream())
-            .filter(leg -> leg.isPayable() && leg.isOpen())
-            .map(Leg::open);
-    return Amount.totals(open).stream().map(Amount::text).toList();
+  private static List<Amount> payables(List<Fixing> fixings) {
+    return fixings.stream()
+        .flatMap(one -> one.legs().stream())
+        .filter(leg -> leg.isPayable() && leg.isOpen())
+        .map(Leg::open)
+        .toList();
   }
 }

@@ -1,8 +1,10 @@
 package io.tallystick.fx.bilateral.desk;
 
+import io.tallystick.base.TallystickException;
 import io.tallystick.client.UserData;
 import io.tallystick.fx.bilateral.book.RunBook;
 import io.tallystick.fx.bilateral.event.RunEvent;
+import io.tallystick.fx.trades.error.DeskError;
 import io.tallystick.fx.trades.ledger.Ids;
 import io.tallystick.nostro.money.Approvals;
 import io.tallystick.nostro.money.MemberMoney;
@@ -19,12 +21,17 @@ record RunRequest(RunBook.Run run, MemberMoney money) {
   /** Later, {@code control} may have forgotten that the request was declined or has expired. */
   private static final Duration SUBMITTED_WITHIN = Duration.ofDays(1);
 
+  private static final Duration SIGNED_WITHIN = Duration.ofMinutes(10);
+
   enum State {
-    /** Listed, but {@code control} was full, or the process ended before it made the request. */
+    /** Scheduled, but {@code control} was full, or the process ended before it made the request. */
     UNSENT,
+
+    /** A person has listed it, but has not signed its request. It changes no payable's stage. */
+    UNSIGNED,
     WAITING,
     APPROVED,
-    /** Declined or expired. */
+    /** Declined, expired or lapsed. */
     ENDED
   }
 
@@ -48,6 +55,9 @@ record RunRequest(RunBook.Run run, MemberMoney money) {
         .isPresent()) {
       return digest(run.orders()).equals(run.terms().digest()) ? State.APPROVED : State.ENDED;
     }
+    if (request == RequestState.UNKNOWN && !run.isScheduled()) {
+      return State.UNSIGNED;
+    }
     if (request == RequestState.UNKNOWN && now.isBefore(run.listedAt().plus(SUBMITTED_WITHIN))) {
       return State.UNSENT;
     }
@@ -60,9 +70,43 @@ record RunRequest(RunBook.Run run, MemberMoney money) {
         .requestState(Approvals.chain(money, List.of(row()), Evidence.ofLines(run.remarks())));
   }
 
-  /** Returns whether the run is approved. */
+  /**
+   * Returns whether the run is approved.
+   *
+   * @throws TallystickException {@code run_lapsed}
+   */
   boolean submit() {
-    return Approvals.request(money, List.of(row()), Evidence.ofLines(run.remarks()));
+    boolean isApproved;
+    try {
+      isApproved = Approvals.request(money, List.of(row()), Evidence.ofLines(run.remarks()));
+    } catch (TallystickException e) {
+      requireNotLapsed();
+      throw e;
+    }
+    requireNotLapsed();
+    return isApproved;
+  }
+
+  private void requireNotLapsed() {
+    Posting lapse = lapse();
+    if (money
+        .ledger()
+        .find(lapse.id())
+        .filter(one -> one.data().equals(lapse.data()))
+        .isPresent()) {
+      throw DeskError.RUN_LAPSED.error(
+          "the payment run %s was not signed within %d minutes, or a newer one has replaced it: request it again"
+              .formatted(run.terms().name(), SIGNED_WITHIN.toMinutes()));
+    }
+  }
+
+  /** Whether an unsigned run has had its time. */
+  boolean isOverdue(Instant now) {
+    return !now.isBefore(run.listedAt().plus(SIGNED_WITHIN));
+  }
+
+  Posting lapse() {
+    return new RunEvent.Lapsed(run.terms()).posting(row().id());
   }
 
   private Posting row() {

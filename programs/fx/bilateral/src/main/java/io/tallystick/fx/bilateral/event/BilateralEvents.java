@@ -33,6 +33,7 @@ public final class BilateralEvents {
           Map.entry("payments-stopped", CounterpartyEvent.Stopped.class),
           Map.entry("payments-resumed", CounterpartyEvent.Resumed.class),
           Map.entry("run-listed", RunEvent.Listed.class),
+          Map.entry("run-lapsed", RunEvent.Lapsed.class),
           Map.entry("run-approved", RunEvent.Approved.class),
           Map.entry("written-off", PaymentEvent.WrittenOff.class),
           Map.entry("receipt", ReceiptEvent.Booked.class),

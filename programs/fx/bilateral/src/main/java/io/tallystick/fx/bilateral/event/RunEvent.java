@@ -1,5 +1,6 @@
 package io.tallystick.fx.bilateral.event;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -46,16 +47,28 @@ public sealed interface RunEvent extends BilateralEvent {
    * @param at by the desk's clock, which also decides when a run is due
    * @param orders their digests
    * @param remarks lines for the approver
+   * @param isScheduled whether the schedule has caused the run, and no person. Only then may a
+   *     server submit its request
    */
   record Listed(
       @JsonProperty("run") Approved run,
       @JsonProperty("at") Instant at,
       @JsonProperty("orders") List<String> orders,
-      @JsonProperty("remarks") List<String> remarks)
+      @JsonProperty("remarks") List<String> remarks,
+      @JsonProperty("scheduled") @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isScheduled)
       implements RunEvent {
     @Override
     public String text() {
       return "Lists a part of the payment run %s.".formatted(run.name());
+    }
+  }
+
+  /** Takes the id of the run's {@link Approved}, so that a late signature requests nothing. */
+  record Lapsed(@JsonProperty("run") Approved run) implements RunEvent {
+    @Override
+    public String text() {
+      return "The payment run %s has lapsed, since its request was not signed."
+          .formatted(run.name());
     }
   }
 }

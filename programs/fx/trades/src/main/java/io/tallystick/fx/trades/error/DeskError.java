@@ -134,6 +134,9 @@ public enum DeskError implements ErrorCode {
       "Task: a net waits for an incoming payment that may not come before its cut-off."),
   REPORT_FAILED(INTERNAL, "Alarm: the report of a value date could not be written."),
   ROW_NEEDED(UNPROCESSABLE, "The new tables lack a member or currency that is still in use."),
+  RUN_LAPSED(
+      UNPROCESSABLE,
+      "A payment run's request was signed too late, or after a newer run was begun."),
   RUN_WAITING(
       UNPROCESSABLE, "Another payment run of the currency and value date waits for approval."),
   SETTLEMENT_DIFFERS(

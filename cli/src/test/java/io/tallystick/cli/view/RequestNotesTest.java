@@ -1,0 +1,30 @@
+package io.tallystick.cli.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RequestNotesTest {
+  @Test
+  void evidenceBreaksOnlyAtItsOwnLineFeeds() {
+    assertThat(RequestNotes.lines("From the account:\\nname: C:\\\\new $1."))
+        .containsExactly("From the account:", "name: C:\\new $1.");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          invoice {17}                           | invoice {17}
+          {"pay":"A","units":9223372036854775807} | pay: A, units: 9223372036854775807
+          voided {"terms":{"of":["B/1","$2"]}}   | voided (terms: (of: (B/1, $2)))
+          {"name":"X, account: 1","account":""}  | name: "X, account: 1", account: ""
+          {"name":"X\\",\\"account\\":\\"1"}     | name: "X\\",\\"account\\":\\"1"
+          """)
+  void aRecordLosesOnlyItsPunctuation(String note, String text) {
+    assertThat(RequestNotes.text(note)).isEqualTo(text);
+  }
+}
