@@ -2,7 +2,7 @@
 import { Dialog, allTerms, button, tickBox, transferList } from './action-view.js';
 import { find, ifAllowed } from './api.js';
 import { reasonInput, submit, typedReason } from './approvals.js';
-import { isEvidence } from './evidence.js';
+import { evidenceNotice, isEvidence } from './evidence.js';
 import { fromNow, time } from './format.js';
 import { keyInput } from './keyring.js';
 import { openKey } from './keys.js';
@@ -15,7 +15,7 @@ const RECENT_MAX = 20;
 
 /** Each costs a request at every refresh. Only loads of files have more rows, and those have no rivals. */
 const RIVAL_ROWS_MAX = 12;
-const TONES = { EFFECT: 'info', REPEAT: 'warn', STALE: 'warn' };
+const TONES = { EFFECT: 'info', STALE: 'warn' };
 const OVERTAKEN = { kind: 'STALE', text: 'It is out of date: another step has taken its place. Decline it.' };
 
 /** Statements never change, so each is decoded once. */
@@ -59,6 +59,7 @@ async function remarksOn(transfers, remarks) {
 }
 
 const has = (request, kind) => request.remarks.some((one) => one.kind === kind);
+const mayRepeat = (request) => request.transfers.some((row) => isEvidence(row) && row.may_repeat);
 const notices = (request) => request.remarks.map(({ kind, text }) => notice(TONES[kind], text));
 
 /** The page's other times are in the program's zone, which need not be the reader's. */
@@ -109,7 +110,7 @@ export function requestList(requests, { changed, rights }) {
     return h('div', { class: 'task request', 'data-key': request.statement },
       badge('Approval', 'warn'),
       h('div', { class: 'cause' }, h('h2', null, request.title), request.effect && h('p', null, request.effect),
-        h('p', { class: 'quiet' }, origin(request, rights)), notices(request)),
+        h('p', { class: 'quiet' }, origin(request, rights)), mayRepeat(request) && evidenceNotice(request.transfers), notices(request)),
       request.transfers.length === 0 ? h('a', { class: 'button small', href: href('ledger:approvals') }, 'Approvals ›')
         : key && h('div', { class: 'offers' },
           !has(request, 'STALE') && (mayApprove ? button('small main', 'Approve', () => confirm(request, 'approvals', { changed, rights }))
@@ -124,8 +125,7 @@ function confirm(request, verb, { changed, rights }) {
   if (Dialog.isOpen) return;
   const isDecline = verb === 'declines';
   const dialog = new Dialog(request.title, changed);
-  const mustConfirm = !isDecline
-    && (has(request, 'REPEAT') || request.transfers.some((row) => isEvidence(row) && row.may_repeat));
+  const mustConfirm = !isDecline && mayRepeat(request);
   const decide = async () => {
     if (mustConfirm && !dialog.element.querySelector('[name=is_further]').reportValidity()) return;
     const reason = typedReason();

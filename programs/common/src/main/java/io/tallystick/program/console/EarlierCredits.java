@@ -3,7 +3,6 @@ package io.tallystick.program.console;
 import io.tallystick.program.console.action.Precedent;
 import io.tallystick.program.event.Event;
 import io.tallystick.program.event.EventReader;
-import io.tallystick.program.event.PayInReported;
 import io.tallystick.program.event.ProgramEvents;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.LedgerSearches;
@@ -20,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * The waiting and the recent transfers of one code, such as pay-ins. A suggested reference moves on
- * once it is used, so it cannot stop a repeat: these are shown to requester and approver instead.
+ * once it is used, so it cannot stop a repeat: the requester's dialog lists these instead.
  */
 public final class EarlierCredits {
   private static final int ROWS_MAX = 5_000;
@@ -97,34 +96,6 @@ public final class EarlierCredits {
               values.put("amount", money.apply(credit.amount).number().toPlainString());
               return new Precedent(credit.text(money), values);
             })
-        .toList();
-  }
-
-  /** A warning for each waiting credit that has a twin: another of its account and amount. */
-  public List<RequestRemark> repeats() {
-    return waiting.stream()
-        .filter(row -> events.read(row).isPresent())
-        .flatMap(row -> repeats(row, row.credit(), row.amount()).stream())
-        .toList();
-  }
-
-  /** A warning if a request that will credit an amount to an account has a twin. */
-  public List<RequestRemark> repeats(WaitingRow request, String account, long amount) {
-    Event own = events.read(request).orElse(null);
-    return of(account)
-        .filter(other -> other.amount == amount && !other.event.equals(own))
-        // A decision on the bank's entry excludes a waiting pay-in, or its evidence warns of it.
-        .filter(
-            other ->
-                !other.state.equals(WAITING)
-                    || !(other.event instanceof PayInReported || own instanceof PayInReported))
-        .limit(1)
-        .map(
-            twin ->
-                new RequestRemark(
-                    request,
-                    RequestRemark.Kind.REPEAT,
-                    "It may be a repeat: the same amount " + twin.state + ". " + twin.event.text()))
         .toList();
   }
 }

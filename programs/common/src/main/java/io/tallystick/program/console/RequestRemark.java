@@ -4,7 +4,8 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import io.tallystick.program.ledger.WaitingRow;
 
 /**
- * Tells the second person what a waiting request's own transfers do not show.
+ * What a waiting request would do now. Only the program's page can show this, so a doubt belongs in
+ * the request's {@link io.tallystick.program.event.Evidence}.
  *
  * @param row identifies the request
  * @param text whole sentences
@@ -17,8 +18,6 @@ public record RequestRemark(WaitingRow row, Kind kind, String text) {
   public enum Kind {
     /** States what follows its approval. */
     EFFECT,
-    /** It equals another booking, so its approval has to be confirmed. */
-    REPEAT,
     /** It can no longer be carried out, and is only offered for a decline. */
     STALE
   }

@@ -7,7 +7,6 @@ import io.tallystick.program.ledger.ApprovalPolicy;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.WaitingRow;
-import io.tallystick.program.memory.InMemoryLedger;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -30,20 +29,6 @@ class TaskTest {
     assertThat(task.toJson(List.of("--url", "http://127.0.0.1:8081")).findValuesAsText("line"))
         .containsExactly(
             "./tallystick fx --folder 'Anna'\\''s desk; $x' '' --url http://127.0.0.1:8081");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"pay-in w-2 by anna, 2", "bank: f79e matched with w-1 by anna, 0"})
-  void onlyWaitingManualPayInsRepeatEachOther(String note, int warnings) {
-    List<WaitingRow> waiting =
-        List.of(
-            waiting(Codes.FX_PAY_IN, 700, "pay-in w-1 by anna"),
-            waiting(Codes.FX_PAY_IN, 700, note));
-    assertThat(
-            new EarlierCredits(
-                    InMemoryLedger.unsigned(any -> true), waiting, Codes.FX_PAY_IN, CLOCK)
-                .repeats())
-        .hasSize(warnings);
   }
 
   @ParameterizedTest

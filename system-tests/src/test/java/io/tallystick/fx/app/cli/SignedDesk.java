@@ -89,6 +89,25 @@ final class SignedDesk implements AutoCloseable {
     }
   }
 
+  /** Registers a key that can request, but not approve. Returns its file. */
+  Path createServerKey() throws IOException {
+    SigningKey key = SigningKey.generate();
+    String body = "{\"public_key\":\"%s\",\"roles\":[\"submit\",\"read\"]}";
+    try (LedgerClient client = client(operator)) {
+      post(
+          client, "/v1/participants/fx/keys", body.formatted(PublicKeyText.write(key.publicKey())));
+    }
+    KeyFile.write(folder.resolve("server.pem"), key);
+    return folder.resolve("server.pem");
+  }
+
+  /** What {@code approval list} prints for Anna. */
+  String approvalList() {
+    return node.client("approval", "list", "--key", folder.resolve("anna.pem").toString())
+        .ok()
+        .out();
+  }
+
   URI url() {
     return node.url();
   }
@@ -103,9 +122,13 @@ final class SignedDesk implements AutoCloseable {
 
   /** Runs a command with Anna's key, and returns its exit code. */
   int run(Writer written, String... arguments) {
+    return runWith(folder.resolve("anna.pem"), written, arguments);
+  }
+
+  int runWith(Path key, Writer written, String... arguments) {
     PrintWriter out = new PrintWriter(written, true);
     List<String> all = new ArrayList<>(List.of(arguments));
-    all.addAll(List.of("--url", url().toString(), "--key", folder.resolve("anna.pem").toString()));
+    all.addAll(List.of("--url", url().toString(), "--key", key.toString()));
     all.addAll(List.of("--folder", folder.resolve("desk").toString()));
     return FxMain.create(new Invocation(out, out, Map.of("USER", "anna"), Path.of(""), clock))
         .execute(all.toArray(String[]::new));

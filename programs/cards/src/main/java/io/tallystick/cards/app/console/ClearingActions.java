@@ -47,13 +47,9 @@ final class ClearingActions {
             () -> new EarlierCredits(day.ledger(), requested.get(), Code.PAY_IN, day.clock()));
   }
 
-  /**
-   * For the second person: repeated pay-ins, outdated write-offs, and the amounts behind a cover or
-   * a carry.
-   */
+  /** For the second person: outdated write-offs, and the amounts behind a cover or a carry. */
   List<RequestRemark> remarks() {
-    List<RequestRemark> remarks = new ArrayList<>(earlier.get().repeats());
-    remarks.addAll(day.nostros().withdrawnOrders(requested.get()));
+    List<RequestRemark> remarks = new ArrayList<>(day.nostros().withdrawnOrders(requested.get()));
     for (WindowLog.Window window : day.windows().unsettled()) {
       StateChange latest = window.latest().change();
       requested.get().stream()

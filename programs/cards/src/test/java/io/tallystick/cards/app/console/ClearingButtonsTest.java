@@ -80,13 +80,15 @@ class ClearingButtonsTest {
   }
 
   @Test
-  void aRepeatedPayInHasToBeConfirmedAndItsApproversAreWarned() {
+  void aRepeatedPayInHasToBeConfirmedAndItsApproverIsWarned() {
     button("Record a pay-in").with("amount", "500").run(ledger, this::execute);
     PressedButton again = button("Record a pay-in").with("amount", "500");
     assertThatThrownBy(again::words)
         .hasMessageContaining("500.00 EUR awaits approval. Manual pay-in window-1: console states");
     again.with(Action.IS_FURTHER, "yes").run(ledger, this::execute);
-    assertThat(PressedButton.remarks(pages())).hasSize(2).allMatch(one -> one.startsWith("REPEAT"));
+    assertThat(ledger.awaitingApproval())
+        .filteredOn(row -> row.note().startsWith("Possible duplicate"))
+        .hasSize(1);
     ledger.approveAll();
     assertThatThrownBy(button("Record a pay-in").with("amount", "500")::words)
         .hasMessageContaining("500.00 EUR was booked");

@@ -351,7 +351,8 @@ class DefaultCommandsTest {
     again = button("Record a pay-in of USD").with("amount", "5");
     assertThatThrownBy(again::words).hasMessageContaining("5.00 USD was booked");
     press(again.with(Action.IS_FURTHER, "yes"));
-    assertThat(PressedButton.remarks(pages())).singleElement().asString().startsWith("REPEAT");
+    assertThat(ledger.awaitingApproval())
+        .anyMatch(row -> row.note().contains("Possible duplicate: the same amount"));
     ledger.expireAll();
 
     approved("suspend D");
@@ -359,7 +360,8 @@ class DefaultCommandsTest {
     again = button("Cover USD").with("amount", "8");
     assertThatThrownBy(again::words).hasMessageContaining("8.00 USD was booked");
     press(again.with(Action.IS_FURTHER, "yes"));
-    assertThat(PressedButton.remarks(pages())).singleElement().asString().startsWith("REPEAT");
+    assertThat(ledger.awaitingApproval())
+        .anyMatch(row -> row.note().contains("Possible duplicate: a cover"));
     assertThatThrownBy(button("Record a pay-in of USD").with("amount", "20")::words)
         .hasMessageContaining("20.00 USD was booked");
   }

@@ -186,7 +186,7 @@ public final class DefaultProcedure {
     List<Ended> ended = begin(bank);
     Optional<Event> end = endOf(cover);
     if (end.isEmpty()) {
-      return request(cover, offer.checkRate(desk));
+      return request(cover, EqualCovers.warn(offer.checkRate(desk), desk.ledger(), cover));
     }
     if (!end.get().equals(OrderEnded.done(cover))) {
       throw referenceUsed(end.get().note());

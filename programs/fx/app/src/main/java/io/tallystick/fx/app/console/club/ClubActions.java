@@ -46,12 +46,10 @@ final class ClubActions extends DeskActions {
     return requested.get();
   }
 
-  /** For the second person: repeated pay-ins, and the money behind the orders of a default. */
+  /** For the second person: the money behind the orders of a default, and withdrawn orders. */
   List<RequestRemark> remarks() {
     return Stream.of(
-            earlier.get().repeats(),
-            new OrderEffects(day).remarks(requested()),
-            day.nostros().withdrawnOrders(requested()))
+            new OrderEffects(day).remarks(requested()), day.nostros().withdrawnOrders(requested()))
         .flatMap(List::stream)
         .toList();
   }

@@ -2,14 +2,10 @@ package io.tallystick.fx.app.console.club;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
-import io.tallystick.fx.app.event.FxEvents;
 import io.tallystick.fx.club.event.defaults.CoverOrdered;
 import io.tallystick.fx.club.event.defaults.DefaultEvents;
 import io.tallystick.fx.club.event.defaults.LossSharingOrdered;
 import io.tallystick.fx.club.event.defaults.WriteOffOrdered;
-import io.tallystick.fx.trades.ledger.Accounts;
-import io.tallystick.fx.trades.ledger.Code;
-import io.tallystick.program.console.EarlierCredits;
 import io.tallystick.program.console.RequestRemark;
 import io.tallystick.program.console.RequestRemark.Kind;
 import io.tallystick.program.event.standing.DefaultOrder;
@@ -48,15 +44,8 @@ final class OrderEffects {
       return List.of(
           new RequestRemark(row, Kind.STALE, "It would lapse now: " + refusal.getMessage() + '.'));
     }
-    if (order instanceof CoverOrdered cover) {
-      return new EarlierCredits(day.ledger(), List.of(), Code.COVER, day.clock(), FxEvents::read)
-          .repeats(
-              row,
-              Accounts.balance(cover.bank(), cover.currency()),
-              cover
-                  .amount()
-                  .movePointRight(day.rules().scales().of(cover.currency()))
-                  .longValueExact());
+    if (order instanceof CoverOrdered) {
+      return List.of();
     }
     return Stream.of(effect(order, moved))
         .filter(text -> !text.isEmpty())
