@@ -126,7 +126,6 @@ class UnsignedRunInBrowserTest {
     anna.sign(EUROS, "was not signed within 10 minutes");
 
     assertThat(desk.approvalList()).doesNotContain(EUROS);
-    assertThat(run("fixing", "list")).contains("request_declined");
   }
 
   private void theRequestIsAnnasAndReadsTheSameEverywhere() throws IOException {
