@@ -432,16 +432,17 @@ class DaysInBrowserTest {
     assertThat(waiting(Codes.FX_PAY_IN)).hasSize(1);
     anna.confirmFurther();
     anna.sign("From ext:D:USD to fx:D:USD", WAITS);
-    for (String twin : List.of("awaits approval", "was booked")) {
-      ben.awaitText("It may be a repeat: the same amount " + twin);
-      int before = waiting(Codes.FX_PAY_IN).size();
-      ben.press("Approve");
-      ben.press("Sign the approval");
-      ben.confirmFurther();
-      assertThat(waiting(Codes.FX_PAY_IN)).hasSize(before);
-      ben.press("Sign the approval");
-      ben.finish("Approved, and settled.");
-    }
+    ben.awaitText("Possible duplicate: the same amount");
+    ben.approve("5.00 USD");
+    await()
+        .until(
+            () -> browser.run("return document.querySelectorAll('.request').length").asInt() == 1);
+    ben.press("Approve");
+    ben.press("Sign the approval");
+    ben.confirmFurther();
+    assertThat(waiting(Codes.FX_PAY_IN)).hasSize(1);
+    ben.press("Sign the approval");
+    ben.finish("Approved, and settled.");
   }
 
   private void aCardNumberReachesNoAddressOrTitle(String pages) {

@@ -103,7 +103,8 @@ public final class PayableWaits {
       case DECLINED ->
           waits(
               Wait.Reason.REQUEST_DECLINED,
-              order + " was left out of its run or declined, or its request has expired");
+              order
+                  + " was left out of its run or declined, or its request has expired or was not signed");
       case WITHDRAWN -> waits(Wait.Reason.ORDER_ENDED, order + " was withdrawn");
       case APPROVED -> Optional.empty();
     };
