@@ -77,6 +77,12 @@ final class CardKeyOptions {
 
   /** Changes the keys in the file. */
   void keep(ProgramContext context, UnaryOperator<CardKeys> change) throws IOException {
+    if (!mayReplace && !place(context).exists()) {
+      throw CardError.CARD_KEYS_MISSING.error(
+          file
+              + " is missing: name the network's key file with --card-keys. If the network has"
+              + " none yet, add --new-card-keys");
+    }
     // Creates missing keys.
     keys(context);
     place(context).change(change);

@@ -4,6 +4,7 @@ import io.tallystick.cards.app.mailbox.AuthorisationFiles;
 import io.tallystick.cards.app.mailbox.ReportPage;
 import io.tallystick.cards.app.mailbox.Statements;
 import io.tallystick.cards.app.mailbox.Statements.Written;
+import io.tallystick.cards.app.mailbox.TableNotices;
 import io.tallystick.program.cli.LedgerCommand;
 import io.tallystick.program.ledger.Ledger;
 import java.io.IOException;
@@ -53,6 +54,7 @@ final class ReportCommand extends LedgerCommand {
     List<Path> files = new ArrayList<>();
     statements.forEach(one -> files.addAll(one.files()));
     files.addAll(new AuthorisationFiles(ledger, out, spreadsheet).write(window, any -> true));
+    new TableNotices(ledger, out).write(window);
     printJson(new Answer(page, files));
     print(files.size() + " files in " + out + ", charts in " + page);
     return DONE;

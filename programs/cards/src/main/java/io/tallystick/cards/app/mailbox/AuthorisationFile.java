@@ -24,14 +24,15 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * One member's routed authorisations of a window. A failure shows only at the end, so that it stops
- * no other member's file.
+ * One member's messages and routed authorisations of a window. A failure shows only at the end, so
+ * that it stops no other member's file.
  */
 final class AuthorisationFile {
   private static final List<String> COLUMNS =
       List.of(
           ("record,role,currency,kind,count,new,change,held,network_id,step,state,requested,authorised,presented,"
-                  + "response,authorisation,acquirer,issuer,card,stan,rrn,terminal,time,expires")
+                  + "response,authorisation,acquirer,issuer,card,stan,rrn,terminal,time,expires,"
+                  + "merchant,processing_code,message")
               .split(",", -1));
 
   private final String member;
@@ -69,20 +70,51 @@ final class AuthorisationFile {
       // The switch has refused it, and keeps it under its own key only to answer repeats.
       return;
     }
-    if (change.after().key().acquirer().equals(member)) {
-      add("acquirer", change);
+    roles(change.after().key().acquirer(), change.after().issuer())
+        .forEach(role -> add(role, change));
+  }
+
+  /** The same for a message. Its sums are 0, so that the rows still add up to the totals. */
+  void add(LoggedMessage one) {
+    for (String role : roles(one.acquirer(), one.issuer())) {
+      write(
+          "message",
+          List.of(role, one.currency(), one.kind()),
+          new Sums(0, 0, 0, 0),
+          one.networkId(),
+          one.step(),
+          "",
+          one.requested(),
+          "",
+          "",
+          one.response(),
+          one.authorisationCode(),
+          one.acquirer(),
+          one.issuer(),
+          one.token(),
+          one.stan(),
+          one.rrn(),
+          one.terminal(),
+          one.time().truncatedTo(ChronoUnit.SECONDS),
+          "",
+          one.merchant(),
+          one.processingCode(),
+          one.name());
     }
-    if (change.after().issuer().equals(member)) {
-      add("issuer", change);
+  }
+
+  private List<String> roles(String acquirer, String issuer) {
+    if (acquirer.equals(member)) {
+      return issuer.equals(member) ? List.of("acquirer", "issuer") : List.of("acquirer");
     }
+    return issuer.equals(member) ? List.of("issuer") : List.of();
   }
 
   private void add(String role, PeriodChange change) {
     RoutedAuthorisation one = change.after();
     RoutedMessage first = one.message();
     boolean isEnquiry = ProcessingCode.ENQUIRY.includes(first.pointOfSale().processingCode());
-    List<String> group =
-        List.of(role, one.currency(), isEnquiry ? "enquiry" : WireNames.of(first.kind()));
+    List<String> group = List.of(role, one.currency(), LoggedMessage.kind(first));
     Sums sums = new Sums(1, change.isNew() ? 1 : 0, change.authorisedChange(), change.held());
     totals.merge(group, sums, Sums::plus);
     write(
@@ -105,7 +137,9 @@ final class AuthorisationFile {
         first.origin().rrn().strip(),
         first.pointOfSale().terminal().strip(),
         one.requested().truncatedTo(ChronoUnit.SECONDS),
-        one.expires().truncatedTo(ChronoUnit.SECONDS));
+        one.expires().truncatedTo(ChronoUnit.SECONDS),
+        first.pointOfSale().merchant().strip(),
+        first.pointOfSale().processingCode());
   }
 
   private void write(String record, List<String> group, Sums sums, Object... details) {

@@ -5,6 +5,7 @@ import io.tallystick.cards.scheme.file.CardRanges;
 import io.tallystick.cards.settlement.statement.Camt053;
 import io.tallystick.cards.settlement.statement.EntrySums;
 import io.tallystick.cards.settlement.statement.RecordTable;
+import io.tallystick.cards.settlement.statement.SourceFile;
 import io.tallystick.cards.settlement.statement.StatementHead;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.tables.TableWriter;
@@ -15,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The two files of one statement, written while its transfers are read. A failure shows only at the
@@ -34,7 +36,12 @@ final class StatementFiles {
    *
    * @param spreadsheet whether the table is for a spreadsheet
    */
-  StatementFiles(Path folder, StatementHead head, CardRanges ranges, boolean spreadsheet)
+  StatementFiles(
+      Path folder,
+      StatementHead head,
+      CardRanges ranges,
+      Function<Settled, Optional<SourceFile>> sources,
+      boolean spreadsheet)
       throws IOException {
     this.head = head;
     this.files = names(head).stream().map(folder::resolve).toList();
@@ -42,7 +49,7 @@ final class StatementFiles {
     this.rows =
         TableWriter.of(
             new OutputStreamWriter(tableFile.open(), StandardCharsets.UTF_8), spreadsheet);
-    this.records = new RecordTable(rows, head, ranges);
+    this.records = new RecordTable(rows, head, ranges, sources);
     this.sums = new EntrySums(head);
   }
 

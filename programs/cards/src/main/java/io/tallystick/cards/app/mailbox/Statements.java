@@ -8,6 +8,7 @@ import io.tallystick.cards.scheme.table.SettlementDay;
 import io.tallystick.cards.scheme.table.Tables;
 import io.tallystick.cards.scheme.window.WindowReads;
 import io.tallystick.cards.settlement.statement.Entry;
+import io.tallystick.cards.settlement.statement.SourceFile;
 import io.tallystick.cards.settlement.statement.StatementHead;
 import io.tallystick.client.Balances;
 import io.tallystick.program.inbox.MemberFolders;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -90,6 +92,7 @@ public final class Statements {
     long beganNs = reads.beganNs(window);
     Tables tables = catalogue.asOf(mark.timestampNs());
     Map<String, StatementFiles> byAccount = new TreeMap<>();
+    Function<Settled, Optional<SourceFile>> sources = SourceFile.finder(ledger);
     List<Written> written = new ArrayList<>();
     List<IOException> failures = new ArrayList<>();
     try {
@@ -97,7 +100,8 @@ public final class Statements {
         try {
           Path folder = MemberFolders.of(out, head.member());
           byAccount.put(
-              head.account(), new StatementFiles(folder, head, tables.bins(), spreadsheet));
+              head.account(),
+              new StatementFiles(folder, head, tables.bins(), sources, spreadsheet));
         } catch (IOException e) {
           failures.add(e);
         }

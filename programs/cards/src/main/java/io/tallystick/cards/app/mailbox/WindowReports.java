@@ -44,9 +44,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Sends members their funding notices, decisions, statements and authorisations after each close.
- * Members may delete what they have fetched, so progress is kept in a file of the program's own.
- * Not thread-safe.
+ * Sends members their funding notices, decisions, statements and authorisations after each close,
+ * and {@linkplain TableNotices new tables} at once. Members may delete what they have fetched, so
+ * progress is kept in a file of the program's own. Not thread-safe.
  */
 public final class WindowReports {
   /** The last window up to which all were reported, and the time of its close. */
@@ -63,6 +63,7 @@ public final class WindowReports {
   private final WindowClosing closing;
   private final Catalogue catalogue;
   private final Statements statements;
+  private final TableNotices tables;
   private final OpenWindows open;
   private final Retries<Integer> retries;
   private final SortedSet<Integer> pending = new TreeSet<>();
@@ -93,6 +94,7 @@ public final class WindowReports {
     this.closing = new WindowClosing(ledger);
     this.catalogue = new Catalogue(ledger);
     this.statements = new Statements(ledger, out);
+    this.tables = new TableNotices(ledger, out);
     this.open = new OpenWindows(ledger, catalogue);
     this.retries = new Retries<>(clock);
   }
@@ -100,6 +102,7 @@ public final class WindowReports {
   /** Writes what is due. A window whose statements fail delays no other. */
   public void run() throws IOException {
     int latest = reads.latestClosed();
+    tables.run();
     if (next == 0) {
       begin(latest);
     }

@@ -6,11 +6,13 @@ import io.tallystick.cards.authorisation.CardDirectory;
 import io.tallystick.cards.scheme.card.Approval;
 import io.tallystick.cards.scheme.card.Authorisation;
 import io.tallystick.cards.scheme.card.CardAccounts;
-import io.tallystick.cards.scheme.card.CardHistories;
 import io.tallystick.cards.scheme.card.CardHistory;
 import io.tallystick.cards.scheme.card.CardRequest;
 import io.tallystick.cards.scheme.card.CardResponse;
+import io.tallystick.cards.scheme.card.CompletionRule;
+import io.tallystick.cards.scheme.card.CompletionRule.Match;
 import io.tallystick.cards.scheme.card.MessageRows;
+import io.tallystick.cards.scheme.card.PresentedSales;
 import io.tallystick.cards.scheme.event.cardholder.MessageAnswered;
 import io.tallystick.cards.scheme.event.cardholder.MessageKey;
 import io.tallystick.cards.scheme.event.cardholder.MessageType;
@@ -20,7 +22,6 @@ import io.tallystick.client.Transfer;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferResult;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -32,12 +33,6 @@ import java.util.function.Supplier;
  * sale has cleared.
  */
 final class Advice {
-  /** Automated fuel dispensers, whose completions may name their request by its code alone. */
-  private static final int FUEL_MCC = 5542;
-
-  /** How long after its presentment an advice may still leave a switch's queue. */
-  private static final Duration DELAY_MAX = Duration.ofDays(7);
-
   private final MessageSender sender;
   private final CardRequest advice;
   private final CardDirectory directory;
@@ -58,33 +53,34 @@ final class Advice {
 
   private CompletableFuture<CardResponse> decide(
       Supplier<CompletableFuture<CardResponse>> withoutOriginal) {
-    CardRequest.Original named = advice.original();
-    if (named.networkId() == 0 && named.stan().isEmpty() && !isOfFuel()) {
+    if (!namesOriginal() && !new CompletionRule(advice).mayMatch()) {
       return hold();
     }
+    long networkId = advice.original().networkId();
     return sender
-        .history(
-            histories ->
-                histories.backTo(advice.key().token(), sender.reachNs(), named.networkId()))
+        .history(histories -> histories.backTo(advice.key().token(), sender.reachNs(), networkId))
         .thenCompose(history -> original(history).map(this::complete).orElseGet(withoutOriginal));
   }
 
-  private boolean isOfFuel() {
-    return advice.acceptance().mcc() == FUEL_MCC;
+  private boolean namesOriginal() {
+    return advice.original().networkId() != 0 || !advice.original().stan().isEmpty();
   }
 
-  private Optional<Authorisation> original(CardHistory history) {
-    String acquirer = advice.acquirer();
+  private Optional<Match<Authorisation>> original(CardHistory history) {
+    return named(history)
+        .map(found -> new Match<>(found, /* repeatsIncrement= */ false))
+        .or(() -> history.completedBy(advice))
+        .filter(one -> !one.authorisation().isDeclined() && !one.authorisation().id().equals(id));
+  }
+
+  private Optional<Authorisation> named(CardHistory history) {
+    if (!namesOriginal()) {
+      return Optional.empty();
+    }
     Id byKey = new MessageRows().id(keyWithOriginalStan());
     return history
-        .find(acquirer, advice.original().networkId())
-        .or(() -> history.original(advice, byKey).map(CardHistory.Named::authorisation))
-        .or(
-            () ->
-                isOfFuel()
-                    ? history.requestWith(acquirer, advice.authorisationCode())
-                    : Optional.empty())
-        .filter(one -> !one.isDeclined() && !one.id().equals(id));
+        .find(advice.acquirer(), advice.original().networkId())
+        .or(() -> history.original(advice, byKey).map(CardHistory.Named::authorisation));
   }
 
   private MessageKey keyWithOriginalStan() {
@@ -108,9 +104,10 @@ final class Advice {
                 MessageSender.isTaken(result) ? decide(this::hold) : underOwnId(held, result));
   }
 
-  private CompletableFuture<CardResponse> complete(Authorisation found) {
-    if (found.presented() > 0) {
-      MessageRows.Plan plan = new MessageRows().afterPresentment(advice, found);
+  private CompletableFuture<CardResponse> complete(Match<Authorisation> match) {
+    Authorisation found = match.authorisation();
+    if (found.presented() > 0 || (match.repeatsIncrement() && found.isOpen())) {
+      MessageRows.Plan plan = new MessageRows().withoutChange(advice, found);
       return sender.submit(plan.rows()).thenCompose(result -> underOwnId(plan, result));
     }
     if (!found.isOpen()) {
@@ -161,9 +158,9 @@ final class Advice {
                       directory.limits().held(card, result.isCreated() ? result.amount() : 0);
                       return result;
                     });
-    long fromNs = sender.nowNs() - DELAY_MAX.toNanos();
+    long nowNs = sender.nowNs();
     return sender
-        .read(ledger -> new CardHistories(ledger).isPresented(advice, card, fromNs))
+        .read(ledger -> new PresentedSales(ledger, advice, nowNs).includeKept(card))
         .thenCompose(
             isPresented ->
                 isPresented

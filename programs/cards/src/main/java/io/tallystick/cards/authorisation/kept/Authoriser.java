@@ -67,6 +67,10 @@ public final class Authoriser implements Decider {
   }
 
   private CompletableFuture<CardResponse> decide(CardRequest request) {
+    if (request.isTooShort() && directory.find(request.key().token()).isEmpty()) {
+      // Not recorded: the reason would narrow down the digits that the token hides.
+      return completedFuture(CardResponse.of(ResponseCode.UNKNOWN_CARD));
+    }
     MessageSender sender = sender();
     if (request.type().isReversal()) {
       return new Reversal(sender, request, events).decide().thenApply(this::ofReversal);

@@ -2,6 +2,7 @@ package io.tallystick.cards.authorisation.link;
 
 import io.tallystick.cards.scheme.card.Acceptance;
 import io.tallystick.cards.scheme.card.CardRequest;
+import io.tallystick.cards.scheme.card.ProcessingCode;
 import io.tallystick.cards.scheme.event.cardholder.MessageKey;
 import io.tallystick.cards.scheme.event.cardholder.MessageType;
 import io.tallystick.cards.scheme.file.CardNumbers;
@@ -113,6 +114,7 @@ final class RequestReader {
         type,
         key,
         message.cardNumber(Luhn::holds) ? card.first() : "",
+        tables.bins().isTooShort(card),
         link.member(),
         kind,
         type.isReversal() ? remains : RequestRules.amount(message),
@@ -168,6 +170,9 @@ final class RequestReader {
         message.expiry(),
         merchant(printable(message, Elements.MERCHANT), bins),
         CardNumbers.maskAll(printable(message, Elements.MERCHANT_NAME).strip(), bins),
+        message.text(Elements.PROCESSING_CODE),
+        ProcessingCode.isPreAuthorisation(
+            message.text(Elements.PROCESSING_CODE), message.text(Elements.CONDITION_CODE)),
         !link.isVerified() && (message.has(Elements.PIN_BLOCK) || message.has(Elements.CHIP_DATA)));
   }
 

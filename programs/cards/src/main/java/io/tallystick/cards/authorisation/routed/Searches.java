@@ -1,10 +1,8 @@
 package io.tallystick.cards.authorisation.routed;
 
-import io.tallystick.cards.authorisation.routed.log.RouteLogs;
-import io.tallystick.cards.authorisation.routed.log.RoutedAuthorisation;
+import io.tallystick.program.ledger.Ledger;
 import java.time.Duration;
 import java.util.Deque;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.BooleanSupplier;
@@ -32,13 +30,9 @@ final class Searches {
   }
 
   /** Cancels a search that is abandoned before its turn. */
-  CompletableFuture<List<RoutedAuthorisation>> run(
-      Function<RouteLogs, List<RoutedAuthorisation>> query, BooleanSupplier isAbandoned) {
+  <T> CompletableFuture<T> run(Function<Ledger, T> query, BooleanSupplier isAbandoned) {
     return turn(isAbandoned)
-        .thenCompose(
-            any ->
-                host.read(ledger -> query.apply(new RouteLogs(ledger)))
-                    .whenComplete((found, thrown) -> passTurn()));
+        .thenCompose(any -> host.read(query).whenComplete((found, thrown) -> passTurn()));
   }
 
   private synchronized CompletableFuture<Void> turn(BooleanSupplier isAbandoned) {

@@ -7,6 +7,7 @@ import io.tallystick.cards.scheme.card.PostableHolds;
 import io.tallystick.cards.scheme.card.RecordRows;
 import io.tallystick.cards.scheme.card.References;
 import io.tallystick.cards.scheme.event.cardholder.RecordMatched;
+import io.tallystick.cards.scheme.event.route.RouteKey;
 import io.tallystick.cards.scheme.file.Presentment;
 import io.tallystick.cards.scheme.ledger.Ids;
 import io.tallystick.client.RowResult;
@@ -31,6 +32,7 @@ sealed interface CardSide
         CardSide.SoughtHold,
         CardSide.Unbooked,
         CardSide.Unmatched,
+        CardSide.UnmatchedRouted,
         RoutedSale {
 
   /** How much the network knows of a card. No refusal changes it. */
@@ -62,6 +64,26 @@ sealed interface CardSide
     @Override
     public Mode mode() {
       return Mode.AT_ISSUER;
+    }
+  }
+
+  /** A routed card's sale whose advice may still arrive, and must then find that it is paid. */
+  record UnmatchedRouted() implements CardSide {
+    @Override
+    public Mode mode() {
+      return Mode.AT_ISSUER;
+    }
+
+    @Override
+    public RecordRows unmatched(Presentment record, Ids ids) {
+      RecordMatched note = RecordMatched.unmatched(record);
+      return new RecordRows(
+          note, List.of(note.routedPosting(RouteKey.tag(record.card().token()), ids)));
+    }
+
+    @Override
+    public AtIssuer refused(Posting row, RowResult result) {
+      return new AtIssuer();
     }
   }
 

@@ -22,6 +22,7 @@ import io.tallystick.program.ledger.Turnover;
 import io.tallystick.protocol.TransferResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** Charges the scheme fees of a file, each once. */
@@ -79,7 +80,7 @@ final class FeeSender {
             Accounts.position(MemberName.NETWORK, currency),
             fee.amount(),
             currency);
-    return new SchemeFeeCharged(fee.rule())
+    return new SchemeFeeCharged(fee.rule(), OptionalLong.of(fee.base()))
         .posting(file.name(), toNetwork, attempt, ids)
         .with(file.userData(0));
   }

@@ -32,7 +32,12 @@ public final class SchemeFees {
     private BigInteger high = BigInteger.ZERO;
     private long low;
 
-    private void add(long millionths) {
+    /** Minor units. The largest file stays below 2^63. */
+    private long base;
+
+    private void add(long amount, long ppm) {
+      base += amount;
+      long millionths = amount * ppm;
       if (low > Long.MAX_VALUE - millionths) {
         high = high.add(BigInteger.valueOf(low));
         low = 0;
@@ -52,8 +57,9 @@ public final class SchemeFees {
    * @param payer the member
    * @param currency three letters
    * @param amount minor units, above 0
+   * @param base minor units of the records to which a row of the rule applied
    */
-  public record SchemeFee(String rule, String payer, String currency, long amount) {}
+  public record SchemeFee(String rule, String payer, String currency, long amount, long base) {}
 
   /**
    * Starts a file to which the rows in force on a day apply.
@@ -73,7 +79,7 @@ public final class SchemeFees {
     for (SchemeFeeRow row : rows.of(transaction)) {
       String payer = row.payer() == Payer.ISSUER ? issuer : acquirer;
       sums.computeIfAbsent(new Debt(row.rule(), payer, currency), debt -> new Sum())
-          .add(amount * row.ppm());
+          .add(amount, row.ppm());
     }
   }
 
@@ -84,7 +90,7 @@ public final class SchemeFees {
         (debt, sum) -> {
           long amount = Rounding.ofMillionths(sum.total());
           if (amount > 0) {
-            fees.add(new SchemeFee(debt.rule(), debt.payer(), debt.currency(), amount));
+            fees.add(new SchemeFee(debt.rule(), debt.payer(), debt.currency(), amount, sum.base));
           }
         });
     return fees;

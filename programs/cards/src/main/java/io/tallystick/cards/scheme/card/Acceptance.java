@@ -5,6 +5,8 @@ package io.tallystick.cards.scheme.card;
  *
  * @param entry as in clearing files; empty for other entry modes
  * @param expiry YYMM, as read from the card
+ * @param processingCode element 3
+ * @param isPreAuthorisation see {@link ProcessingCode#isPreAuthorisation}
  * @param hasUnverifiedData whether there are PIN or chip data that the acquirer has not verified
  */
 public record Acceptance(
@@ -13,4 +15,6 @@ public record Acceptance(
     String expiry,
     String merchant,
     String name,
+    String processingCode,
+    boolean isPreAuthorisation,
     boolean hasUnverifiedData) {}

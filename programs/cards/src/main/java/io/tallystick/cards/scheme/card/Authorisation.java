@@ -257,6 +257,27 @@ public final class Authorisation {
         : amount == request.amount() || amount == origin.movement().amount();
   }
 
+  CompletionRule.Candidate<Authorisation> candidateFor(CardRequest advice) {
+    return new CompletionRule.Candidate<>(
+        this,
+        isOpen(),
+        request.hasMerchant(advice.acceptance().merchant().strip()),
+        request.extras().filter(MessageAnswered.Extras::isPreAuthorisation).isPresent(),
+        approvals.values().stream()
+            .filter(one -> !one.isWithdrawn() && !(one.isIncrement() && one.isReversed()))
+            .map(Approval::event)
+            .filter(event -> event.type().isRequest())
+            .map(
+                event ->
+                    new CompletionRule.Approved(
+                        event.type() == MessageType.INCREMENT,
+                        event.amount(),
+                        event.authorisationCode(),
+                        event.rrn(),
+                        event.terminal()))
+            .toList());
+  }
+
   boolean wasLoweredTo(long remains) {
     return loweredTo.contains(remains);
   }

@@ -1,8 +1,6 @@
 package io.tallystick.cards.scheme.card;
 
-import io.tallystick.cards.scheme.event.cardholder.RecordMatched;
 import io.tallystick.cards.scheme.ledger.Code;
-import io.tallystick.cards.scheme.presentment.Originals;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
@@ -83,24 +81,6 @@ public final class CardHistories {
           }
           return CardHistory.isOrigin(row) && networkId.contains(row.data().data64());
         });
-  }
-
-  /** Whether the sale of an advice has cleared since a time, in nanoseconds since 1970. */
-  public boolean isPresented(CardRequest advice, CardAccounts card, long fromNs) {
-    Set<String> arns = new HashSet<>();
-    ledger.history(
-        card.debtAccount(),
-        fromNs,
-        row -> {
-          if (row.code() == Code.CHARGE) {
-            RecordMatched.read(row).ifPresent(note -> arns.add(note.arn()));
-          }
-          return true;
-        });
-    return new Originals(ledger)
-        .find(arns).values().stream()
-            .filter(sale -> sale.kind().isDebit() && sale.acquirer().equals(advice.acquirer()))
-            .anyMatch(sale -> References.of(sale.line()).areOf(advice));
   }
 
   /** Searches the whole ledger for a network id. */

@@ -1,7 +1,6 @@
 package io.tallystick.cards.scheme.card;
 
 import io.tallystick.cards.scheme.event.cardholder.MessageAnswered;
-import io.tallystick.cards.scheme.event.cardholder.MessageType;
 import io.tallystick.cards.scheme.file.Field;
 import io.tallystick.cards.scheme.ledger.Ids;
 import io.tallystick.cards.scheme.table.HoldTerms;
@@ -134,12 +133,14 @@ public final class CardHistory {
     return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
   }
 
-  /** An acquirer's authorisation by the code that its request got. An advice brings its own. */
-  public Optional<Authorisation> requestWith(String acquirer, String code) {
-    return of(acquirer)
-        .filter(one -> one.request().type() != MessageType.ADVICE)
-        .filter(one -> one.request().authorisationCode().equals(code))
-        .findFirst();
+  /** The authorisation of an advice by the {@link CompletionRule}. */
+  public Optional<CompletionRule.Match<Authorisation>> completedBy(CardRequest advice) {
+    return new CompletionRule(advice)
+        .find(
+            of(advice.acquirer())
+                .filter(one -> !one.isAdvised() && !one.isDeclined())
+                .map(one -> one.candidateFor(advice))
+                .toList());
   }
 
   /** The authorisation of a presentment: by network id, else by code, else by RRN. */

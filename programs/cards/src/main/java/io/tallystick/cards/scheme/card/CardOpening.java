@@ -2,6 +2,7 @@ package io.tallystick.cards.scheme.card;
 
 import io.tallystick.base.ErrorKind;
 import io.tallystick.cards.scheme.error.CardError;
+import io.tallystick.cards.scheme.error.ClearingError;
 import io.tallystick.cards.scheme.event.cardholder.CardStatus;
 import io.tallystick.cards.scheme.table.Member;
 import io.tallystick.cards.scheme.table.Tables;
@@ -30,6 +31,11 @@ public final class CardOpening {
     Map<String, Long> referenceLines = new HashMap<>();
     for (CardEntry entry : entries) {
       CardState existing = known.get(entry.token());
+      if (existing == null && tables.bins().isTooShort(entry.card())) {
+        throw entry.refused(
+            ClearingError.CARD_TOO_SHORT,
+            "a card in a range of more than 6 digits needs a number of at least 16");
+      }
       CardAccounts own = new CardAccounts(entry.token(), issuer(entry, tables), entry.currency());
       CardAccounts before = existing == null ? accounts.get(entry.token()) : existing.accounts();
       if (before != null && !before.currency().equals(entry.currency())) {

@@ -14,6 +14,7 @@ import java.util.OptionalLong;
  * A well-formed message from an admitted acquirer, without the card number.
  *
  * @param first the card's first digits; empty if its number fails the Luhn check
+ * @param isTooShort see {@code Bins.isTooShort}. Such a card begins no routed authorisation
  * @param acquirer the member
  * @param amount minor units; for a reversal, the new total of its original
  * @param currency three letters; empty if ISO 4217 lacks the number
@@ -25,6 +26,7 @@ public record CardRequest(
     MessageType type,
     MessageKey key,
     String first,
+    boolean isTooShort,
     String acquirer,
     Kind kind,
     long amount,
@@ -94,7 +96,12 @@ public record CardRequest(
         key.rrn().strip(),
         key.stan(),
         key.terminal().strip(),
-        (acceptance.merchant().strip() + ' ' + acceptance.name()).strip());
+        (acceptance.merchant().strip() + ' ' + acceptance.name()).strip(),
+        Optional.of(
+            new MessageAnswered.Extras(
+                acceptance.merchant().strip().length(),
+                acceptance.processingCode(),
+                acceptance.isPreAuthorisation())));
   }
 
   /** Whether it repeats the message that is stored under its key. */
@@ -113,6 +120,7 @@ public record CardRequest(
         other,
         key,
         first,
+        isTooShort,
         acquirer,
         kind,
         amount,
@@ -129,6 +137,7 @@ public record CardRequest(
         type,
         key,
         first,
+        isTooShort,
         acquirer,
         kind,
         amount,
@@ -146,6 +155,7 @@ public record CardRequest(
         type,
         request,
         first,
+        isTooShort,
         acquirer,
         kind,
         amount,
@@ -163,6 +173,7 @@ public record CardRequest(
         MessageType.REVERSAL_ADVICE,
         key,
         first,
+        isTooShort,
         acquirer,
         kind,
         0,

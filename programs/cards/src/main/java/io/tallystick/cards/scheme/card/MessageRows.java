@@ -119,8 +119,8 @@ public final class MessageRows {
         original, MessageKey.networkId(original), reversal.answered(ResponseCode.NO_ORIGINAL, ""));
   }
 
-  /** Takes the id of a completion that has come after its presentment. */
-  public Plan afterPresentment(CardRequest advice, Authorisation found) {
+  /** Takes the id of an advice that leaves its authorisation as it is. */
+  public Plan withoutChange(CardRequest advice, Authorisation found) {
     MessageAnswered event = advice.answered(ResponseCode.APPROVED, code(advice, found.id()));
     return mark(id(advice.key()), found.networkId(), event);
   }

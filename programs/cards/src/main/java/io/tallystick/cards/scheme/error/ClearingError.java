@@ -28,10 +28,13 @@ public enum ClearingError implements ErrorCode {
       "Another record was already cleared under this ARN, or the original was already reversed."),
   ARN_MALFORMED(INVALID, "The ARN is not 23 digits."),
   ARN_NOT_YOURS(UNPROCESSABLE, "The ARN lacks [the sender's digits](../cards/tables.md#members)."),
+  CARD_AMBIGUOUS(
+      UNPROCESSABLE, "The six digits of a token fit several BIN ranges. Send the card number."),
   CARD_CHECK_DIGIT(INVALID, "The last digit of the card number is wrong."),
   CARD_MALFORMED(INVALID, "The field is neither a card number nor a token."),
   CARD_NUMBER_REPEATED(
       UNPROCESSABLE, "A field that is stored in the clear contains a card number."),
+  CARD_TOO_SHORT(INVALID, "A card number of under 16 digits is in a BIN range of more than 6."),
   CASE_CHANGED_MEANWHILE(
       UNPROCESSABLE, "Another step of the dispute was booked while the command ran."),
   CASE_MALFORMED(INVALID, "The reference of a dispute case has an invalid character or length."),

@@ -1,6 +1,7 @@
 package io.tallystick.cards.scheme.table;
 
 import io.tallystick.cards.scheme.file.CardRanges;
+import io.tallystick.cards.scheme.file.SealedCard;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -19,6 +20,9 @@ public final class Bins implements CardRanges {
 
   /** The first six digits of all ranges. Rules out most digits of a text without a search. */
   private final BitSet prefixes = new BitSet();
+
+  /** The first six digits of the ranges that have more. */
+  private final BitSet longerPrefixes = new BitSet();
 
   private final BitSet ownArnDigits = new BitSet();
 
@@ -49,6 +53,9 @@ public final class Bins implements CardRanges {
         bins.routedIssuers.add(range.member());
       }
       bins.prefixes.set(range.firstPrefix(), range.lastPrefix() + 1);
+      if (range.digits() > BinRange.DIGITS_MIN) {
+        bins.longerPrefixes.set(range.firstPrefix(), range.lastPrefix() + 1);
+      }
     }
     return bins;
   }
@@ -68,6 +75,25 @@ public final class Bins implements CardRanges {
       number /= 10;
     }
     return Optional.empty();
+  }
+
+  /**
+   * Whether it is a number of under 16 digits in a range of more than 6. Its token shows 6 digits
+   * and the last 4, so the range would reveal most of the rest.
+   */
+  public boolean isTooShort(SealedCard card) {
+    return !card.hidden().isEmpty()
+        && find(card.first() + card.hidden())
+            .filter(range -> range.digits() > card.first().length())
+            .isPresent();
+  }
+
+  /** Whether it is a token whose 6 digits fit both a range of 6 and a longer one. */
+  public boolean isAmbiguous(SealedCard card) {
+    return card.hidden().isEmpty()
+        && card.first().length() == BinRange.DIGITS_MIN
+        && longerPrefixes.get(Integer.parseInt(card.first()))
+        && find(card.first()).isPresent();
   }
 
   /** Whether the cards with these first 6 to 8 digits are in a routed range. */

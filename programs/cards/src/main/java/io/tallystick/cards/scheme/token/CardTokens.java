@@ -46,7 +46,8 @@ public final class CardTokens implements CardSeal {
     return new SealedCard(
         CardTokenForm.write(first, hmac(network, digits, from, to), last),
         issuer == null ? "" : CardTokenForm.write(first, hmac(issuer, digits, from, to), last),
-        first);
+        first,
+        text(digits, from + firstDigits, from + CardTokenForm.FIRST_DIGITS_OF_LONG));
   }
 
   /** Identifies the network's key without revealing it. No card number is this text. */

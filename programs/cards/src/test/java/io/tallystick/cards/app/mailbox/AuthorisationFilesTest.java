@@ -3,6 +3,7 @@ package io.tallystick.cards.app.mailbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tallystick.cards.authorisation.link.Issuing;
 import io.tallystick.cards.authorisation.routed.log.RoutedSteps;
 import io.tallystick.cards.clearing.booking.Clearer;
 import io.tallystick.cards.scheme.event.cardholder.CopyRecorded;
@@ -12,13 +13,16 @@ import io.tallystick.cards.scheme.event.route.Details;
 import io.tallystick.cards.scheme.file.Samples;
 import io.tallystick.cards.scheme.ledger.Code;
 import io.tallystick.cards.settlement.closing.WindowClosing;
+import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.memory.InMemoryLedger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +48,7 @@ class AuthorisationFilesTest {
     assertThat(file).content().doesNotContain(Samples.CARD);
     return Files.readAllLines(file).stream()
         .skip(1)
+        .filter(line -> !line.startsWith("message,"))
         .map(
             line ->
                 String.join(" ", Arrays.copyOf(line.split(",", -1), 15))
@@ -95,6 +100,74 @@ class AuthorisationFilesTest {
             "authorisation issuer EUR enquiry 1 1 0 0 #3 1 answered 0 0 0 00",
             "total issuer EUR enquiry 1 1 0 0",
             "total issuer EUR sale 1 1 800 800");
+  }
+
+  /** The columns by which a member finds a message in its journal. */
+  private List<String> messages(Ledger of, String member, int window) throws IOException {
+    Path file = new AuthorisationFiles(of, out, false).write(window, member::equals).get(0);
+    List<List<String>> rows =
+        Files.readAllLines(file).stream().map(line -> List.of(line.split(",", -1))).toList();
+    String columns = "message requested response stan rrn merchant processing_code";
+    return rows.stream()
+        .filter(row -> row.get(0).equals("message"))
+        .map(
+            row ->
+                Stream.of(columns.split(" ", -1))
+                    .map(column -> row.get(rows.get(0).indexOf(column)))
+                    .collect(Collectors.joining("|")))
+        .toList();
+  }
+
+  @Test
+  void aRoutedMessageHasOneRowInTheWindowOfItsDecision() throws IOException {
+    steps.approve(1, 800);
+    steps.receive(2, MessageType.INCREMENT, "B", 70, "000000", "12");
+    steps.receive(3, MessageType.REQUEST, "B", 60, "010000", "");
+    close();
+    steps.receive(1, MessageType.ADVICE, "B", 700);
+    steps.add(1, new Change.Reversed(0, 300, "000002", Details.NONE));
+    steps.add(3, Change.Decided.declined(0, "51"));
+    close();
+    steps.add(1, new Change.Presented(300, true));
+    close();
+
+    assertThat(messages(ledger, "A", 1))
+        .containsExactly(
+            "request|800|00|000001|RRN1|M-1|000000", "increment|70|12|000001|RRN2|M-1|000000");
+    assertThat(messages(ledger, "B", 2))
+        .containsExactly(
+            "advice|700|00|000001|RRN1|M-1|000000",
+            "reversal|300||000002|RRN1|M-1|000000",
+            "request|60|51|000001|RRN3|M-1|010000");
+    assertThat(messages(ledger, "B", 3)).isEmpty();
+    assertThat(messages(ledger, "C", 1)).isEmpty();
+  }
+
+  @Test
+  void aKeptCardsMessagesAreLoggedExceptTheDeclinesForLackOfFunds() throws IOException {
+    try (Issuing kept = new Issuing()) {
+      kept.play(
+          """
+          a 0100 800 42=7|1 3=003000 -> 00; a 0101 800 42=7|1 3=003000 -> 00; b 0100 50 raises=a -> 00
+          c 0100 9000 -> 51; d 0100 5 14=2801 -> 54; e 0400 800 of=a 95=300 -> 00
+          f 0400 1 of=x -> 25; g 0100 9000 48=PA -> 10; h 0100 7 2=6011000000000004 -> 15
+          """);
+      int window = new WindowClosing(kept.ledger).close("anna");
+
+      List<String> ofCard =
+          List.of(
+              "request|800|00|000001|RRN1|7|1|003000",
+              "increment|50|00|000002|RRN2|M-1|000000",
+              "request|5|54|000004|RRN4|M-1|000000",
+              "reversal|300||000005|RRN1|M-1|000000",
+              "request|9000|10|000008|RRN8|M-1|000000");
+      assertThat(messages(kept.ledger, "B", window)).containsExactlyInAnyOrderElementsOf(ofCard);
+      assertThat(messages(kept.ledger, "A", window))
+          .containsAll(ofCard)
+          .contains("request|7|15|000009|RRN9|M-1|000000")
+          .hasSize(ofCard.size() + 1);
+      assertThat(messages(kept.ledger, "C", window)).isEmpty();
+    }
   }
 
   @Test

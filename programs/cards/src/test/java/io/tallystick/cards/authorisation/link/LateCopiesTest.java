@@ -72,11 +72,11 @@ class LateCopiesTest implements LedgerCalls {
   }
 
   @Test
-  void aFirstCopyCostsOneCallAndAnAdviceAlsoARead() throws IOException {
+  void aFirstCopyCostsOneCallAndAnAdviceAlsoTwoReads() throws IOException {
     assertThat(respond(request("0100", 1, 5, Map.of()).asCopy(1))).isEqualTo("00");
     assertThat(respond(request("0120", 2, 5, Map.of(38, "A")))).isEqualTo("00");
     assertThat(respond(request("0100", 3, 9_000, Map.of(48, "PA")).asCopy(2))).isEqualTo("10");
-    assertThat(calls).containsExactly("submit", "read", "submit", "submit");
+    assertThat(calls).containsExactly("submit", "read", "read", "submit", "submit");
   }
 
   @Test

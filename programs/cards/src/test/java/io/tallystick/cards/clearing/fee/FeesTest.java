@@ -113,8 +113,8 @@ class FeesTest {
     fees.add(sale("", 5812, Region.CROSS, Entry.CHIP), 10_000, "C", "A");
     assertThat(fees.total())
         .containsExactly(
-            new SchemeFees.SchemeFee("clearing", "A", "EUR", 1_561),
-            new SchemeFees.SchemeFee("cross", "C", "EUR", 5));
+            new SchemeFees.SchemeFee("clearing", "A", "EUR", 1_561, 12_010_000),
+            new SchemeFees.SchemeFee("cross", "C", "EUR", 5, 10_000));
   }
 
   @Test
@@ -131,8 +131,8 @@ class FeesTest {
         "A");
     assertThat(fees.total())
         .containsExactly(
-            new SchemeFees.SchemeFee("clearing", "A", "EUR", 100),
-            new SchemeFees.SchemeFee("other", "B", "EUR", 2));
+            new SchemeFees.SchemeFee("clearing", "A", "EUR", 100, 200_000),
+            new SchemeFees.SchemeFee("other", "B", "EUR", 2, 200_000));
   }
 
   @Property(seed = "31")

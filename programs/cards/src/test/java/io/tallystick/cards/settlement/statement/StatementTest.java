@@ -165,7 +165,8 @@ class StatementTest {
   @Test
   void theTableHasEveryRecord() throws IOException {
     StringWriter text = new StringWriter();
-    RecordTable table = new RecordTable(TableWriter.plain(text), HEAD, Samples.BINS);
+    RecordTable table =
+        new RecordTable(TableWriter.plain(text), HEAD, Samples.BINS, any -> Optional.empty());
     for (Settled settled : transfers()) {
       table.add(settled, new EntrySums(HEAD).add(settled));
     }

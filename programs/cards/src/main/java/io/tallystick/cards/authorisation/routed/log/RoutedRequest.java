@@ -1,6 +1,7 @@
 package io.tallystick.cards.authorisation.routed.log;
 
 import io.tallystick.cards.scheme.card.ApprovedCopies;
+import io.tallystick.cards.scheme.card.ProcessingCode;
 import io.tallystick.cards.scheme.event.cardholder.MessageType;
 import io.tallystick.cards.scheme.event.route.Change;
 import io.tallystick.cards.scheme.event.route.RouteKey;
@@ -102,6 +103,11 @@ public final class RoutedRequest {
 
   public boolean isIncrement() {
     return message().type() == MessageType.INCREMENT;
+  }
+
+  public boolean isPreAuthorisation() {
+    return ProcessingCode.isPreAuthorisation(
+        message().pointOfSale().processingCode(), received.details().condition());
   }
 
   /** Whether it may have gone to the issuer for a decision. */

@@ -11,6 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A message and its response, in the note of the transfer that takes {@linkplain MessageKey#id its
@@ -25,6 +27,8 @@ import java.util.Optional;
  * @param reference of a reversal that found its original: the id of the increment that it reverses,
  *     in hex, or else empty. Of any other message: its elements 7 and 32, which earlier releases
  *     left empty
+ * @param merchant its id, a space, and its name
+ * @param extras empty in the notes of releases up to 0.8
  */
 public record MessageAnswered(
     int code,
@@ -42,10 +46,35 @@ public record MessageAnswered(
     String rrn,
     String stan,
     String terminal,
-    String merchant)
+    String merchant,
+    Optional<Extras> extras)
     implements Event {
   private static final int FIELDS = 15;
   private static final char SEPARATOR = '|';
+
+  /** The merchant may contain the separator, but no ISO 8583 message can contain this mark. */
+  private static final char EXTRAS_MARK = '‖';
+
+  private static final Pattern EXTRAS = Pattern.compile("([0-9]{1,2})([yn])([0-9]{0,6})");
+
+  /**
+   * @param idLength the number of characters of {@code merchant} that are its id
+   * @param processingCode element 3
+   */
+  public record Extras(int idLength, String processingCode, boolean isPreAuthorisation) {
+    private static Extras parse(String text) {
+      Matcher parts = EXTRAS.matcher(text);
+      if (!parts.matches()) {
+        throw new NoSuchElementException("malformed extras");
+      }
+      return new Extras(
+          Integer.parseInt(parts.group(1)), parts.group(3), parts.group(2).equals("y"));
+    }
+
+    private String note() {
+      return "" + EXTRAS_MARK + idLength + (isPreAuthorisation ? 'y' : 'n') + processingCode;
+    }
+  }
 
   /** Empty for other transfers, and for a malformed note: an acceptor's key can write any. */
   public static Optional<MessageAnswered> read(TransferRow row) {
@@ -62,6 +91,7 @@ public record MessageAnswered(
   }
 
   private static MessageAnswered parse(int code, String[] fields) {
+    int mark = fields[14].indexOf(EXTRAS_MARK);
     return new MessageAnswered(
         code,
         MessageType.NAMES.find(fields[0]).orElseThrow(),
@@ -78,7 +108,20 @@ public record MessageAnswered(
         fields[11],
         fields[12],
         fields[13],
-        fields[14]);
+        mark < 0 ? fields[14] : fields[14].substring(0, mark),
+        mark < 0 ? Optional.empty() : Optional.of(Extras.parse(fields[14].substring(mark + 1))));
+  }
+
+  /** Element 42. Without extras, the merchant's first word is all that is known of it. */
+  public String merchantId() {
+    return extras
+        .map(known -> merchant.substring(0, Math.min(known.idLength(), merchant.length())))
+        .orElseGet(() -> merchant.split(" ", 2)[0]);
+  }
+
+  /** Whether its element 42 is this id, without padding. */
+  public boolean hasMerchant(String id) {
+    return extras.isPresent() ? merchantId().equals(id) : (merchant + ' ').startsWith(id + ' ');
   }
 
   /** Whether a transfer is a hold with a message. One that replaces another hold has none. */
@@ -118,7 +161,8 @@ public record MessageAnswered(
         rrn,
         stan,
         terminal,
-        merchant);
+        merchant,
+        extras);
   }
 
   @Override
@@ -142,7 +186,9 @@ public record MessageAnswered(
       // No clearing record has the separator, so the replacement spoils no match.
       text.append(SEPARATOR).append(field.toString().replace(SEPARATOR, '¦'));
     }
-    return text.append(SEPARATOR).append(merchant).toString();
+    text.append(SEPARATOR).append(merchant);
+    extras.ifPresent(known -> text.append(known.note()));
+    return text.toString();
   }
 
   @Override

@@ -108,8 +108,13 @@ public record RecordMatched(
     return ids.of(key(arn, false) + "/routed");
   }
 
-  public Posting routedPosting(Ids ids) {
-    return Posting.of(routedId(arn, ids), code, Accounts.none()).with(data()).with(note());
+  /**
+   * @param cardTag by which a late advice finds the sale
+   */
+  public Posting routedPosting(Id cardTag, Ids ids) {
+    return Posting.of(routedId(arn, ids), Code.ROUTED_MATCH, Accounts.none())
+        .with(new UserData(cardTag, networkId, data().data32()))
+        .with(note());
   }
 
   public UserData data() {

@@ -8,6 +8,7 @@ import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.TransferRow;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,16 +16,22 @@ import java.util.regex.Pattern;
  * A member pays the network a fee on the totals of a file.
  *
  * @param rule the fee's name in the table of scheme fees
+ * @param base minor units of the records that it applies to; releases up to 0.8 stored none
  */
-public record SchemeFeeCharged(String rule) implements Event {
-  private static final Pattern NOTE = Pattern.compile("(?s)scheme fee (.*)");
+public record SchemeFeeCharged(String rule, OptionalLong base) implements Event {
+  private static final Pattern NOTE =
+      Pattern.compile("(?s)(?:base ([0-9]{1,19}) )?scheme fee (.*)");
 
   public static Optional<SchemeFeeCharged> read(TransferRow row) {
     Matcher parts = NOTE.matcher(row.note());
     if (row.code() != Code.SCHEME_FEE || !parts.matches()) {
       return Optional.empty();
     }
-    return Optional.of(new SchemeFeeCharged(parts.group(1)));
+    OptionalLong base =
+        parts.group(1) == null
+            ? OptionalLong.empty()
+            : OptionalLong.of(Long.parseUnsignedLong(parts.group(1)));
+    return Optional.of(new SchemeFeeCharged(parts.group(2), base));
   }
 
   /**
@@ -44,7 +51,7 @@ public record SchemeFeeCharged(String rule) implements Event {
 
   @Override
   public String note() {
-    return "scheme fee " + rule;
+    return (base.isPresent() ? "base " + base.getAsLong() + ' ' : "") + "scheme fee " + rule;
   }
 
   @Override

@@ -29,16 +29,23 @@ public final class RoutedSteps {
   public static final long NETWORK_IDS = 900_000_000_000_000L;
 
   private final Ledger ledger;
+  private final String token;
 
   /** Marks the range of B as routed. */
   public RoutedSteps(Ledger ledger) {
+    this(ledger, TOKEN);
+  }
+
+  /** The same for another card of that range. */
+  public RoutedSteps(Ledger ledger, String token) {
+    this.token = token;
     this.ledger = ledger;
     Clearer.load(ledger, Map.of(TableName.BINS, BINS));
   }
 
   public RoutedAuthorisation read(int number) {
     return new RouteLogs(ledger)
-        .read(List.of(new RouteKey(TOKEN, "A", NETWORK_IDS + number)))
+        .read(List.of(new RouteKey(token, "A", NETWORK_IDS + number)))
         .get(0);
   }
 
