@@ -42,12 +42,12 @@ final class Reconciliation {
     Files.writeString(
         tables.resolve("scheme-fees.csv"),
         """
-        rule,region,payer,ppm
-        switching,,acquirer,130
-        switching,,issuer,900
-        switching,domestic,issuer,%d
-        brand,,issuer,55
-        border,cross,issuer,4000
+        rule,currency,region,payer,ppm
+        switching,EUR,,acquirer,130
+        switching,EUR,,issuer,900
+        switching,EUR,domestic,issuer,%d
+        brand,EUR,,issuer,55
+        border,EUR,cross,issuer,4000
         """
             .formatted(90 + 40 * version));
     return tables;
