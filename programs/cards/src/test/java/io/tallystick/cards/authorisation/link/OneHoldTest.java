@@ -70,7 +70,7 @@ class OneHoldTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("rules")
   void onARoutedCard(String rule, String messages, String held) {
-    RoutingScript script = routed();
+    RoutingScript script = new RoutingScript();
     int number = 0;
     for (String message : messages.split("; ", -1)) {
       String rest = message.substring(2).replace("CODE", "38=ISS1").replace("BLANK", "-38");
@@ -88,22 +88,16 @@ class OneHoldTest {
     assertThatCode(() -> script.play("reserved " + held)).as(rule).doesNotThrowAnyException();
   }
 
-  private static RoutingScript routed() {
-    RoutingScript script = new RoutingScript();
-    script.play("forwarding ABC");
-    return script;
-  }
-
   @Test
   void aRoutedPreAuthorisationMayBeMarkedInElement3() {
-    routed()
+    new RoutingScript()
         .play(
             "approved a 200 3=030000; c 0120 180 -38 3=030000 37=RRN1 -> 00; issuer 0120 id=1; reserved 180");
   }
 
   @Test
   void theRrnDecidesIfAnIssuerRepeatsItsCode() {
-    routed()
+    new RoutingScript()
         .play(
             """
             approved a 200; b 0100 100; issuer 0100 -> 00 38=ISS1; b gets 00
@@ -113,7 +107,7 @@ class OneHoldTest {
 
   @Test
   void theAdviceOfAPresentedRoutedSaleHoldsNothing() {
-    RoutingScript script = routed();
+    RoutingScript script = new RoutingScript();
     script.play("d 0100 40 37=DECLINED; issuer 0100 -> 91; d gets 91");
     List<RecordDraft> sales =
         List.of(
@@ -134,7 +128,7 @@ class OneHoldTest {
 
   @Test
   void aShortNumberInALongRangeReachesNoIssuerButItsOpenAuthorisationContinues() {
-    RoutingScript script = routed();
+    RoutingScript script = new RoutingScript();
     script.play(
         """
         approved a 500 CARD
