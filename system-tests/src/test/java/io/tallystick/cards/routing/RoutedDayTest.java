@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tallystick.cards.authorisation.routed.log.OwedMessages;
+import io.tallystick.cards.scheme.file.Field;
 import io.tallystick.cards.scheme.file.FileHeader;
 import io.tallystick.cards.scheme.file.FileWriter;
 import io.tallystick.cards.scheme.ledger.Code;
@@ -311,6 +312,9 @@ final class RoutedDayTest {
 
   private void clear() throws IOException {
     for (Bank acquirer : Bank.ACQUIRERS) {
+      scheme.run(
+          "cards table import "
+              + scheme.reconciliation.writeFees(acquirer.ordinal()).getFileName());
       Path file = folder.resolve(acquirer + ".tcf");
       FileHeader header =
           new FileHeader(acquirer.name(), 1, Instant.now().truncatedTo(ChronoUnit.SECONDS));
@@ -344,11 +348,6 @@ final class RoutedDayTest {
   }
 
   private void assertPositions() {
-    Map<String, Long> expected = new HashMap<>(Map.of("NETWORK", 0L));
-    for (Bank bank : Bank.values()) {
-      long net = standing(bank).mapToLong(sale -> sale.authorised - Scheme.INTERCHANGE).sum();
-      expected.put(bank.name(), Bank.ISSUERS.contains(bank) ? -net : net);
-    }
     Map<String, Long> positions = new HashMap<>();
     scheme
         .run("cards position list --json")
@@ -356,9 +355,19 @@ final class RoutedDayTest {
         .forEach(
             row ->
                 positions.put(row.required("member").asText(), row.required("position").asLong()));
-    assertThat(positions).isEqualTo(expected);
+    assertThat(positions.values().stream().mapToLong(Long::longValue).sum()).isZero();
     assertThat(scheme.run("cards window close").out()).contains("window 3 EUR NETTED");
     scheme.run("cards window report " + ++windows);
+    scheme.reconciliation.assertJournals();
+    for (Bank bank : Bank.values()) {
+      scheme.reconciliation.assertBooks(
+          bank,
+          standing(bank)
+              .collect(
+                  Collectors.toMap(
+                      sale -> sale.presentment().get(Field.ARN), sale -> sale.authorised)),
+          positions.get(bank.name()));
+    }
     scheme.run("cards posting check");
   }
 }

@@ -44,10 +44,12 @@ import javax.net.ssl.SSLContext;
 /** The acceptors' processes, the issuers' hosts, and every member's link to every acceptor. */
 final class Scheme implements AutoCloseable {
   /** Of each sale, in minor units. */
-  static final long INTERCHANGE = 7;
+  private static final long INTERCHANGE = 7;
 
   /** Of each issuer's host, in messages a second. */
   private static final int CAPACITY = 100;
+
+  final Reconciliation reconciliation;
 
   private final Path folder;
   private final Launcher tallystick;
@@ -67,6 +69,7 @@ final class Scheme implements AutoCloseable {
   /** Creates the certificates, and loads the tables. */
   Scheme(Path folder, Launcher tallystick) throws IOException, GeneralSecurityException {
     this.folder = folder;
+    this.reconciliation = new Reconciliation(folder);
     this.tallystick = tallystick;
     tallystick.line("tls create --out tls --nodes 5").ok();
     List<String> members = new ArrayList<>(List.of("member,currencies"));
@@ -144,6 +147,7 @@ final class Scheme implements AutoCloseable {
 
   /** A silent issuer holds what it is asked for, but loses every advice and reversal. */
   private Optional<MessageDraft> answer(Bank issuer, ReceivedMessage message) {
+    reconciliation.received(issuer, message);
     if (message.has(message.dialect().stepElement())) {
       withSteps.add(issuer);
     }

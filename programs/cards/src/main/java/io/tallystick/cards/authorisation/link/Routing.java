@@ -115,7 +115,7 @@ final class Routing implements RouterHost {
         .tables()
         .bins()
         .find(request.first())
-        .filter(BinRange::isRouted)
+        .filter(range -> range.isRouted() && !request.isTooShort())
         .map(BinRange::member);
   }
 

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Decides an acquirer's advice. The switch acknowledges it, and owes it to the issuer. It completes
  * an approval that it names, even after the reservation has expired. Otherwise it gets a network id
- * of its own, which no reversal of a request that timed out can hit.
+ * of its own, which no reversal of a request that timed out can hit, unless its sale has cleared.
  */
 final class AdviceFlow {
   private final Router router;
@@ -58,7 +58,7 @@ final class AdviceFlow {
         .thenCompose(
             named -> {
               if (named.isPresent()) {
-                return afterOriginal(own, named.get().authorisation());
+                return afterOriginal(own, named.get());
               }
               // The request may still be on its way, and must then hold nothing.
               return begin(
@@ -72,12 +72,14 @@ final class AdviceFlow {
   }
 
   private CompletableFuture<CardResponse> afterOriginal(
-      RoutedAuthorisation own, RoutedAuthorisation found) {
+      RoutedAuthorisation own, Originals.Found named) {
+    RoutedAuthorisation found = named.authorisation();
     if (found.undecided().isPresent()) {
       return steps.timeOut(found).thenCompose(any -> decide());
     }
-    if (isLike(found) && found.presented() > 0) {
-      // The issuer has the presentment, and would hold the amount again.
+    boolean isBacked = named.repeatsIncrement() && found.isReversible();
+    if (isLike(found) && (found.presented() > 0 || isBacked)) {
+      // The issuer has the presentment or the increment, and would hold the amount again.
       return acknowledgeIf(
           steps.write(own, new Change.Redirected(found.key().networkId())), found.key());
     }
@@ -147,8 +149,21 @@ final class AdviceFlow {
       RouteKey key, List<RoutedAuthorisation> redirected, Optional<String> issuerOfRequest) {
     return issuerOfRequest
         .or(() -> host.routedIssuer(advice))
-        .map(issuer -> add(new RoutedAuthorisation(key), redirected, issuer))
+        .map(
+            issuer ->
+                isPresented()
+                    .thenCompose(
+                        isPaid ->
+                            isPaid
+                                ? acknowledge(key)
+                                : add(new RoutedAuthorisation(key), redirected, issuer)))
         .orElseGet(arrival::decideUnrouted);
+  }
+
+  private CompletableFuture<Boolean> isPresented() {
+    return advice.type() == MessageType.ADVICE && advice.kind().isDebit()
+        ? steps.isPresented(advice)
+        : completedFuture(false);
   }
 
   /** Adds the advice to a log, and points other keys to it. */

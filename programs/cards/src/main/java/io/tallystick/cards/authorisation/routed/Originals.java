@@ -6,6 +6,7 @@ import io.tallystick.cards.authorisation.routed.log.RoutedAuthorisation;
 import io.tallystick.cards.authorisation.routed.log.RoutedRequest;
 import io.tallystick.cards.scheme.card.CardHistories;
 import io.tallystick.cards.scheme.card.CardRequest;
+import io.tallystick.cards.scheme.card.CompletionRule;
 import io.tallystick.cards.scheme.event.cardholder.MessageKey;
 import io.tallystick.cards.scheme.event.cardholder.MessageType;
 import io.tallystick.cards.scheme.event.route.Change;
@@ -24,9 +25,6 @@ import java.util.function.Supplier;
 
 /** Finds the message that a reversal or a completion names, by the same rules as on a kept card. */
 final class Originals {
-  /** Automated fuel dispensers, whose completions may name their request by its code alone. */
-  private static final int FUEL_MCC = 5542;
-
   private static final String NO_STAN = "000000";
 
   private final StepWriter steps;
@@ -36,8 +34,16 @@ final class Originals {
   private final long reachNs;
   private final Set<RouteKey> unused = new LinkedHashSet<>();
 
-  /** A message, and the authorisation that it belongs to. */
-  record Found(RoutedAuthorisation authorisation, RoutedRequest request) {}
+  /**
+   * A message, and the authorisation that it belongs to.
+   *
+   * @param repeatsIncrement see {@link CompletionRule.Match}
+   */
+  record Found(RoutedAuthorisation authorisation, RoutedRequest request, boolean repeatsIncrement) {
+    Found(RoutedAuthorisation authorisation, RoutedRequest request) {
+      this(authorisation, request, /* repeatsIncrement= */ false);
+    }
+  }
 
   Originals(StepWriter steps, Arrival arrival, Instant now) {
     this.steps = steps;
@@ -61,7 +67,7 @@ final class Originals {
           if (!named.stan().isEmpty()) {
             return byElement90();
           }
-          return named.networkId() != 0 || message.acceptance().mcc() == FUEL_MCC
+          return named.networkId() != 0 || new CompletionRule(message).mayMatch()
               ? search()
               : completedFuture(Optional.empty());
         });
@@ -171,11 +177,15 @@ final class Originals {
   private CompletableFuture<Optional<Found>> search() {
     return steps
         .search(logs -> logs.ofCard(message.key().token(), reachNs))
-        .thenApply(this::candidates)
-        .thenApply(
-            all ->
-                only(all, one -> hasStan(one) && isSentAsNamed(one))
-                    .or(() -> only(all, this::isNamedByCode)));
+        .thenApply(logs -> byElements(candidates(logs)).or(() -> Completions.find(message, logs)));
+  }
+
+  private Optional<Found> byElements(List<Found> all) {
+    if (!message.type().isReversal() && named.stan().isEmpty() && named.networkId() == 0) {
+      return Optional.empty();
+    }
+    return only(all, one -> hasStan(one) && isSentAsNamed(one))
+        .or(() -> only(all, this::isNamedByCode));
   }
 
   private List<Found> candidates(List<RoutedAuthorisation> logs) {
@@ -214,9 +224,6 @@ final class Originals {
     RoutedMessage stored = one.request().message();
     if (code.isEmpty() || !code.equals(one.request().authorisationCode())) {
       return false;
-    }
-    if (!message.type().isReversal() && message.acceptance().mcc() == FUEL_MCC) {
-      return one.request().step() == 0 && !stored.type().isAdvice();
     }
     return named.transmission().isEmpty()
         && stored.origin().rrn().equals(message.key().rrn())

@@ -40,8 +40,7 @@ public final class Payload {
   /** The start of element 22. */
   private static final String CREDENTIAL_ON_FILE = "10";
 
-  // Values of element 25.
-  private static final String PRE_AUTHORISED = "06";
+  /** A value of element 25. */
   private static final String MAIL_ORDER_OR_RECURRING = "08";
 
   private final CopiedElements elements;
@@ -109,8 +108,7 @@ public final class Payload {
     String condition = text(Elements.CONDITION_CODE);
     return (text(Elements.ENTRY_MODE).startsWith(CREDENTIAL_ON_FILE)
             || condition.equals(MAIL_ORDER_OR_RECURRING))
-        && !condition.equals(PRE_AUTHORISED)
-        && !ProcessingCode.isPreAuthorisation(text(Elements.PROCESSING_CODE));
+        && !ProcessingCode.isPreAuthorisation(text(Elements.PROCESSING_CODE), condition);
   }
 
   /** In minor units; empty unless element 54 states it. */

@@ -7,6 +7,7 @@ import io.tallystick.cards.authorisation.routed.log.RoutedAuthorisation;
 import io.tallystick.cards.authorisation.routed.log.StepPlan;
 import io.tallystick.cards.scheme.card.CardRequest;
 import io.tallystick.cards.scheme.card.MessageRows;
+import io.tallystick.cards.scheme.card.PresentedSales;
 import io.tallystick.cards.scheme.error.CardError;
 import io.tallystick.cards.scheme.event.cardholder.MessageKey;
 import io.tallystick.cards.scheme.event.route.Change;
@@ -69,8 +70,16 @@ final class StepWriter {
       Function<RouteLogs, List<RoutedAuthorisation>> query) {
     countRead();
     return searches
-        .run(query, this::isAbandoned)
+        .run(ledger -> query.apply(new RouteLogs(ledger)), this::isAbandoned)
         .thenApply(found -> found.stream().map(this::current).toList());
+  }
+
+  /** Searches for the presentment of an advice. */
+  CompletableFuture<Boolean> isPresented(CardRequest advice) {
+    countRead();
+    long nowNs = nowNs();
+    return searches.run(
+        ledger -> new PresentedSales(ledger, advice, nowNs).includeRouted(), this::isAbandoned);
   }
 
   /** The acquirer has got 91, and nothing was begun that has to be finished. */

@@ -8,6 +8,7 @@ import io.tallystick.cards.scheme.card.References;
 import io.tallystick.cards.scheme.event.route.RouteKey;
 import io.tallystick.cards.scheme.file.Judged;
 import io.tallystick.cards.scheme.file.Presentment;
+import io.tallystick.cards.scheme.file.Rejection;
 import io.tallystick.cards.scheme.file.Tcf;
 import io.tallystick.cards.scheme.presentment.RecordTransfers;
 import io.tallystick.cards.scheme.presentment.TakenFile;
@@ -35,6 +36,7 @@ final class FileRoutes {
   private final RouteLogs logs;
   private final TakenFile file;
   private final Bins bins;
+  private final ShortCards shortCards;
 
   /** The versions of {@code bins} under which a record may have been routed, oldest first. */
   private final List<Bins> versions;
@@ -51,15 +53,23 @@ final class FileRoutes {
     this.logs = new RouteLogs(ledger);
     this.file = file;
     this.bins = bins;
+    this.shortCards = new ShortCards(ledger, file, bins);
     Instant oldestSale = file.taken().minus(Duration.ofDays(Tcf.AGE_DAYS_MAX + 1L));
     this.versions = catalogue.routedBetween(CardHistories.reachNs(oldestSale), file.takenNs());
   }
 
   /** Replaces each presentment among some lines by its {@link Booking} or its rejection. */
   List<Judged> judge(List<Judged> lines, Clearing rules) {
-    Map<Integer, Route> routes =
-        versions.isEmpty() ? Map.of() : find(Judged.only(Presentment.class, lines));
+    List<Presentment> records = Judged.only(Presentment.class, lines);
+    Map<Integer, Route> routes = versions.isEmpty() ? Map.of() : find(records);
+    Map<Integer, Rejection> rejected =
+        shortCards.rejections(
+            records,
+            record ->
+                routes.containsKey(record.line())
+                    && atAcceptance(routes.get(record.line()).log()).isApproved());
     return lines.stream()
+        .map(line -> rejected.containsKey(line.line()) ? rejected.get(line.line()) : line)
         .map(
             line ->
                 line instanceof Presentment record
@@ -84,10 +94,17 @@ final class FileRoutes {
     if (versions.isEmpty() || !record.kind().isDebit()) {
       return new Booking(transfers);
     }
-    return route.isPresent()
-        ? new Booking(
-            transfers, /* isRoutedSale= */ true, new RoutedSale(record, route.get().log()))
-        : new Booking(transfers, bins.isRouted(record.card().first()), new CardSide.AtIssuer());
+    if (route.isPresent()) {
+      return new Booking(
+          transfers, /* isRoutedSale= */ true, new RoutedSale(record, route.get().log()));
+    }
+    boolean isRouted = bins.isRouted(record.card().first());
+    return new Booking(
+        transfers,
+        isRouted,
+        isRouted && !References.of(record.fields()).isEmpty()
+            ? new CardSide.UnmatchedRouted()
+            : new CardSide.AtIssuer());
   }
 
   /** A former issuer has no use for a token under the key of the range's new one. */

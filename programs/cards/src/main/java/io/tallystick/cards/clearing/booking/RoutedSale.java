@@ -90,7 +90,7 @@ record RoutedSale(
               key().networkId(),
               hasSameCurrency() ? log.authorised() : 0,
               log.isAdvised());
-      rows.add(matched.routedPosting(ids));
+      rows.add(matched.routedPosting(RouteKey.tag(key().token()), ids));
     }
     if (takesStep()) {
       rows.addAll(

@@ -36,8 +36,9 @@ public enum ProcessingCode {
     return element.startsWith("00") || element.startsWith("01") || element.startsWith("20");
   }
 
-  public static boolean isPreAuthorisation(String element) {
-    return element.startsWith("03");
+  /** Whether element 3 or element 25 marks a pre-authorisation. */
+  public static boolean isPreAuthorisation(String element, String condition) {
+    return element.startsWith("03") || condition.equals("06");
   }
 
   public static boolean hasCashback(String element) {

@@ -47,7 +47,6 @@ class MessageRulesTest {
       a completion replaces the hold: a 0100 7500 -> 00; b 0120 4200 code=a raises=a -> 00; card 9000 4200 0; b 0121 4200 code=a raises=a -> 00; card 9000 4200 0; present 1 4200 id=b -> matched; card 4800 0 0
       a completion by DE90: a 0100 100 -> 00; b 0120 4200 38=A of=a -> 00; card 9000 4200 0; present 1 4200 code=b -> matched; card 4800 0 0
       a completion under the request's key: a 0100 100 -> 00; a 0120 4200 code=a -> 00; a 0121 4200 code=a -> 00; card 9000 4200 0; r 0400 4200 of=a -> 00; card 9000 0 0
-      only a pump's completion by its code: a 0100 100 18=5542 -> 00; b 0120 40 18=5542 code=a -> 00; card 9000 40 0; c 0120 5 code=a -> 00; card 9000 45 0
       a completion holds what is available: a 0100 100 -> 00; b 0100 8000 -> 00; c 0120 4200 38=A raises=a -> 00; card 9000 9000 0; r 0400 8000 of=b -> 00; card 9000 1000 0
       a completion of 0 ends the hold: a 0100 100 -> 00; b 0120 0 38=A raises=a -> 00; card 9000 0 0
       a completion after the presentment holds nothing: a 0100 100 -> 00; present 1 4200 id=a -> over; b 0120 4200 38=A raises=a -> 00; a 0120 4200 code=a -> 00; card 4800 0 0
