@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
+import io.tallystick.nostro.table.StatementHabits.Coverage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,6 +122,10 @@ final class StatementsOfOneDayTest {
       throws IOException {
     for (Day day : days()) {
       TestBank bank = newBank();
+      if (form == Form.STATEMENTS_WITH_REFERENCES) {
+        // New numbers and references do not show that a statement's lines are new.
+        bank.declare(Coverage.SEPARATE);
+      }
       List<String> files = day.files(form);
       if (isReversed) {
         Collections.reverse(files);

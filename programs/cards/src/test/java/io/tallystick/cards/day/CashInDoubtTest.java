@@ -28,8 +28,9 @@ class CashInDoubtTest {
     Path tables = Files.createDirectory(folder.resolve("tables"));
     Files.writeString(
         tables.resolve("nostros.csv"),
-        "nostro,currency,use,bic,account,own_bic,zone,from,opening_balance,sweep_account\n"
-            + "EUR-1,EUR,settlement,DEUTDEFF,123,TALYDEFF,UTC,%s,0,777\n".formatted(today));
+        "nostro,currency,use,bic,account,own_bic,zone,from,opening_balance,sweep_account,statements\n"
+            + "EUR-1,EUR,settlement,DEUTDEFF,123,TALYDEFF,UTC,%s,0,777,separate\n"
+                .formatted(today));
     Files.writeString(
         tables.resolve("settlement-instructions.csv"),
         "member,currency,bic,account\nA,EUR,AAAAATWW,AC-A\nB,EUR,BBBBATWW,AC-B\n");

@@ -81,9 +81,7 @@ class QuarterModelTest {
                   + scheme.ledger.net("set:" + member + ":EUR"))
           .isEqualTo(earned.get(member));
     }
-    assertThat(scheme.ledger.net("ext:NETWORK:EUR"))
-        .as("paid out")
-        .isEqualTo(earned.get("NETWORK"));
+    assertThat(scheme.ledger.net("ext:NETWORK:EUR")).as("paid out without a request").isZero();
     assertThat(new Audit(scheme.ledger).unbacked()).isEmpty();
     assertThat(seen)
         .containsAll(PlainDisputes.STAGES)

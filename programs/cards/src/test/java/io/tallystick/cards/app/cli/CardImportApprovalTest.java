@@ -169,7 +169,9 @@ class CardImportApprovalTest {
   void theServerLoadsChangesOfOtherTablesButNoRival() throws IOException {
     requested(fee(77));
     requested(fee(88));
-    Files.writeString(tables.resolve("caps.csv"), "member,currency,cap\nA,EUR,12345\n");
+    Files.writeString(
+        tables.resolve("caps.csv"),
+        "member,currency,stop_at\nA,EUR,12345\nA,USD,none\nB,EUR,none\nB,USD,none\nC,EUR,none\n");
     requested(fee(0));
     ledger.approveAll();
 
