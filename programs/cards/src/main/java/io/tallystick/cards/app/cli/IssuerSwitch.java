@@ -1,7 +1,6 @@
 package io.tallystick.cards.app.cli;
 
 import io.tallystick.cards.scheme.table.Catalogue;
-import io.tallystick.cards.scheme.table.LinkRow;
 import io.tallystick.cards.scheme.table.Member;
 import io.tallystick.cards.scheme.table.TableName;
 import io.tallystick.cards.scheme.table.Tables;
@@ -9,7 +8,6 @@ import io.tallystick.program.ledger.Ledger;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Names the issuers that an import switches to forwarded messages. Create it before the import. */
 final class IssuerSwitch {
@@ -31,14 +29,7 @@ final class IssuerSwitch {
       return Optional.empty();
     }
     Tables now = catalogue.latest(Set.of(TableName.MEMBERS, TableName.BINS, TableName.LINKS));
-    List<String> issuers =
-        Stream.concat(
-                now.bins().routedIssuers().stream(),
-                now.links().stream().filter(LinkRow::isIssuer).map(LinkRow::member))
-            .filter(notSwitched::contains)
-            .distinct()
-            .sorted()
-            .toList();
+    List<String> issuers = now.issuers().stream().filter(notSwitched::contains).toList();
     if (issuers.isEmpty()) {
       return Optional.empty();
     }

@@ -96,7 +96,25 @@ public final class TableLoading {
     // Before the tables are in force, so that every member has accounts when its files are cleared.
     ledger.open(MemberAccounts.of(tables));
     GuardedChange guarded = guard.apply(before, tables);
-    return changes.isEmpty() ? new Result(List.of(), false) : change(changes, guarded, who);
+    List<String> effects = new ArrayList<>(switchedIssuers(before, tables));
+    effects.addAll(guarded.effects());
+    return changes.isEmpty()
+        ? new Result(List.of(), false)
+        : change(changes, effects, guarded.isApprovedAlone(), who);
+  }
+
+  private static List<String> switchedIssuers(Tables before, Tables after) {
+    List<String> switched =
+        after.issuers().stream()
+            .filter(before.members()::containsKey)
+            .filter(code -> !before.members().get(code).hasSwitched())
+            .filter(code -> after.members().get(code).hasSwitched())
+            .toList();
+    return switched.isEmpty()
+        ? List.of()
+        : List.of(
+            "Warning: this switches %s to forwarded messages. Their hosts must be ready for them."
+                .formatted(String.join(", ", switched)));
   }
 
   /** Their balances could no longer be spent, and their holds would not be posted. */
@@ -117,9 +135,13 @@ public final class TableLoading {
     }
   }
 
-  private Result change(Map<TableName, TableChange> changes, GuardedChange guarded, String who) {
+  private Result change(
+      Map<TableName, TableChange> changes,
+      List<String> effects,
+      boolean areBanksApproved,
+      String who) {
     changes.values().forEach(change -> submitParts(TableStore.parts(change.after())));
-    boolean isApproved = guarded.isApprovedAlone() && OF_BANKS.containsAll(changes.keySet());
+    boolean isApproved = areBanksApproved && OF_BANKS.containsAll(changes.keySet());
     if (isApproved || !approvals.isRequired()) {
       return putInForce(changes, who);
     }
@@ -127,7 +149,7 @@ public final class TableLoading {
         .changeTables(
             Subject.CARD_TABLES,
             List.copyOf(changes.values()),
-            guarded.effects(),
+            effects,
             RequestedTables.arguments(changes.values(), who),
             () -> putInForce(changes, who))
         .orElse(new Result(List.of(), true));

@@ -169,6 +169,16 @@ public final class Tables {
     return Collections.unmodifiableNavigableMap(members);
   }
 
+  /** The members that have a routed range or an issuer's link, sorted. */
+  public List<String> issuers() {
+    return Stream.concat(
+            bins().routedIssuers().stream(),
+            links().stream().filter(LinkRow::isIssuer).map(LinkRow::member))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
   /** The ranges of card numbers. */
   public Bins bins() {
     return bins;

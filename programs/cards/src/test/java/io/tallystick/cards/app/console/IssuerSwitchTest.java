@@ -75,6 +75,17 @@ class IssuerSwitchTest {
     assertThat(loadMembers("")).contains("as before").doesNotContain("switched");
   }
 
+  @Test
+  void theApproverSeesWhomAnImportSwitches() throws IOException {
+    ledger.guardImports();
+
+    assertThat(loadMembers("")).contains("once approved, this import switches");
+
+    assertThat(tasks()).contains(TASK);
+    assertThat(ledger.waiting().get(0).rows())
+        .anyMatch(row -> row.note().contains("Warning: this switches B to forwarded messages"));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"rebuilt", "forward"})
   void anyOtherValueIsRefused(String messages) throws IOException {
