@@ -4,6 +4,7 @@ import io.tallystick.cards.authorisation.routed.log.RoutedAuthorisation;
 import io.tallystick.cards.scheme.table.Member;
 import io.tallystick.program.console.Task;
 import io.tallystick.program.console.Tone;
+import io.tallystick.program.currency.Money;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -55,11 +56,16 @@ final class LimitTasks {
             Tone.BAD,
             "%s has not presented an original credit of %s"
                 .formatted(acquirer, credit.message().money(credit.unpresentedCredit())),
-            "%s has paid it out, and its reservation has expired. Ask %s to present it: the record still clears. Otherwise repay %1$s with cards position correct."
-                .formatted(credit.issuer(), acquirer))
+            "%1$s has paid it out, and it still uses the limit of %2$s. Ask %2$s to present it. Otherwise release it first, so that its record no longer clears. Once the release is approved, repay %1$s with: cards position correct %2$s %3$s %4$s --credit %1$s --reference credit-%5$s"
+                .formatted(
+                    credit.issuer(),
+                    acquirer,
+                    credit.currency(),
+                    Money.format(credit.unpresentedCredit(), credit.currency()),
+                    networkId))
         .see(Links.authorisation(networkId))
         .command(
-            "Once the issuer is repaid in another way",
+            "If it will not be presented, release it before the correction",
             List.of("cards", "authorisation", "release", Long.toString(networkId)));
   }
 }

@@ -69,10 +69,10 @@ final class MemberPages implements ConsolePages.Section {
         .number("Collateral", one -> Cell.money(one.funds().collateral().net(), one.currency()))
         .number("On hold", one -> Cell.money(one.funds().onHold(), one.currency()))
         .number(
-            "Cap",
+            "Limit",
             one ->
                 one.cap().map(cap -> Cell.money(cap.stopAt(), one.currency())).orElse(Cell.EMPTY))
-        .number("Cap in use", MemberPages::capUsed);
+        .number("Limit in use", MemberPages::capUsed);
   }
 
   /** The most used caps. */
@@ -85,9 +85,9 @@ final class MemberPages implements ConsolePages.Section {
     String note =
         capped.size() > BARS_MAX
             ? "The fullest " + BARS_MAX + " of " + capped.size()
-            : "Exposure against the cap";
+            : "Exposure against the limit";
     Bars bars =
-        new Bars("Caps in use", note, "No member has a cap.")
+        new Bars("Limits in use", note, "No member has a limit.")
             .means(Tone.PLAIN, "below " + WARN_PERCENT + " %")
             .means(Tone.WARN, "from " + WARN_PERCENT + " %")
             .means(Tone.BAD, "from " + BAD_PERCENT + " %");
@@ -145,7 +145,7 @@ final class MemberPages implements ConsolePages.Section {
         .add("Paid in", Cell.money(one.funds().paidIn(), currency))
         .add("Collateral", Cell.money(one.funds().collateral().net(), currency))
         .add("Debt", Cell.money(debt, currency).in(debt > 0 ? Tone.BAD : Tone.PLAIN))
-        .add("Cap in use", capUsed(one).over(cap));
+        .add("Limit in use", capUsed(one).over(cap));
   }
 
   private Table<WindowLog.Window> windows(Member member) {

@@ -88,7 +88,7 @@ public final class Payload {
   }
 
   boolean isOriginalCredit() {
-    return ProcessingCode.isOriginalCredit(text(Elements.PROCESSING_CODE));
+    return RoutedMessage.isOriginalCredit(text(Elements.PROCESSING_CODE));
   }
 
   /** Whether element 48 begins with the word {@code PA}. The rest never becomes a string. */

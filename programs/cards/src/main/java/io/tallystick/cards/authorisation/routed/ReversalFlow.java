@@ -74,7 +74,7 @@ final class ReversalFlow {
 
   private CompletableFuture<CardResponse> record(
       RoutedAuthorisation found, RoutedRequest original) {
-    long total = original.isApproved() ? reversal.amount() : 0;
+    long total = original.isApproved() ? RoutingRules.totalAfter(reversal, found) : 0;
     Details details = arrival.payload().details(original.way());
     return steps
         .write(found, new Change.Reversed(original.step(), total, reversal.key().stan(), details))

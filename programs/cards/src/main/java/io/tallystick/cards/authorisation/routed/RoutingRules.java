@@ -78,6 +78,11 @@ final class RoutingRules {
         true);
   }
 
+  /** In minor units. The presented part of a credit has been repaid, so the cardholder keeps it. */
+  static long totalAfter(CardRequest reversal, RoutedAuthorisation found) {
+    return Math.max(reversal.amount(), found.isReservedCredit() ? found.presented() : 0);
+  }
+
   private static boolean stands(RoutedAuthorisation found, RoutedRequest request) {
     return request.isApproved()
         && !request.isReversed()
@@ -134,7 +139,8 @@ final class RoutingRules {
             .changes(Change.Reversed.class)
             .filter(
                 earlier ->
-                    earlier.request() == original.step() && earlier.total() == reversal.amount())
+                    earlier.request() == original.step()
+                        && earlier.total() == totalAfter(reversal, found))
             .anyMatch(
                 earlier ->
                     reversal.type().isAdvice() || earlier.stan().equals(reversal.key().stan()));

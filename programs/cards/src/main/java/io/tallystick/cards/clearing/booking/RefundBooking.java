@@ -200,7 +200,10 @@ final class RefundBooking {
     if (!(booking.card() instanceof RoutedSale side)) {
       return book.add(booking.transfers, RefundBook.Credit.NONE);
     }
-    side.log().expireBy(nowNs);
+    Optional<Rejection> excess = RoutedCredit.refuse(side);
+    if (excess.isPresent()) {
+      return excess;
+    }
     RefundBook.Credit credit = RoutedCredit.of(side);
     return rules
         .refuseRefund(booking.record(), booking.transfers.issuer())

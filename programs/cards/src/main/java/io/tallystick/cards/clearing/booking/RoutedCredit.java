@@ -2,7 +2,11 @@ package io.tallystick.cards.clearing.booking;
 
 import io.tallystick.cards.authorisation.routed.log.RoutedAuthorisation;
 import io.tallystick.cards.clearing.refund.RefundBook;
+import io.tallystick.cards.scheme.error.ClearingError;
+import io.tallystick.cards.scheme.file.Field;
 import io.tallystick.cards.scheme.file.Presentment;
+import io.tallystick.cards.scheme.file.Rejection;
+import java.util.Optional;
 
 /** Refund records that present an original credit. They take its next step as a sale does. */
 final class RoutedCredit {
@@ -14,14 +18,34 @@ final class RoutedCredit {
         record, log, /* isFinal= */ false, /* isExpired= */ false, /* storesMatch= */ false, 0);
   }
 
-  /** What the credit that a record presents means for its sender's limit. */
+  /**
+   * Empty if the record fits into what remains of its credit. More would repay the issuer twice.
+   */
+  static Optional<Rejection> refuse(RoutedSale side) {
+    Presentment record = side.record();
+    RoutedAuthorisation log = side.log();
+    if (!log.currency().equals(record.currency())) {
+      String why = "the original credit was approved in " + log.currency();
+      return Optional.of(Rejection.of(record, Field.CURRENCY, ClearingError.ORIGINAL_DIFFERS, why));
+    }
+    if (record.amount() <= log.unpresentedCredit()) {
+      return Optional.empty();
+    }
+    String why =
+        log.isReleasedCredit()
+            ? "the network has released this original credit, and settles it by a correction"
+            : "records cannot exceed their original credit: the remainder is %d minor units"
+                .formatted(log.unpresentedCredit());
+    return Optional.of(
+        Rejection.of(record, Field.AMOUNT, ClearingError.AMOUNT_EXCEEDS_ORIGINAL, why));
+  }
+
+  /** What the credit means for the sender's limit, if {@link #refuse} has passed its record. */
   static RefundBook.Credit of(RoutedSale side) {
     if (!side.takesStep()) {
       return RefundBook.Credit.NONE;
     }
-    long amount = side.record().amount();
     long reserved = side.isExpired() ? 0 : side.log().reserved();
-    return new RefundBook.Credit(
-        amount <= side.log().unpresentedCredit(), Math.min(reserved, amount));
+    return new RefundBook.Credit(/* covers= */ true, Math.min(reserved, side.record().amount()));
   }
 }

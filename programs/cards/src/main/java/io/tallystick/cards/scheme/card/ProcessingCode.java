@@ -45,11 +45,6 @@ public enum ProcessingCode {
     return element.startsWith("09");
   }
 
-  /** Whether it is a credit that the issuer pays out at once, without waiting for clearing. */
-  public static boolean isOriginalCredit(String element) {
-    return element.startsWith("26") || element.startsWith("28");
-  }
-
   public boolean includes(String element) {
     return element.length() >= 2 && codes.contains(element.substring(0, 2));
   }

@@ -18,7 +18,8 @@ public enum ClearingError implements ErrorCode {
   ACQUIRER_OVER_LIMIT(
       UNPROCESSABLE, "A refund or reversal would take its acquirer beyond its limit `stop_at`."),
   AMOUNT_EXCEEDS_ORIGINAL(
-      UNPROCESSABLE, "A refund or dispute is for more than what remains of the sale."),
+      UNPROCESSABLE,
+      "A refund or dispute is for more than what remains of the sale or original credit."),
   AMOUNT_OUT_OF_RANGE(
       UNPROCESSABLE, "A record's amount is 0, or above the largest that a clearing file allows."),
   ARN_CHECK_DIGIT(INVALID, "The last digit of the acquirer reference number (ARN) is wrong."),

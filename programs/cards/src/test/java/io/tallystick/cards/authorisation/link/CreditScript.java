@@ -100,8 +100,7 @@ final class CreditScript {
             + ledger.cardholderBalances(List.of(ACCOUNT)).get(ACCOUNT).debitsPending();
       }
       case "tasks" -> {
-        Stream<String> amounts =
-            TASK.matcher(ShownPage.text(pages.all(), "now")).results().map(one -> one.group(1));
+        Stream<String> amounts = TASK.matcher(now()).results().map(one -> one.group(1));
         return String.join(" ", Stream.concat(Stream.of("tasks"), amounts).toList());
       }
       case "pay-out" -> {
@@ -129,7 +128,12 @@ final class CreditScript {
     }
   }
 
-  private RoutedAuthorisation credit(String number) {
+  /** The text of the console's page with the tasks. */
+  String now() {
+    return ShownPage.text(pages.all(), "now");
+  }
+
+  RoutedAuthorisation credit(String number) {
     return new RouteLogs(ledger)
         .ofCard(Issuing.token(Samples.CARD), 0).stream()
             .filter(one -> !one.message().kind().isDebit())

@@ -2,6 +2,8 @@ package io.tallystick.cards.authorisation.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.cards.authorisation.routed.log.RoutedTrace;
+import io.tallystick.cards.scheme.card.AuthorisationEvent;
 import io.tallystick.cards.scheme.ledger.Code;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.ForwardingLedger;
@@ -52,16 +54,35 @@ class OriginalCreditsTest {
 
       a matching record clears whatever has become of the limit or the acquirer, but only once
       approved a 900 3=260000; table CAPS A,EUR,0; suspend
-      clear refund:901:id=1 refund:900:id=1 refund:900:id=1 -> member_suspended ok member_suspended
+      clear refund:901:id=1 refund:900:id=1 refund:900:id=1 -> amount_exceeds_original ok amount_exceeds_original
 
-      the rest of a credit stays reserved, and an excess is an ordinary refund
+      the rest of a credit stays reserved, and an excess or another currency is rejected
       approved a 900 3=260000; clear refund:1:id=1 refund:99:id=1 -> ok ok; credits 800
-      clear refund:901:id=1 refund:5:id=1:usd -> acquirer_over_limit acquirer_over_limit; credits 800
-      clear refund:900:id=1 -> ok; credits 0
+      clear refund:801:id=1 refund:5:id=1:usd -> amount_exceeds_original original_differs; credits 800
+      clear refund:800:id=1 -> ok; credits 0
+
+      a presented credit does not clear again, although there is headroom
+      approved a 100 3=260000; clear refund:100:id=1 refund:100:id=1 -> ok amount_exceeds_original
+      clear refund:1:code=1 refund:1:rrn=1 refund:900 -> amount_exceeds_original amount_exceeds_original ok
+
+      a reversal leaves the presented part of a credit with the cardholder
+      approved a 100 3=260000; clear refund:40:id=1 -> ok
+      r 0400 100 3=260000 of=a -> 00; issuer 0420 95=40 -> 00; credits 0; r 0401 100 3=260000 of=a -> 00; owed 0
+      clear refund:60:id=1 -> amount_exceeds_original
+
+      an expired credit uses the limit until it is presented, reversed or released
+      approved a 300 3=260000; approved b 300 3=260000; approved c 400 3=260000; pass P8D; credits 1000
+      d 0100 1 3=260000 -> 05; clear refund:1 refund:100:id=1 -> acquirer_over_limit ok; credits 900; tasks 3.00 4.00 2.00
+      r 0420 300 3=260000 id=b -> 00; issuer 0420 -> 00; credits 600; release 3; credits 200
+      e 0100 701 3=260000 -> 05; approved f 700 3=260000
+
+      a released credit is neither cleared nor reversed, although there is headroom
+      approved a 200 3=260000; pass P8D; release 1; r 0420 200 3=260000 id=a -> 00; owed 0
+      clear refund:200:id=1 refund:1:rrn=1 -> amount_exceeds_original amount_exceeds_original
 
       a reversed credit, and a refund's own request, give no right to clear
       approved a 900 3=260000; r 0420 900 3=260000 of=a -> 00; issuer 0420 -> 00; approved b 5000 3=200000
-      clear refund:1001:id=1 refund:5000:id=2 -> acquirer_over_limit acquirer_over_limit; pass P8D; tasks
+      clear refund:900:id=1 refund:5000:id=2 -> amount_exceeds_original acquirer_over_limit; pass P8D; tasks
 
       an advice neither makes nor raises a credit
       a 0120 5000 3=260000 -> 30 44=003; approved b 10 3=260000; c 0120 5000 3=200000 id=b -> 30 44=003; credits 10
@@ -70,7 +91,7 @@ class OriginalCreditsTest {
       approved a 100 3=260000; approved b 200 3=260000; approved c 300 3=260000; clear refund:50:id=3 -> ok; tasks
       pass P8D; tasks 1.00 2.00 2.50; table CAPS A,EUR,0; clear refund:100:id=1 -> ok; tasks 2.00 2.50
       r 0420 200 3=260000 id=b -> 00; issuer 0420 -> 00; tasks 2.50
-      release 3; tasks; clear refund:250:id=3 -> acquirer_over_limit
+      release 3; tasks; clear refund:250:id=3 -> amount_exceeds_original
 
       without a limit a credit is still reserved, and its record ends that
       table CAPS A,EUR,none; approved a 90000000 3=260000; credits 90000000; clear refund:90000000:id=1 -> ok; credits 0
@@ -104,14 +125,29 @@ class OriginalCreditsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"pass P8D", "r 0420 600 3=260000 of=a -> 00; issuer 0420 -> 00"})
-  void aRecordClearsIfItsReservationEndsMeanwhile(String end) {
+  @ValueSource(strings = {"release 1", "r 0420 600 3=260000 of=a -> 00; issuer 0420 -> 00"})
+  void aRecordIsRejectedIfItsCreditEndsMeanwhile(String end) {
     CreditScript script = new CreditScript(folder);
     script.play("approved a 600 3=260000");
 
-    assertThat(script.clear(beforeRefunds(script, end), List.of("refund:600:id=1", "refund:401")))
-        .containsExactly("ok", "acquirer_over_limit");
+    assertThat(script.clear(beforeRefunds(script, end), List.of("refund:600:id=1", "refund:1000")))
+        .containsExactly("amount_exceeds_original", "ok");
     script.play("credits 0; tasks");
+  }
+
+  @Test
+  void theOperatorSeesACreditAsSuchAndTheStepsThatEndItInOrder() {
+    CreditScript script = new CreditScript(folder);
+    script.play("approved a 600 3=260000; clear refund:100:id=1 -> ok; pass P8D");
+    long networkId = script.credit("1").key().networkId();
+
+    AuthorisationEvent first = RoutedTrace.read(script.ledger, networkId).events().get(0);
+    assertThat(first.name()).isEqualTo("request");
+    assertThat(first.detail()).startsWith("Original credit of 6.00 EUR");
+    assertThat(script.now())
+        .containsSubsequence(
+            "release it first",
+            "cards position correct A EUR 5.00 --credit B --reference credit-" + networkId);
   }
 
   /** Plays some lines after the first chain of refunds was judged, and before it is submitted. */

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds the approved original credits whose reservations have expired unpresented: their issuers
- * have paid them out, and have not been repaid. Not thread-safe.
+ * Finds the approved original credits whose terms have expired unpresented: their issuers have paid
+ * them out, and have not been repaid. Not thread-safe.
  */
 public final class ExpiredCredits {
   private final Ledger ledger;
@@ -27,7 +27,7 @@ public final class ExpiredCredits {
   /** By the account of a currency's reservations. */
   private final Map<String, Projection<Holds>> holds = new HashMap<>();
 
-  /** By the network id of each expired hold that was seen: its credits that are still unpaid. */
+  /** By the network id of each overdue hold that was seen: its credits that are still unpaid. */
   private final Map<Long, List<RouteKey>> unpaid = new LinkedHashMap<>();
 
   /** The reservations that no step has ended. */
@@ -38,7 +38,8 @@ public final class ExpiredCredits {
     public void apply(Settled row) {
       Phase phase = row.phase();
       if (phase.type() == Phase.Type.HOLD) {
-        long expiresNs = row.timestampNs() + TimeUnit.SECONDS.toNanos(phase.timeoutSeconds());
+        int termSeconds = phase.timeoutSeconds() - CreditAccounts.OVERDUE_SECONDS;
+        long expiresNs = row.timestampNs() + TimeUnit.SECONDS.toNanos(termSeconds);
         open.put(row.id(), new Hold(row.data().data64(), expiresNs));
       } else if (phase.type() == Phase.Type.VOID) {
         open.remove(phase.hold());

@@ -45,7 +45,6 @@ public final class ReservationRelease {
     }
     long nowNs = ledger.newestNs();
     found.expireBy(nowNs);
-    // An expired credit reserves nothing, but keeps its task and its right to clear.
     if ((!found.isOpen() && found.unpresentedCredit() == 0) || reserved == 0) {
       throw CardError.HOLD_ENDED.error(
           "authorisation %d holds nothing: it is %s"
@@ -75,7 +74,7 @@ public final class ReservationRelease {
     long networkId = found.key().networkId();
     String money = found.message().money(reserved);
     return found.isReservedCredit()
-        ? "Original credit %s: %s has paid out %s for %s, which has not presented it. The release does not repay that."
+        ? "Original credit %s: %s has paid out %s for %s, which has not presented it. After the release its record is rejected, so repay the issuer with cards position correct."
             .formatted(networkId, found.issuer(), money, found.key().acquirer())
         : "Authorisation %s reserves %s of the limit of %s."
             .formatted(networkId, money, found.issuer());

@@ -1,7 +1,6 @@
 package io.tallystick.cards.authorisation.routed.log;
 
 import io.tallystick.cards.scheme.card.CardRequest;
-import io.tallystick.cards.scheme.card.ProcessingCode;
 import io.tallystick.cards.scheme.event.cardholder.CopyRecorded;
 import io.tallystick.cards.scheme.event.cardholder.MessageType;
 import io.tallystick.cards.scheme.event.cardholder.ResponseCode;
@@ -228,19 +227,18 @@ public final class RoutedAuthorisation {
   /** Whether it is an original credit whose first step reserves its amount. Older ones did not. */
   public boolean isReservedCredit() {
     return hasMessage()
-        && ProcessingCode.isOriginalCredit(message().pointOfSale().processingCode())
+        && RoutedMessage.isOriginalCredit(message().pointOfSale().processingCode())
         && (steps.isEmpty() ? !message().type().isAdvice() : steps.get(0).step().reserved() > 0);
   }
 
-  /**
-   * What the issuer has paid out for a reserved credit and is still owed, even after its expiry.
-   */
+  /** What the issuer has paid out for a reserved credit, and its records can still repay. */
   public long unpresentedCredit() {
-    return isReservedCredit()
-            && isReversible()
-            && changes(Change.Released.class).findAny().isEmpty()
-        ? authorised - presented
-        : 0;
+    return isReservedCredit() && isReversible() ? authorised - presented : 0;
+  }
+
+  /** Whether the operator has ended a credit, to repay its issuer by a correction. */
+  public boolean isReleasedCredit() {
+    return isReservedCredit() && changes(Change.Released.class).findAny().isPresent();
   }
 
   /** Records that the ledger has refused to void its hold, which has therefore ended. */
@@ -248,9 +246,13 @@ public final class RoutedAuthorisation {
     isExpired = true;
   }
 
-  /** Expires it if its term has passed at a time, in nanoseconds since 1970. */
+  /**
+   * Expires it if its term has passed at a time, in nanoseconds since 1970. A credit stays
+   * reserved, since its issuer has paid it out.
+   */
   public void expireBy(long nowNs) {
-    isExpired |= hasMessage() && !Instant.ofEpochSecond(0, nowNs).isBefore(expires());
+    isExpired |=
+        hasMessage() && !isReservedCredit() && !Instant.ofEpochSecond(0, nowNs).isBefore(expires());
   }
 
   boolean isExpired() {
@@ -311,7 +313,7 @@ public final class RoutedAuthorisation {
 
   /** Whether the issuer may still hold the amount, as it can after the reservation has expired. */
   public boolean isReversible() {
-    return status == Status.OPEN;
+    return status == Status.OPEN && !isReleasedCredit();
   }
 
   /**
@@ -374,7 +376,7 @@ public final class RoutedAuthorisation {
         .timestampNs();
   }
 
-  /** Increments do not postpone it. */
+  /** The end of its term, when a credit only becomes overdue. Increments do not postpone it. */
   public Instant expires() {
     return requested().plusSeconds(first().received().holdSeconds());
   }

@@ -7,6 +7,7 @@ import io.tallystick.cards.scheme.event.route.MessageOwed;
 import io.tallystick.cards.scheme.event.route.OwedDropped;
 import io.tallystick.cards.scheme.event.route.OwedEnded;
 import io.tallystick.cards.scheme.event.route.RouteStep;
+import io.tallystick.cards.scheme.event.route.RoutedMessage;
 import io.tallystick.cards.scheme.file.WireNames;
 import io.tallystick.cards.scheme.ledger.Code;
 import io.tallystick.cards.scheme.presentment.Original;
@@ -56,8 +57,9 @@ public record RoutedTrace(
     String name = "reserved";
     long amount = step.reserved();
     if (step.change() instanceof Change.Received received) {
-      name = WireNames.of(received.message().type());
-      amount = received.message().amount();
+      RoutedMessage message = received.message();
+      name = message.isOriginalCredit() ? "request" : WireNames.of(message.type());
+      amount = message.amount();
     } else if (step.change() instanceof Change.Decided decided) {
       name = WireNames.of(decided.outcome());
       amount = decided.amount();

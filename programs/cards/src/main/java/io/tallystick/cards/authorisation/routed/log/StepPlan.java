@@ -179,6 +179,9 @@ public final class StepPlan {
     }
     if (step.reserved() > 0 && reservedChange() != 0) {
       long seconds = Duration.between(Instant.ofEpochSecond(0, nowNs), after.expires()).toSeconds();
+      if (after.isReservedCredit()) {
+        seconds += CreditAccounts.OVERDUE_SECONDS;
+      }
       rows.add(
           reservation(key.holdId(step.number()), step.reserved())
               .with(Phase.holding((int) Math.max(1, seconds))));

@@ -9,6 +9,12 @@ import java.util.stream.Stream;
 
 /** The accounts of the holds that reserve original credits. Such a hold is never posted. */
 public final class CreditAccounts {
+  /**
+   * How long a hold outlasts its credit's term: 30 years, so only a step ends it. The term can
+   * still be read from the hold's timeout.
+   */
+  public static final int OVERDUE_SECONDS = 30 * 365 * 86_400;
+
   private static final String PREFIX = CardholderAccounts.routed("credits:");
 
   private CreditAccounts() {}

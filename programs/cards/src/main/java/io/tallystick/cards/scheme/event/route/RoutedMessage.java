@@ -71,6 +71,16 @@ public record RoutedMessage(
         List.of(at.terminal, at.merchant, at.name));
   }
 
+  /** Whether element 3 marks a credit that the issuer pays out without waiting for clearing. */
+  public static boolean isOriginalCredit(String processingCode) {
+    return processingCode.startsWith("26") || processingCode.startsWith("28");
+  }
+
+  /** Whether it is the request for such a credit. */
+  public boolean isOriginalCredit() {
+    return type == MessageType.CHECK && isOriginalCredit(pointOfSale.processingCode);
+  }
+
   /** An amount in its currency, for people. */
   public String money(long minorUnits) {
     return Amounts.text(minorUnits, currency);
@@ -81,7 +91,12 @@ public record RoutedMessage(
         switch (type) {
           case REQUEST -> "Authorisation request for ";
           case PARTIAL -> "Authorisation request for up to ";
-          case CHECK -> kind.isDebit() ? "Card check for " : "Refund request for ";
+          case CHECK -> {
+            if (isOriginalCredit()) {
+              yield "Original credit of ";
+            }
+            yield kind.isDebit() ? "Card check for " : "Refund request for ";
+          }
           case INCREMENT -> "Increment of ";
           case ADVICE -> "Advice of ";
           case DECLINE_ADVICE -> "Advice of a decline of ";
