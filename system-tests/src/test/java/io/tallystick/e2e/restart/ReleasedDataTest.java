@@ -88,6 +88,7 @@ class ReleasedDataTest {
               .at(node.url())
               .with(Map.of("USER", "anna", "TALLYSTICK_CARDS_PASSWORD", "stored"));
       StoredNotes.arePrintedBack(node);
+      List<JsonNode> usedCodes = transfers(node).stream().map(one -> one.required("code")).toList();
       showTheSame(answers, tallystick, clock);
       stateLimits(work, tallystick, clock);
       List<JsonNode> booked = transfers(node);
@@ -97,7 +98,7 @@ class ReleasedDataTest {
         tallystick.inThisJvm(clock, command.asText()).ok();
       }
 
-      onlyNewKindsOfBookkeepingWereAdded(booked, transfers(node));
+      onlyNewKindsOfBookkeepingWereAdded(usedCodes, booked, transfers(node));
       showTheSame(answers, tallystick, clock);
       if (answers.get("queries").has("fx queue list")) {
         tallystick.inThisJvm(clock, "queue pay-in A EUR 10 --reference new").ok();
@@ -120,8 +121,7 @@ class ReleasedDataTest {
 
   /** A program may catch up on steps that the release did not record; those move no money. */
   private static void onlyNewKindsOfBookkeepingWereAdded(
-      List<JsonNode> before, List<JsonNode> now) {
-    List<JsonNode> usedCodes = before.stream().map(transfer -> transfer.required("code")).toList();
+      List<JsonNode> usedCodes, List<JsonNode> before, List<JsonNode> now) {
     assertThat(now).containsAll(before);
     for (JsonNode added : now.stream().filter(transfer -> !before.contains(transfer)).toList()) {
       if (storesStatement(added) || storesSettlementTerms(added)) {
