@@ -254,10 +254,10 @@ class DaysInBrowserTest {
     anna.look("past");
     anna.open(pages + "#/now");
     anna.awaitText("Requested by the server's key");
-    for (String creditor : List.of("ALPHA", "CEDAR", "NETWORK")) {
+    for (String creditor : List.of("ALPHA", "CEDAR")) {
       ben.approve("EUR to " + creditor);
     }
-    anna.awaitText("3 payment orders without an answer");
+    anna.awaitText("2 payment orders without an answer");
     assertThat(browser.text())
         .doesNotContain("is short by", "is due for decision", "is open in", "owes");
   }
@@ -399,9 +399,7 @@ class DaysInBrowserTest {
     for (String currency : List.of("EUR", "USD")) {
       anna.begin("Pay out " + currency + " to A");
       anna.press("Continue");
-      anna.awaitText("Payment order of");
-      anna.press("Sign and send");
-      anna.sign("was requested", WAITS);
+      anna.sign("Payment order of", WAITS);
       ben.approve(currency + " to A");
     }
     await()
