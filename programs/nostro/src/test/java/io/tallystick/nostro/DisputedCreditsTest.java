@@ -176,6 +176,27 @@ final class DisputedCreditsTest {
         .doesNotContain(" 0.00");
     assertThat(ShownTasks.of(bank, folder))
         .contains("A corrected credit", "81.00 EUR of NORTH is disputed");
+    assertThat(bank.item(ItemKind.CONFLICT).shownAmount()).isEqualTo(81_00);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          C90 NORTH B1 | C90 NORTH B1, D150 - B2 | It waits for cash, because the nostro account EUR1 holds only 40.00 EUR
+          C90 NORTH B1, C900 SOUTH B2 | C90 NORTH B1, C9 SOUTH B2, D120 - B3 | and without the disputed 1011.00 EUR
+          C90 NORTH B1 | C9 NORTH B1 | 81.00 EUR of NORTH is disputed, and funds nothing. Decide
+          """)
+  void theTaskOfAnUnpaidOrderNamesTheCause(String booked, String corrected, String cause)
+      throws IOException {
+    load(booked);
+    new PayingBank(bank, folder.resolve("bank")).approve(new PayOut("NORTH", "EUR", 80_00, "o"));
+    load(corrected);
+
+    assertThat(ShownTasks.of(bank, folder))
+        .contains("is approved, but not paid", cause)
+        .doesNotContain("has the funds");
   }
 
   @Test

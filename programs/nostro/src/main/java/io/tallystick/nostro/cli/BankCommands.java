@@ -37,17 +37,17 @@ public final class BankCommands {
             "statement",
             "List the statements that are stored for each booking day.",
             verb("list", StatementsCommand::new)),
-        orders(),
+        orders(folder),
         items());
   }
 
-  private Noun orders() {
+  private Noun orders(Path folder) {
     return noun(
         "order",
         "List payment orders, and end those that the bank leaves in doubt.",
         verb("list", OrdersCommand::new).alias("bank orders"),
         verb("withdraw", OrderEndCommands.Withdraw::new).alias("bank withdraw"),
-        verb("reject", OrderEndCommands.Reject::new).alias("bank reject"),
+        verb("reject", () -> new OrderEndCommands.Reject(folder)).alias("bank reject"),
         verb("confirm", OrderEndCommands.Confirm::new).alias("bank confirm"),
         verb("release", ReleaseCommand::new).alias("bank release"));
   }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
 import io.tallystick.nostro.booking.ForwardCredits;
+import io.tallystick.nostro.desk.RefundedFiles;
 import io.tallystick.nostro.event.entry.EntryNote.Purpose;
 import io.tallystick.nostro.load.BankFileLoading;
 import io.tallystick.nostro.load.BankFolder;
@@ -128,6 +129,8 @@ final class BankLoadCommand extends BankCommand {
       all.add(report(file.getFileName().toString(), loaded));
     }
     bookDue(ledger);
+    new RefundedFiles(program.money(ledger), recovery.folder.resolve("bank"))
+        .setAside(program.tables(ledger));
     program.afterImport(ledger);
     printJson(all);
     if (refusal.isPresent()) {

@@ -57,7 +57,7 @@ final class ItemsCommand extends BankCommand {
         .column("day", row -> row.item.day())
         .text("age", row -> ageDays(row) + " d")
         .field("age_days", this::ageDays)
-        .amount("amount", row -> row.item.amount())
+        .amount("amount", row -> row.item.shownAmount())
         .text("payer", row -> payer(row.item.party()))
         .field("payer", row -> row.item.party().name())
         .field("bic", row -> row.item.party().bic())

@@ -1,5 +1,6 @@
 package io.tallystick.nostro.cli;
 
+import io.tallystick.nostro.desk.RefundedFiles;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.orderbook.ForgottenDecisions;
 import io.tallystick.nostro.orderbook.OrderBook;
@@ -15,10 +16,13 @@ import io.tallystick.program.forgotten.OperatorDecisions.Ending;
 import io.tallystick.program.forgotten.Undecided;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Commands that end a payment order without a message from the bank. */
@@ -35,12 +39,12 @@ final class OrderEndCommands {
     @Mixin final RequestOptions waiting = new RequestOptions();
 
     @Override
-    protected final int run(Ledger ledger) {
+    protected final int run(Ledger ledger) throws IOException {
       return end(ledger, program.money(ledger));
     }
 
     /** Returns the exit code. */
-    abstract int end(Ledger ledger, MemberMoney money);
+    abstract int end(Ledger ledger, MemberMoney money) throws IOException;
 
     final Placed placed(MemberMoney money) {
       return OrderBook.of(money)
@@ -123,10 +127,26 @@ final class OrderEndCommands {
       },
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} ORDER"})
   static final class Reject extends About {
+    @Option(
+        names = "--folder",
+        paramLabel = "DIR",
+        description =
+            "The program's folder, from which the order's file is set aside (default: ${DEFAULT-VALUE}).")
+    Path folder;
+
+    Reject(Path folder) {
+      this.folder = folder;
+    }
+
     @Override
-    int end(Ledger ledger, MemberMoney money) {
+    int end(Ledger ledger, MemberMoney money) throws IOException {
       Placed placed = placed(money);
       PaymentOutcome outcome = new OrderDecisions(money).reject(placed, who());
+      // The approval refunds at once, and no server may be running then.
+      if (new RefundedFiles(money, folder.resolve("bank")).setAside(placed)
+          && outcome.isWaiting()) {
+        ledger.warn("if the rejection is not approved, repeat the pay-out to get its file again");
+      }
       return report(placed.payOut(), outcome, "is rejected and refunded");
     }
   }

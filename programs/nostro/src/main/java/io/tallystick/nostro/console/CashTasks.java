@@ -1,6 +1,7 @@
 package io.tallystick.nostro.console;
 
 import io.tallystick.nostro.money.NostroAccount;
+import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.orderbook.OrderRequests.Stage;
 import io.tallystick.nostro.reconcile.NostroFunds;
 import io.tallystick.nostro.table.Nostro;
@@ -78,6 +79,29 @@ public final class CashTasks {
     return missing > 0
         ? Optional.of(bringBack(nostro, Math.min(missing, swept)))
         : Optional.empty();
+  }
+
+  /** What keeps an approved order from being booked, if it is the cash or a disputed credit. */
+  Optional<String> whyUnpaid(PaymentOrder order) {
+    return accounts.all().stream()
+        .filter(nostro -> !order.isAdvice() && nostro.name().equals(order.nostro().name()))
+        .findFirst()
+        .flatMap(
+            nostro ->
+                funds
+                    .shortage(order, nostro, accounts.tables(), cash -> cash)
+                    .map(why -> "It waits for cash, because " + why + '.')
+                    .or(() -> disputedCredit(nostro, order.payee().member())));
+  }
+
+  private Optional<String> disputedCredit(Nostro nostro, String member) {
+    long disputed = funds.disputed(nostro, member);
+    return disputed == 0
+        ? Optional.empty()
+        : Optional.of(
+            "%s of %s is disputed, and funds nothing. Decide its open item in %s."
+                .formatted(
+                    accounts.money(disputed, nostro.currency()).phrase(), member, nostro.name()));
   }
 
   private long swept(Nostro nostro) {

@@ -103,7 +103,10 @@ final class OrderSteps {
   private Task notBooked(Unpaid approved) {
     String cause =
         approved.isDue()
-            ? "The server books it as soon as the member may be paid, has the funds, and does not need them for its next settlement. If this task stays, the server's log has the cause."
+            ? new CashTasks(accounts)
+                .whyUnpaid(approved.order())
+                .orElse(
+                    "The server books it as soon as the member may be paid, has the funds, and does not need them for its next settlement. If this task stays, the server's log has the cause.")
             : "The server has tried it for seven days. To pay it, repeat its command.";
     return new Task(
             Tone.INFO, "The order " + name(approved.order()) + " is approved, but not paid", cause)
@@ -178,7 +181,9 @@ final class OrderSteps {
   private Action reject(PaymentOrder order) {
     String effect =
         "Ends the order %s as rejected, and refunds it. If the bank pays it after all, the money has left twice.";
-    return decision("Reject and refund", effect, "reject", order);
+    List<String> folder =
+        accounts.folders().program().map(one -> "--folder=" + one.normalize()).stream().toList();
+    return decision("Reject and refund", effect, "reject", order).then(folder);
   }
 
   private Action confirm(PaymentOrder order) {

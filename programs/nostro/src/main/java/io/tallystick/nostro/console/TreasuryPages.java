@@ -263,7 +263,7 @@ public final class TreasuryPages implements ConsolePages.Section {
         .text("Cause", one -> Cell.text(one.item().what()).over(party(one.item())))
         .text("Resolved by", one -> Cell.text("bank " + one.item().commands()))
         .number("Age in days", one -> Cell.count(one.ageDays(clock)))
-        .number("Amount", one -> accounts.money(one.item().amount(), one.nostro().currency()))
+        .number("Amount", one -> accounts.money(one.item().shownAmount(), one.nostro().currency()))
         .state(
             "Kind",
             one ->

@@ -73,6 +73,7 @@ public final class BankDesk {
       new AccountClaims(money).update(List.of(), tables.nostros());
     }
 
+    new RefundedFiles(money, folder).setAside(tables);
     ForgottenPayOuts forgotten = OrderBook.of(money).forgotten().payOuts();
     forgotten.update();
     if (!tables.nostros().isEmpty()) {

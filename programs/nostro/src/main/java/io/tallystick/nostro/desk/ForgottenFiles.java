@@ -52,7 +52,10 @@ public final class ForgottenFiles {
       List<WrittenOrder> forgotten = unknown(read(folder));
       payOuts.discard(forgotten.stream().map(WrittenOrder::terms).toList());
       for (WrittenOrder order : forgotten) {
-        move(order.file(), Files.createDirectories(target));
+        if (move(order.file(), Files.createDirectories(target))) {
+          ledger.warn(
+              order.file() + " is an order that the recovery has discarded: moved to " + target);
+        }
       }
     }
   }
@@ -108,14 +111,15 @@ public final class ForgottenFiles {
     return unknown;
   }
 
-  private void move(Path file, Path target) throws IOException {
+  /** Returns false if another process has taken the file. */
+  static boolean move(Path file, Path target) throws IOException {
     try {
       Files.move(file, target.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
     } catch (NoSuchFileException movedByAnother) {
-      return;
+      return false;
     }
     WholeFile.force(target);
     WholeFile.force(file.toAbsolutePath().getParent());
-    ledger.warn(file + " is an order that the recovery has discarded: moved to " + target);
+    return true;
   }
 }

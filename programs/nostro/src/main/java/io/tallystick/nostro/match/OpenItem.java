@@ -13,6 +13,7 @@ import java.time.LocalDate;
  * @param what why it is open
  * @param member to whom it is booked or probably belongs; empty for none
  * @param isAlarm whether money may be lost or booked twice
+ * @param disputed minor units that members would lose by its correction
  */
 public record OpenItem(
     String name,
@@ -23,7 +24,27 @@ public record OpenItem(
     String text,
     String what,
     String member,
-    boolean isAlarm) {
+    boolean isAlarm,
+    long disputed) {
+
+  /** An item that disputes no member's money. */
+  public OpenItem(
+      String name,
+      ItemKind kind,
+      LocalDate day,
+      long amount,
+      Counterparty party,
+      String text,
+      String what,
+      String member,
+      boolean isAlarm) {
+    this(name, kind, day, amount, party, text, what, member, isAlarm, 0);
+  }
+
+  /** For lists. A corrected day has no amount of its own, so it shows what is disputed. */
+  public long shownAmount() {
+    return amount == 0 ? disputed : amount;
+  }
 
   /** The commands that end it. A debit has no payer to return it to. */
   public String commands() {
@@ -35,17 +56,20 @@ public record OpenItem(
 
   /** Returns a copy with the party and text of the bank's entry. */
   public OpenItem with(Counterparty entryParty, String entryText) {
-    return new OpenItem(name, kind, day, amount, entryParty, entryText, what, member, isAlarm);
+    return new OpenItem(
+        name, kind, day, amount, entryParty, entryText, what, member, isAlarm, disputed);
   }
 
   /**
    * Returns a copy that names a member's disputed money.
    *
-   * @param lost with its currency
+   * @param lost minor units
+   * @param lostText the same with its currency
    */
-  public OpenItem disputing(String loser, String lost) {
-    String more = "%s; %s of %s is disputed, and funds nothing".formatted(what, lost, loser);
-    return new OpenItem(name, kind, day, amount, party, text, more, loser, isAlarm);
+  public OpenItem disputing(String loser, long lost, String lostText) {
+    String more = "%s; %s of %s is disputed, and funds nothing".formatted(what, lostText, loser);
+    return new OpenItem(
+        name, kind, day, amount, party, text, more, loser, isAlarm, disputed + lost);
   }
 
   /** Whether it keeps a member's money from being used. */
@@ -56,6 +80,6 @@ public record OpenItem(
   /** Returns a copy whose reference names a member. */
   public OpenItem naming(String named) {
     return new OpenItem(
-        name, kind, day, amount, party, text, what + ", names " + named, named, isAlarm);
+        name, kind, day, amount, party, text, what + ", names " + named, named, isAlarm, disputed);
   }
 }

@@ -70,6 +70,11 @@ public final class OrderBook {
       return order.payOut();
     }
 
+    public String fileName() {
+      return "%s-%s-%s.xml"
+          .formatted(order.payee().member(), order.payee().currency(), name.instruction());
+    }
+
     public long orderedNs() {
       return steps.get(0).timestampNs();
     }

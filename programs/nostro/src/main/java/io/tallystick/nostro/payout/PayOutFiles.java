@@ -11,7 +11,6 @@ import io.tallystick.nostro.order.OrderFile;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.orderbook.OrderBook.Placed;
-import io.tallystick.nostro.table.Instruction;
 import io.tallystick.program.cli.Failures;
 import io.tallystick.program.file.OrderNotWritten;
 import io.tallystick.program.file.Pacs009;
@@ -100,17 +99,7 @@ final class PayOutFiles {
                 () ->
                     SettlementDate.of(
                         order.nostro(), ordered, program.calendars(ledger, placed.orderedNs())));
-    Instruction payee = order.payee();
-    Path file =
-        folders
-            .orders()
-            .resolve(
-                payee.member()
-                    + '-'
-                    + payee.currency()
-                    + '-'
-                    + placed.name().instruction()
-                    + ".xml");
+    Path file = folders.orders().resolve(placed.fileName());
     if (!isRepeated && !unwritten.contains(PayOut.of(order))) {
       // The booker has stalled, and another process has written the order in its place.
       return file;

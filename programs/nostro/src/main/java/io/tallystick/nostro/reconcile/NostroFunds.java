@@ -19,6 +19,7 @@ import io.tallystick.program.currency.MinorUnits;
 import io.tallystick.program.ledger.Ledger;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -58,6 +59,13 @@ public final class NostroFunds {
     return read(nostro, tables).disputed;
   }
 
+  /** Minor units of a member's credits that the bank's corrections would take. */
+  public long disputed(Nostro nostro, String member) {
+    return Registers.query(
+        money,
+        registers -> registers.catchUp(nostro).disputed().byMember().getOrDefault(member, 0L));
+  }
+
   /**
    * Refuses an order above the {@link #cash} and the account's credit line. Only the return of a
    * credit may draw on suspense.
@@ -67,12 +75,20 @@ public final class NostroFunds {
    * @throws TallystickException {@code nostro_short}
    */
   public void require(PaymentOrder order, BankTables tables, LongUnaryOperator freeCash) {
-    Nostro nostro = order.nostro();
+    Optional<String> shortage = shortage(order, order.nostro(), tables, freeCash);
+    if (shortage.isPresent()) {
+      throw BankError.NOSTRO_SHORT.error(shortage.get());
+    }
+  }
+
+  /** Why {@link #require} would refuse an order from an account; empty if the cash suffices. */
+  public Optional<String> shortage(
+      PaymentOrder order, Nostro nostro, BankTables tables, LongUnaryOperator freeCash) {
     Funds funds = read(nostro, tables);
     long suspense = order.isToPayer() ? funds.doubtfulBeside(order.amount()) : funds.suspense;
     long free = freeCash.applyAsLong(funds.held - suspense);
     if (free < order.amount() - nostro.creditLine()) {
-      throw BankError.NOSTRO_SHORT.error(
+      return Optional.of(
           "the nostro account %s holds only %s %s after the orders under way%s%s%s: fund it, or load the"
                   .formatted(
                       nostro.name(),
@@ -87,6 +103,7 @@ public final class NostroFunds {
               + " bank's latest statement"
               + swept(nostro));
     }
+    return Optional.empty();
   }
 
   private String swept(Nostro nostro) {

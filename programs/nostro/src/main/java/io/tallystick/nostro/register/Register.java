@@ -153,7 +153,9 @@ public final class Register implements Projection.State {
     String currency = account.nostro().currency();
     OpenItem item = finding.item();
     for (Map.Entry<String, Long> loss : losses.entrySet()) {
-      item = item.disputing(loss.getKey(), account.money().text(loss.getValue(), currency));
+      item =
+          item.disputing(
+              loss.getKey(), loss.getValue(), account.money().text(loss.getValue(), currency));
     }
     return new Finding(item, finding.key(), finding.payment(), finding.statement());
   }
