@@ -6,6 +6,7 @@ import io.tallystick.fx.trades.ledger.Code;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.LedgerIdentity;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Restore;
 import io.tallystick.program.memory.InMemoryLedger;
@@ -106,6 +107,12 @@ enum Defect {
       @Override
       public Optional<Restore> lastRestore() {
         return Optional.empty();
+      }
+
+      /** Otherwise the marks of earlier bookings would show that the ledger has gone back. */
+      @Override
+      public LedgerIdentity identity() {
+        return new LedgerIdentity("another-" + newestNs(), /* isDrill= */ false);
       }
     };
   }
