@@ -66,17 +66,30 @@ class RepeatedPaymentsTest {
     Map<String, String> files = files(release.resolve("work"));
     assertThat(String.join("", files.values())).contains("<TxId>", "<UETR>", "<BkToCstmrStmt>");
     Map<String, String> written = files(work);
+    // Members also get the tables of their fees.
+    written.keySet().removeIf(name -> name.matches(".*\\.(bins|interchange)\\.csv"));
     assertThat(written.keySet()).isEqualTo(files.keySet());
     assertSoftly(
         softly ->
             files.forEach(
                 (name, text) ->
-                    softly.assertThat(written.get(name)).as(name).isEqualTo(forCbpr(text))));
+                    softly
+                        .assertThat(written.get(name))
+                        .as(name)
+                        .isEqualTo(withFeeColumns(forCbpr(text)))));
+  }
+
+  /** A statement has five further last columns, which are empty for a correction. */
+  private static String withFeeColumns(String file) {
+    return file.contains(",rrn,text")
+        ? file.replace(",rrn,text", ",rrn,text,product,file,accepted,rule,base")
+            .replaceAll("(?m)^0x.*", "$0,,,,,")
+        : file;
   }
 
   /**
-   * The only intended differences, which CBPR+ requires of an order through a nostro account: a
-   * business service, and references in SWIFT's character set. Its message id and UETR stay.
+   * The differences that CBPR+ requires of an order through a nostro account: a business service,
+   * and references in SWIFT's character set. Its message id and UETR stay.
    */
   private static String forCbpr(String file) {
     return file.contains("<AppHdr")
