@@ -9,11 +9,13 @@ import io.tallystick.program.remote.ControlPolicy;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.system.Browser;
+import io.tallystick.system.TestClock;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,7 +37,9 @@ class BilateralInBrowserTest {
     assumeTrue(
         Browser.isInstalled(),
         "no chromium and chromedriver on the PATH: the pages are not tested in a browser");
-    try (SignedDesk desk = SignedDesk.start(folder);
+    // A request for tables has three rows, so the default leaves room for less than a page of them.
+    Map<String, String> room = Map.of("accounts.guarded.approvals-waiting-max", "512");
+    try (SignedDesk desk = SignedDesk.start(folder, TestClock.start(), room);
         Browser browser = Browser.start(folder.resolve("profile"))) {
       prepare(desk);
       StringWriter log = new StringWriter();

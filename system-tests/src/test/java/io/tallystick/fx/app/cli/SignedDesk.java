@@ -41,7 +41,7 @@ final class SignedDesk implements AutoCloseable {
   private final Path folder;
   private final TestNode node;
 
-  private SignedDesk(Path folder, Clock clock) {
+  private SignedDesk(Path folder, Clock clock, Map<String, String> further) {
     this.folder = folder;
     this.clock = clock;
     Map<String, String> settings =
@@ -50,7 +50,7 @@ final class SignedDesk implements AutoCloseable {
             "signed",
             "security.operator-key",
             PublicKeyText.write(operator.publicKey()));
-    node = TestNode.in(folder.resolve("ledger")).set(settings).clock(clock).embed();
+    node = TestNode.in(folder.resolve("ledger")).set(settings).set(further).clock(clock).embed();
   }
 
   /** Starts the node and creates the desk's participant and ledgers. */
@@ -59,7 +59,12 @@ final class SignedDesk implements AutoCloseable {
   }
 
   static SignedDesk start(Path folder, Clock clock) throws IOException {
-    SignedDesk desk = new SignedDesk(folder, clock);
+    return start(folder, clock, Map.of());
+  }
+
+  static SignedDesk start(Path folder, Clock clock, Map<String, String> settings)
+      throws IOException {
+    SignedDesk desk = new SignedDesk(folder, clock, settings);
     KeyFile.write(folder.resolve("anna.pem"), desk.anna);
     desk.createParticipant("fx", desk.anna, desk.ben);
     try (LedgerClient client = desk.client(desk.operator)) {
