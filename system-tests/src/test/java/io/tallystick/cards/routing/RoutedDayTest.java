@@ -14,8 +14,10 @@ import io.tallystick.iso8583.MessageDraft;
 import io.tallystick.iso8583.ReceivedMessage;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.remote.RemoteLedger;
+import io.tallystick.system.Keyspace;
 import io.tallystick.system.Launcher;
 import io.tallystick.system.Running;
+import io.tallystick.system.SharedCassandra;
 import io.tallystick.system.TestCluster;
 import io.tallystick.system.TestNode;
 import io.tallystick.traffic.card.AcquirerLink;
@@ -66,7 +68,10 @@ final class RoutedDayTest {
   @Test
   void positionsAreExactThroughOutagesOfIssuersFolderAndAcceptors() throws Exception {
     Path nodes = folder.resolve("nodes");
-    try (TestCluster group = TestCluster.launch(nodes, 3, (number, node) -> {})) {
+    // An import reads the policy of control, which a cluster stores in Cassandra.
+    Keyspace journal = SharedCassandra.keyspace();
+    try (TestCluster group =
+        TestCluster.launch(nodes, 3, (number, node) -> node.journal(journal))) {
       TestNode leader = group.node(group.awaitLeader());
       Launcher tallystick =
           Launcher.in(folder).at(leader.url()).with("TALLYSTICK_CARDS_PASSWORD", "test");
