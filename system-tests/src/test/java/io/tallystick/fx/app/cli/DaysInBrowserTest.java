@@ -402,13 +402,8 @@ class DaysInBrowserTest {
       anna.sign("Payment order of", WAITS);
       ben.approve(currency + " to A");
     }
-    await()
-        .atMost(WAIT)
-        .until(
-            () ->
-                browser
-                    .run("return document.querySelector('.task:not(.request)') === null")
-                    .asBoolean());
+    String tasks = "return document.querySelector('.task:not(.request)')?.innerText ?? ''";
+    await().atMost(WAIT).untilAsserted(() -> assertThat(browser.run(tasks).asText()).isEmpty());
 
     StringWriter defaults = new StringWriter();
     run(defaults, "fx", "defaults");
