@@ -13,9 +13,10 @@ import java.util.regex.Pattern;
 
 /** Words times in the program's zone, by the program's clock: that one decides what is late. */
 public record PageClock(Instant now, ZoneId zone) {
-  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("HH:mm z", Locale.ENGLISH);
   private static final DateTimeFormatter SECONDS =
-      DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
+      DateTimeFormatter.ofPattern("HH:mm:ss z", Locale.ENGLISH);
   private static final Pattern UTC_TIME =
       Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d{1,9})?Z");
 
@@ -23,7 +24,7 @@ public record PageClock(Instant now, ZoneId zone) {
     return LocalDate.ofInstant(now, zone);
   }
 
-  /** Such as {@code 14:00} today, and {@code 2026-12-28 14:00} on another day. */
+  /** Such as {@code 14:00 CET} today, and {@code 2026-12-28 14:00 CET} on another day. */
   public String text(Instant time) {
     return text(time, TIME);
   }
@@ -60,7 +61,7 @@ public record PageClock(Instant now, ZoneId zone) {
         .in(now.isAfter(time) ? Tone.BAD : Tone.PLAIN);
   }
 
-  /** Such as {@code 14:00, 25 min late}. */
+  /** Such as {@code 14:00 CET, 25 min late}. */
   public String due(Instant deadline) {
     return text(deadline) + ", " + left(deadline);
   }
@@ -89,7 +90,7 @@ public record PageClock(Instant now, ZoneId zone) {
         time.truncatedTo(ChronoUnit.SECONDS).atZone(zone));
   }
 
-  /** Such as {@code 2026-12-28 14:05, Europe/Zurich}. */
+  /** Such as {@code 2026-12-28 14:05 CET, Europe/Zurich}. */
   String caption() {
     return today() + " " + TIME.format(now.atZone(zone)) + ", " + zone.getId();
   }

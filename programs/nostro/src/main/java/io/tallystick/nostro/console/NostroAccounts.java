@@ -270,6 +270,15 @@ public final class NostroAccounts {
     return openItems(nostro).bank().draws();
   }
 
+  /** The number of open items in all accounts, without those of some names. */
+  public long openItemsApartFrom(Set<String> names) {
+    return all().stream()
+        .filter(nostro -> backlog(nostro).openItems() > 0)
+        .flatMap(nostro -> items(nostro).stream())
+        .filter(one -> !names.contains(one.item().name()))
+        .count();
+  }
+
   List<Item> items(Nostro nostro) {
     return openItems(nostro).list().stream().map(item -> new Item(nostro, item)).toList();
   }

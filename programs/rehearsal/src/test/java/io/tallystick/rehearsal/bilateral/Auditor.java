@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Judges one desk by the bank's book, the messages that it has received, and its approver's list.
@@ -252,7 +253,10 @@ final class Auditor {
    */
   void checkTasks(List<BilateralTask> tasks) {
     read();
-    Set<String> subjects = tasks.stream().map(BilateralTask::subject).collect(Collectors.toSet());
+    Set<String> subjects =
+        tasks.stream()
+            .flatMap(task -> Stream.concat(Stream.of(task.subject()), task.payables().stream()))
+            .collect(Collectors.toSet());
     Map<String, Instant> found = new TreeMap<>();
     for (Tally.Fixed fixing : Market.BANKS.stream().flatMap(tally::of).toList()) {
       String name = fixing.terms.fixing().toString();

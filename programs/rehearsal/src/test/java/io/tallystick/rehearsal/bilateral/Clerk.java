@@ -64,7 +64,7 @@ final class Clerk {
     handled.clear();
     for (BilateralTask task : tasks) {
       if (task.code().equals("nostro_short")) {
-        fund(Currency.valueOf(task.subject().split(" ", 2)[1]));
+        fund(Currency.valueOf(task.subject().substring(0, 3)));
       }
       List<BilateralTask.Remedy> sound =
           task.remedies().stream().filter(one -> isSound(task, one.words(), tasks)).toList();
@@ -94,9 +94,7 @@ final class Clerk {
     if (task.code().equals("receipt_unapplied")) {
       return task.counterparty() + item(task).currency();
     }
-    return task.code().matches("exposure_limit|counterparty_overdue")
-        ? task.subject().split(" ", 2)[0]
-        : task.code() + task.subject();
+    return task.code() + task.subject();
   }
 
   private void fund(Currency currency) {
@@ -110,7 +108,8 @@ final class Clerk {
     return switch (words.get(1) + ' ' + words.get(2)) {
       case "trade affirm" -> isRight(side(words.get(3))) && !isInCls(words.get(3));
       case "trade accept" -> !isInCls(words.get(3));
-      case "trade route" -> isInCls(words.get(3)) == words.get(4).equals("cls");
+      case "trade route" -> words.get(4).equals(isInCls(words.get(3)) ? "cls" : "here");
+      case "fixing set-off" -> false; // No counterparty of the rehearsal agrees to one.
       case "receipt confirm" -> isOwner(task.counterparty(), task);
       case "receipt dismiss" -> isOwner(site.name, task);
       case "receipt apply" -> isOwner(FixingName.parse(words.get(4)).counterparty(), task);
@@ -350,8 +349,10 @@ final class Clerk {
       case "fixing agree" -> decisions.agree(FixingName.parse(first));
       case "fixing void" ->
           decisions.voidFixings(words.stream().skip(2).map(FixingName::parse).toList());
-      case "fixing release" -> decisions.release(List.of(FixingName.parse(first)));
-      case "fixing write-off" -> decisions.writeOff(FixingName.parse(first), words.get(3));
+      case "fixing release" ->
+          decisions.release(words.stream().skip(2).map(FixingName::parse).toList());
+      case "fixing write-off" ->
+          decisions.writeOffs().ofLegs(List.of(Map.entry(FixingName.parse(first), words.get(3))));
       case "fixing pay" ->
           life.payables
               .pay(
@@ -363,7 +364,7 @@ final class Clerk {
       case "receipt apply" ->
           decisions.apply(first, words.stream().skip(3).map(FixingName::parse).toList());
       case "receipt repay" -> decisions.repay(first);
-      case "receipt write-off" -> decisions.writeOff(first);
+      case "receipt write-off" -> decisions.writeOffs().ofReceipts(List.of(first));
       default -> throw new AssertionError("the clerk does not know the command " + words);
     };
   }

@@ -5,6 +5,7 @@ import io.tallystick.fx.bilateral.event.CounterpartyEvent;
 import io.tallystick.fx.bilateral.event.FixingName;
 import io.tallystick.fx.bilateral.event.RunEvent;
 import io.tallystick.rehearsal.bilateral.Market.Currency;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -63,7 +64,9 @@ record OrderControls(Site site, Tally tally) {
         owedCents(
             ordered,
             (one, currency) ->
-                at.isAfter(currency.closes(currency.payableOn(one.terms.valueDate(), one.madeAt))));
+                at.isAfter(currency.closes(currency.payableOn(one.terms.valueDate(), one.madeAt)))
+                    && (!tally.isRefund(one, currency)
+                        || at.isAfter(one.madeAt.plus(Duration.ofDays(5)))));
     boolean isReleased =
         releases(ordered)
             .anyMatch(

@@ -47,6 +47,7 @@ final class Tally {
 
     private final Map<Currency, Long> writtenOff = new EnumMap<>(Currency.class);
     private boolean isRetired;
+    private boolean isAgreed;
 
     private Fixed(FixingEvent.Made terms, Instant madeAt) {
       this.terms = terms;
@@ -61,12 +62,11 @@ final class Tally {
           .sum();
     }
 
-    /** All nets of a value date are exchanged for each other. */
+    /**
+     * All nets of a value date are exchanged for each other, and so are a trade and its changes.
+     */
     boolean isExchangedFor(Fixed other) {
-      return equals(other)
-          || (terms.basis() == FixingEvent.Basis.NET
-              && other.terms.basis() == FixingEvent.Basis.NET
-              && terms.valueDate().equals(other.terms.valueDate()));
+      return terms.fixing().series().equals(other.terms.fixing().series());
     }
 
     private Map<Integer, Long> orders(Currency currency) {
@@ -96,6 +96,8 @@ final class Tally {
       fixings.remove(replaced.fixing());
     } else if (event instanceof CounterpartyEvent.Stopped stop) {
       stoppedAt.put(stop.counterparty(), at);
+    } else if (event instanceof FixingEvent.Agreed agreed && fixings.containsKey(agreed.fixing())) {
+      get(agreed.fixing()).isAgreed = true;
     } else if (event instanceof FixingEvent.TradesListed listed) {
       get(listed.fixing()).lists.add(listed);
     } else if (event instanceof FixingEvent.Retired retired) {
@@ -114,7 +116,7 @@ final class Tally {
           .writtenOff
           .merge(
               currency,
-              Math.min(off.amount().size(), open(get(off.fixing()), currency)),
+              Math.min(off.amount().size(), unsettled(get(off.fixing()), currency)),
               Long::sum);
     } else if (event instanceof ReceiptEvent receipt) {
       count(receipt, at);
@@ -131,7 +133,8 @@ final class Tally {
       // A decision on an entry that has gone settles nothing.
       return;
     } else if (event instanceof ReceiptEvent.Applied part && fixings.containsKey(part.fixing())) {
-      long size = Math.min(part.amount().size(), open(get(part.fixing()), currency(part.amount())));
+      long size =
+          Math.min(part.amount().size(), unsettled(get(part.fixing()), currency(part.amount())));
       applied.add(
           new ReceiptEvent.Applied(part.receipt(), part.fixing(), part.amount().sized(size)));
     } else if (event instanceof ReceiptEvent.Repaid repaid) {
@@ -159,8 +162,38 @@ final class Tally {
             .sum();
   }
 
-  /** Without a sign. A fixing that has left the desk's memory never opens again. */
+  /** Without a sign. The balance of a changed gross trade falls on its latest amounts. */
   long open(Fixed fixing, Currency currency) {
+    if (fixing.terms.basis() != FixingEvent.Basis.GROSS || fixing.isAgreed) {
+      return unsettled(fixing, currency);
+    }
+    long balance = 0;
+    for (Fixed other : versions(fixing).filter(one -> !one.isAgreed).toList()) {
+      long sign = Long.signum(other.amount(currency)) * Long.signum(fixing.amount(currency));
+      if (sign < 0 || other.terms.fixing().number() <= fixing.terms.fixing().number()) {
+        balance += sign * unsettled(other, currency);
+      }
+    }
+    return Math.max(0, Math.min(balance, unsettled(fixing, currency)));
+  }
+
+  private Stream<Fixed> versions(Fixed fixing) {
+    return of(fixing.terms.fixing().counterparty()).filter(fixing::isExchangedFor);
+  }
+
+  /** Whether it is owed for our payment on an earlier version of a gross trade. */
+  boolean isRefund(Fixed fixing, Currency currency) {
+    return fixing.terms.basis() == FixingEvent.Basis.GROSS
+        && versions(fixing)
+            .anyMatch(
+                one ->
+                    one.terms.fixing().number() < fixing.terms.fixing().number()
+                        && one.amount(currency) < 0
+                        && moved(one, currency) > 0);
+  }
+
+  /** Without a sign. A fixing that has left the desk's memory never opens again. */
+  private long unsettled(Fixed fixing, Currency currency) {
     return fixing.isRetired
         ? 0
         : Math.abs(fixing.amount(currency))

@@ -83,7 +83,7 @@ final class BilateralService implements Runnable, BilateralRound.Log {
     Map<String, BilateralTask> urgent = new LinkedHashMap<>();
     for (BilateralTask task : BilateralTasks.of(desk, new PayableWaits(desk, payables.money()))) {
       if (task.deadline().filter(now.plus(WARNING_TIME)::isAfter).isPresent()) {
-        urgent.put(task.code() + ' ' + task.subject(), task);
+        urgent.put(task.code() + ' ' + task.subject() + ' ' + task.deadline().get(), task);
       }
     }
     alarmed.retainAll(urgent.keySet());

@@ -13,6 +13,9 @@ import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.PaymentOutcome;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -104,7 +107,7 @@ final class DecisionCommands {
 
   @Command(
       description = {
-        "At a bank's own desk, change where a trade without an order settles.",
+        "At a bank's own desk, change where a trade without an order settles, or take it out of its nets.",
         APPROVED
       },
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} A/17 cls"})
@@ -112,25 +115,31 @@ final class DecisionCommands {
     @Parameters(index = "0", paramLabel = "ID", description = "Our side, such as A/17.")
     String id;
 
-    @Parameters(index = "1", paramLabel = "SYSTEM", description = "here, cls or other.")
+    @Parameters(index = "1", paramLabel = "SYSTEM", description = "here, gross, cls or other.")
     String system;
 
     @Override
     PaymentOutcome decide(Desk desk, Decisions decisions) {
-      return Desks.own(desk)
-          .terms()
-          .route(find(desk, id), SettlementSystem.parse("SYSTEM", system));
+      return Desks.own(desk).terms().route(find(desk, id), system(), isGross());
+    }
+
+    private boolean isGross() {
+      return system.equalsIgnoreCase("gross");
+    }
+
+    private SettlementSystem system() {
+      return isGross() ? SettlementSystem.HERE : SettlementSystem.parse("SYSTEM", system);
     }
 
     @Override
     String done() {
-      return id + " settles " + SettlementSystem.parse("SYSTEM", system).text();
+      return id + " settles " + (isGross() ? "gross" : system().text());
     }
   }
 
   @Command(
       description = {
-        "State that the counterparty has agreed a net, in place of its MT370, or a gross payable that a receivable offsets.",
+        "State that the counterparty has agreed a net, in place of its MT370, or a gross payable whose opposite was written off.",
         APPROVED
       },
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} B/N260107-1"})
@@ -172,7 +181,7 @@ final class DecisionCommands {
 
   @Command(
       description = {
-        "Let payables exceed the counterparty's limit, or go to an overdue counterparty.",
+        "Let payables exceed the counterparty's limit, go to an overdue counterparty, or leave although they may rebook a paid trade.",
         APPROVED + " The approval covers the named payables, and the overdue amount that it states."
       },
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} B/N260107-1"})
@@ -192,20 +201,60 @@ final class DecisionCommands {
   }
 
   @Command(
-      description = {"Write off the open rest of a receivable or a payable.", APPROVED},
-      footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} B/N260107-1 EUR"})
-  static final class WriteOff extends OnFixing {
-    @Parameters(index = "1", paramLabel = "CURRENCY", description = "Of the receivable or payable.")
-    String currency;
+      description = {
+        "State that the counterparty has agreed to set a changed trade's refund off against the trade that rebooks it.",
+        APPROVED
+      },
+      footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} B/T18-1 B/T17-2"})
+  static final class SetOff extends Decision {
+    @Parameters(index = "0", paramLabel = "PAYABLE", description = "Such as B/T18-1.")
+    String payable;
+
+    @Parameters(index = "1", paramLabel = "RECEIVABLE", description = "Such as B/T17-2.")
+    String receivable;
 
     @Override
     PaymentOutcome decide(Desk desk, Decisions decisions) {
-      return decisions.writeOff(name(), currency.toUpperCase(Locale.ROOT));
+      return decisions.setOffs().request(FixingName.parse(payable), FixingName.parse(receivable));
     }
 
     @Override
     String done() {
-      return "the %s of %s is written off".formatted(currency.toUpperCase(Locale.ROOT), fixing);
+      return payable + " is set off against " + receivable;
+    }
+  }
+
+  @Command(
+      description = {"Write off the open rest of receivables or payables.", APPROVED},
+      footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} B/N260107-1 EUR C/T17-1 USD"})
+  static final class WriteOff extends Decision {
+    @Parameters(
+        arity = "1..*",
+        paramLabel = "FIXING CURRENCY",
+        description = "A pair for each amount.")
+    List<String> words;
+
+    @Override
+    PaymentOutcome decide(Desk desk, Decisions decisions) {
+      require(words.size() % 2 == 0, "name a currency after each fixing, as in B/N260107-1 EUR");
+      return decisions.writeOffs().ofLegs(legs());
+    }
+
+    private List<Map.Entry<FixingName, String>> legs() {
+      return IntStream.range(0, words.size() / 2)
+          .mapToObj(
+              at ->
+                  Map.entry(
+                      FixingName.parse(words.get(2 * at)),
+                      words.get(2 * at + 1).toUpperCase(Locale.ROOT)))
+          .toList();
+    }
+
+    @Override
+    String done() {
+      return legs().stream()
+          .map(one -> "the %s of %s is written off".formatted(one.getValue(), one.getKey()))
+          .collect(Collectors.joining("; "));
     }
   }
 
@@ -254,15 +303,18 @@ final class DecisionCommands {
         APPROVED
       },
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} ITEM"})
-  static final class WriteOffReceipt extends OnReceipt {
+  static final class WriteOffReceipt extends Decision {
+    @Parameters(paramLabel = "ITEM", arity = "1..*", description = "As fx bank item list shows it.")
+    List<String> items;
+
     @Override
     PaymentOutcome decide(Desk desk, Decisions decisions) {
-      return decisions.writeOff(item);
+      return decisions.writeOffs().ofReceipts(items);
     }
 
     @Override
     String done() {
-      return item + " is written off";
+      return "written off: " + String.join(", ", items);
     }
   }
 }

@@ -49,7 +49,8 @@ final class FixingRunCommand extends DeskCommand {
       String subject,
       String text,
       Optional<String> deadline,
-      List<BilateralTask.Remedy> remedies) {
+      List<BilateralTask.Remedy> remedies,
+      List<String> payables) {
     static ShownTask of(BilateralTask task) {
       return new ShownTask(
           task.code(),
@@ -57,7 +58,8 @@ final class FixingRunCommand extends DeskCommand {
           task.subject(),
           task.text(),
           task.deadline().map(Instant::toString),
-          task.remedies());
+          task.remedies(),
+          task.payables());
     }
   }
 

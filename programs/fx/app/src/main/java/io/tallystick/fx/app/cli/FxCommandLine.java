@@ -171,6 +171,7 @@ public final class FxCommandLine {
         context.verb("agree", DecisionCommands.Agree::new),
         context.verb("void", DecisionCommands.VoidFixings::new),
         context.verb("release", DecisionCommands.Release::new),
+        context.verb("set-off", DecisionCommands.SetOff::new),
         context.verb("pay", FixingPayCommand::new),
         context.verb("write-off", DecisionCommands.WriteOff::new));
   }

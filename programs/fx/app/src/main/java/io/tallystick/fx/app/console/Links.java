@@ -2,6 +2,7 @@ package io.tallystick.fx.app.console;
 
 import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.book.TradeId;
+import io.tallystick.nostro.console.TreasuryPages;
 import io.tallystick.program.console.Address;
 import io.tallystick.program.console.Cell;
 import java.time.LocalDate;
@@ -19,6 +20,10 @@ public final class Links {
 
   public static Cell bank(String bank) {
     return Cell.text(bank).to(Address.of(BANKS, bank));
+  }
+
+  public static Cell nostro(String name) {
+    return Cell.text(name).to(Address.of(TreasuryPages.NAME, name));
   }
 
   public static Cell trade(Trade trade) {

@@ -12,8 +12,8 @@ import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.desk.BilateralDesk;
 import io.tallystick.fx.bilateral.event.FixingName;
 import io.tallystick.fx.bilateral.report.BilateralView;
+import io.tallystick.fx.bilateral.rules.CashLadder;
 import io.tallystick.fx.bilateral.tasks.BilateralTask;
-import io.tallystick.fx.bilateral.tasks.CashNeed;
 import io.tallystick.fx.trades.report.Amounts;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.reconcile.Reconciliation;
@@ -144,15 +144,16 @@ public final class BilateralDemo {
   }
 
   private void fund() throws IOException {
-    List<CashNeed> needs = steps.cashNeeds();
+    List<CashLadder.Rung> needs =
+        steps.ladders().stream().filter(one -> one.date().equals(day.valueDate())).toList();
     screen.tell("%s funds its nostro accounts with what they need:", OWN);
-    screen.show(new BilateralView(desk).cash(needs).table());
-    for (CashNeed need : needs) {
-      if (need.needed().minor() > 0) {
+    screen.show(BilateralView.ladders(needs).table());
+    for (CashLadder.Rung need : needs) {
+      if (need.needed() > 0) {
         steps
             .banks()
             .receive(
-                OWN, need.needed().currency(), need.needed().minor(), "funding " + day.valueDate());
+                OWN, need.funds().cash().currency(), need.needed(), "funding " + day.valueDate());
       }
     }
     steps.banks().report();

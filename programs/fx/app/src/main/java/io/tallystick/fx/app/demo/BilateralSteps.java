@@ -5,10 +5,10 @@ import io.tallystick.fx.app.kind.DeskKind;
 import io.tallystick.fx.bilateral.event.BilateralEvent;
 import io.tallystick.fx.bilateral.pay.PayableOrders;
 import io.tallystick.fx.bilateral.round.BilateralRound;
+import io.tallystick.fx.bilateral.rules.CashLadder;
 import io.tallystick.fx.bilateral.rules.Wait;
 import io.tallystick.fx.bilateral.tasks.BilateralTask;
 import io.tallystick.fx.bilateral.tasks.BilateralTasks;
-import io.tallystick.fx.bilateral.tasks.CashNeed;
 import io.tallystick.fx.bilateral.tasks.PayableWaits;
 import io.tallystick.fx.formats.file.CapturedFile;
 import io.tallystick.fx.trades.book.Trade;
@@ -96,8 +96,8 @@ final class BilateralSteps implements BilateralRound.Log {
     return BilateralTasks.of(payables.desk(), waits());
   }
 
-  List<CashNeed> cashNeeds() {
-    return CashNeed.all(payables.desk(), waits().cash());
+  List<CashLadder.Rung> ladders() {
+    return waits().outlook().ladders();
   }
 
   static TallystickException failed(String why) {

@@ -26,7 +26,7 @@ class BilateralAffirmationTest extends OwnDesk {
     theirs("C", "T1", 1000, ",");
     theirs("C", "T1", 1000, ",");
     assertThat(tasks())
-        .filteredOn(task -> !task.endsWith("USD"))
+        .filteredOn(task -> !task.matches(".* USD|exposure_limit C"))
         .containsExactly("trade_unconfirmed A/T2");
     confirmed("C", "T3", 1000, "cancel,T1");
     assertThat(ok("trade show A/T1")).contains("CANCELLED");
@@ -305,7 +305,7 @@ class BilateralAffirmationTest extends OwnDesk {
   }
 
   private List<String> tradeTasks() throws IOException {
-    return tasks().stream().filter(task -> !task.matches(".* (USD|EUR)")).toList();
+    return tasks().stream().filter(task -> !task.matches(".* (USD|EUR)|exposure_limit C")).toList();
   }
 
   private void fromC(String messages) throws IOException {

@@ -33,7 +33,17 @@ class BilateralConfirmationTest extends OwnDesk {
             "C EUR -100000000 gross",
             "C USD 125000000 gross");
     assertThat(rows(json("schedule show").get("cash"), "nostro", "to_pay", "needed"))
-        .containsExactly("EUR-1 100000000 0", "USD-1 125000000 25000000");
+        .containsExactly(
+            "EUR-1 100000000 0",
+            "EUR-1 0 0",
+            "EUR-1 0 0",
+            "EUR-1 0 0",
+            "EUR-1 0 0",
+            "USD-1 125000000 25000000",
+            "USD-1 0 0",
+            "USD-1 0 0",
+            "USD-1 0 0",
+            "USD-1 0 0");
   }
 
   @Test
@@ -100,7 +110,7 @@ class BilateralConfirmationTest extends OwnDesk {
     theirs("C", "T1", 1000, ",");
     ok("trade cancel B/XT9");
     assertThat(tasks())
-        .containsExactlyInAnyOrder("awaiting_approval C/T1-1 USD", "exposure_limit C/T1-1 USD");
+        .containsExactlyInAnyOrder("awaiting_approval C/T1-1 USD", "exposure_limit C");
   }
 
   @Test

@@ -90,14 +90,9 @@ class BilateralCutOffsTest extends OwnDesk {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "16:00, 10:01, false",
-    "16:00, 13:59, false",
-    "16:00, 14:01, true",
-    "21:00, 10:01, true"
-  })
-  void aReleaseIsAskedForIfBothWaitOrOurCurrencyClosesFirst(
-      String dollarsClose, String time, boolean isAsked) throws IOException {
+  @CsvSource({"16:00, 10:01", "16:00, 14:01", "21:00, 10:01"})
+  void aReleaseIsOfferedAsSoonAsTheLimitHoldsANet(String dollarsClose, String time)
+      throws IOException {
     table(
         "currencies",
         "currency,cut_off,zone,instalments",
@@ -108,7 +103,8 @@ class BilateralCutOffsTest extends OwnDesk {
     at(DAY, time);
 
     assertThat(pay()).isEmpty();
-    assertThat(tasks().contains("release_needed " + NET)).isEqualTo(isAsked);
+    assertThat(tasks()).containsExactly("exposure_limit B");
+    assertThat(ok("fixing run")).contains("fx fixing release " + NET);
 
     approved("fixing release " + NET);
     assertThat(pay()).containsExactly("B/EUR/N270113-1-B 1000");

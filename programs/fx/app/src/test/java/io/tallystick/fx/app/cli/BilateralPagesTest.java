@@ -44,7 +44,13 @@ class BilateralPagesTest extends OwnDesk {
   }
 
   private void press(String button) {
-    new PressedButton(pages().get(0).read().apply(Address.parse(allSelected())), button)
+    press(allSelected(), button);
+  }
+
+  private void press(String link, String button) {
+    ConsolePage page =
+        pages().stream().filter(one -> link.startsWith(one.name())).findFirst().orElseThrow();
+    new PressedButton(page.read().apply(Address.parse(link)), button)
         .run(
             ledger,
             (watched, out, words) ->
@@ -71,10 +77,10 @@ class BilateralPagesTest extends OwnDesk {
     assertThat(page("now"))
         .contains(
             "Trade unconfirmed: A/T2",
-            "A/T2|C|500.00 USD|400.00 EUR|17:00|Trade unconfirmed",
-            "B|" + NET + "|2027-01-13||1,000.00 EUR|17:00|Expected",
-            "B|" + NET + "|2027-01-13|1,250.00 USD||17:00|Exposure limit",
-            "USD-1|2027-01-13|0.00 USD|1,000,000.00 USD|1,250.00 USD|||Covered",
+            "A/T2|C|500.00 USD|400.00 EUR|17:00 CET|Trade unconfirmed",
+            "B|" + NET + "|2027-01-13||1,000.00 EUR|17:00 CET|Expected",
+            "B|" + NET + "|2027-01-13|1,250.00 USD||17:00 CET|Exposure limit",
+            "USD-1|2027-01-13|0.00 USD|1,000,000.00 USD|1,250.00 USD|500.00 USD|||Covered",
             "B: 0.00 of 0.00");
     assertThat(ShownPage.followLinks(pages()))
         .contains("banks/B", "treasury/USD-1")
@@ -131,7 +137,7 @@ class BilateralPagesTest extends OwnDesk {
     receive("B", "EUR", 900, "");
     at(DAY, "16:01");
     pressAndApprove("Apply to " + net, net);
-    assertThat(page("now")).contains("B: 125.00 of 0.00", "B|" + net + "|17:00|100.00 EUR");
+    assertThat(page("now")).contains("B: 125.00 of 0.00", "B|" + net + "|17:00 CET|100.00 EUR");
     assertThat(ok("member list")).contains("AAAADEFF own", "BBBBDEFF overdue");
     pressAndApprove("Write off EUR of " + net, "100.00");
     assertThat(tasks()).isEmpty();
@@ -157,7 +163,9 @@ class BilateralPagesTest extends OwnDesk {
     assertThat(ShownPage.json(pages(), "now").path("leading_rows").asInt()).isEqualTo(2);
     assertThat(ShownPage.json(pages(), "now").path("rows_before_tasks").asInt()).isOne();
     assertThat(ShownPage.json(pages(), allSelected()).path("tasks")).hasSize(10);
-    assertThat(ShownPage.json(pages(), "banks/B").path("tasks")).hasSize(12);
+    assertThat(ShownPage.json(pages(), "banks/B").findValuesAsText("what"))
+        .filteredOn(one -> one.startsWith("Trade"))
+        .hasSize(12);
   }
 
   @Test
@@ -171,12 +179,61 @@ class BilateralPagesTest extends OwnDesk {
 
   @Test
   void oneButtonReleasesAllSelectedPayables() throws IOException {
+    confirmed("C", "T2", 1000);
+    confirmed("C", "T3", 400);
+    agreedNet();
+    assertThat(pay()).isEmpty();
+    assertThat(page("now")).doesNotContain("Awaits approval");
+
+    press("Release all");
+
+    assertThat(page("now")).contains("Exposure limit|Awaits approval");
+    assertThat(pay()).hasSize(3);
+  }
+
+  @Test
+  void oneButtonWritesOffAllSelectedClaims() throws IOException {
     confirmed("C", "T1", 1000);
     confirmed("C", "T2", 400);
-    assertThat(pay()).isEmpty();
+    ok("fixing run");
+    receive("C", "EUR", 990, "");
+    approved("receipt apply " + item() + " C/T1-1");
+    approved("fixing release C/T1-1 C/T2-1");
+    pay();
+    at(DAY, "16:01");
+    assertThat(ShownPage.json(pages(), "now").toString()).contains("EUR 10.00 open");
 
-    pressAndApprove("Release all", "T2-1");
-    assertThat(pay()).hasSize(2);
+    pressAndApprove("Write off all", "10.00");
+
+    assertThat(tasks()).isEmpty();
+    assertThat(ledger.balance("fx-written-off:EUR").net()).isEqualTo(-410_00);
+  }
+
+  @Test
+  void buttonsStopAndResumeACounterpartyWithoutPayables() throws IOException {
+    press("banks/C", "Stop payments to C");
+
+    assertThat(page("now")).contains("Exceptions: 1", "Payments stopped: C");
+    assertThat(page("banks")).contains("Payments stopped");
+    pressAndApprove("Resume payments to C", "Lifts the stop");
+    assertThat(tasks()).isEmpty();
+  }
+
+  @Test
+  void thePageStatesTheNextRunAndRequestsItEarlier() throws IOException {
+    table(
+        "currencies",
+        "currency,cut_off,zone,instalments,runs_at",
+        "EUR,16:00,UTC,,\nUSD,16:00,UTC,,08:00");
+    importTables();
+    confirmed("C", "T1", 1000);
+    ok("fixing run");
+    assertThat(page("now"))
+        .contains("Next run, USD: 09:00 CET", "The next USD run is due at 09:00 CET");
+
+    pressAndApprove("Request the USD run", "USD 1,250.00 in 1 order");
+
+    assertThat(page("now")).doesNotContain("The next USD run");
   }
 
   @Test
@@ -198,7 +255,7 @@ class BilateralPagesTest extends OwnDesk {
 
     assertThat(ShownPage.json(pages(), "requests").path("remarks").findValuesAsText("text"))
         .singleElement(STRING)
-        .startsWith("Cut-off in Europe/Zurich: 17:00, ");
+        .startsWith("Cut-off: 17:00 CET, ");
   }
 
   @ParameterizedTest
@@ -238,23 +295,19 @@ class BilateralPagesTest extends OwnDesk {
     confirmed("C", "T2", 400);
     ok("fixing run");
     ok("payment stop C");
-    assertThat(tasks()).hasSize(2);
+    assertThat(tasks()).containsExactly("payments_stopped C");
 
     assertThat(page("now"))
-        .contains("Exceptions: 1", "The stop of all payments to C holds 2 payables: USD 1,750.00");
+        .contains("Exceptions: 1", "which holds USD 1,750.00 for C/T1-1, C/T2-1");
   }
 
   @Test
-  void aWaitForTheReceiptIsAnExceptionOnlyOnTheLastDay() throws IOException {
+  void tomorrowsWaitForTheReceiptIsAnExceptionToday() throws IOException {
     String terms = "EUR,USD,400,500,1.25,2027-01-11," + DAY.plusDays(1) + ",,\n";
     ok("trade import " + file(TRADE_COLUMNS + "T1,A,C,buy," + terms + "T1,C,A,sell," + terms));
     pay();
-    assertThat(tasks()).containsExactly("exposure_limit C/T1-1 USD");
-
-    at(DAY, "15:59");
-    assertThat(page("now")).contains("Exceptions: 0");
-    at(DAY, "16:00");
-    assertThat(page("now")).contains("Exceptions: 1", "Exposure limit: C/T1-1 USD");
+    assertThat(tasks()).containsExactly("exposure_limit C");
+    assertThat(page("now")).contains("Exceptions: 1", "Exposure limit: C");
   }
 
   @Test
@@ -268,6 +321,7 @@ class BilateralPagesTest extends OwnDesk {
   @Test
   void aSweepIsAssignedToOurOwnBank() throws IOException {
     entry("EUR", "D", 900, "NONREF//BK1");
+    assertThat(page("now")).contains("Exceptions: 1");
     assertThat(page("now"))
         .containsSubsequence("item assign " + item() + " A", "item assign " + item() + " NETWORK");
 

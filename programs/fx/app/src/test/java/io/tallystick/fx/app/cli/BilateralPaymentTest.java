@@ -30,7 +30,7 @@ class BilateralPaymentTest extends OwnDesk {
   void byDefaultWeReceiveFirstAndAnApprovalLiftsNoLimit() throws IOException {
     agreedNet();
     assertThat(pay()).isEmpty();
-    assertThat(tasks()).containsExactly("exposure_limit " + NET + " USD");
+    assertThat(tasks()).containsExactly("exposure_limit B");
     receive("B", "EUR", 1000, "");
     assertThat(pay()).containsExactly(ORDER);
     assertThat(orderFile()).contains("<IntrBkSttlmDt>2027-01-13<", ">1250.00<", "<Id>2B</Id>");
@@ -66,7 +66,7 @@ class BilateralPaymentTest extends OwnDesk {
     at(DAY, "16:01");
     assertThat(pay()).isEmpty();
     assertThat(tasks())
-        .containsExactly("receipt_overdue " + NET + " EUR", "counterparty_overdue " + NET + " USD");
+        .containsExactly("counterparty_overdue B", "receipt_overdue " + NET + " EUR");
     approved("fixing release " + NET);
     assertThat(pay()).containsExactly(ORDER);
     assertThat(orderFile()).as("the next possible date").contains("<IntrBkSttlmDt>2027-01-14<");
@@ -120,7 +120,7 @@ class BilateralPaymentTest extends OwnDesk {
     agreedNet();
     receive("B", "EUR", 1000, "");
     assertThat(pay()).isEmpty();
-    assertThat(tasks()).containsExactly("nostro_short " + NET + " USD");
+    assertThat(tasks()).containsExactly("nostro_short USD-1");
     ok(
         "bank import "
             + file(
@@ -183,17 +183,19 @@ class BilateralPaymentTest extends OwnDesk {
   }
 
   @Test
-  void aReturnReopensTheWholePayableAndItsChargesAreAnItem() throws IOException {
+  void aReturnReopensTheWholePayableAndItsChargesAreAClaim() throws IOException {
     agreedNet();
     receive("B", "EUR", 1000, "");
     pay();
     entry("USD", "D", 1250, nameOfOrder());
     entry("USD", "C", 1235, nameOfOrder() + "\n:86:/RETN/AC04");
     assertThat(items()).containsExactly("-15 short");
-    assertThat(refused("fixing pay " + NET + " USD")).contains("debit_unapplied");
-    approved("receipt write-off " + item());
-    ok("fixing pay " + NET + " USD");
+    request("fixing pay " + NET + " USD");
+
     assertThat(pay()).containsExactly(ORDER, "B/USD/N270113-1.2-B 1250");
+    assertThat(tasks()).containsExactly("claim_open " + item());
+    approved("receipt write-off " + item());
+    assertThat(tasks()).isEmpty();
   }
 
   @Test
@@ -247,7 +249,7 @@ class BilateralPaymentTest extends OwnDesk {
     approved("fixing write-off " + NET + " EUR");
 
     assertThat(pay()).isEmpty();
-    assertThat(tasks()).containsExactly("counterparty_overdue " + NET + " USD");
+    assertThat(tasks()).containsExactly("counterparty_overdue B");
     approved("fixing release " + NET);
     assertThat(pay()).containsExactly("B/USD/N270113-1-B 1250");
   }

@@ -42,7 +42,14 @@ class PaymentHoldsTest extends PayingDesk {
     grossTrades(1, DAY.plusDays(1));
 
     assertThat(pay()).hasSize(isPaid ? 1 : 0);
-    assertThat(tasks().contains("nostro_short C/G1-1 USD")).isEqualTo(!isPaid);
+    assertThat(
+            json("fixing run")
+                .get("tasks")
+                .findValues("payables")
+                .toString()
+                .contains("C/G1-1 USD"))
+        .isEqualTo(!isPaid);
+    assertThat(legs().contains("C/G1-1 USD -500 nostro_short")).isEqualTo(!isPaid);
     assertThat(run("fixing pay C/G1-1 USD")).isEqualTo(isPaid ? 0 : 1);
   }
 
@@ -56,7 +63,7 @@ class PaymentHoldsTest extends PayingDesk {
 
     assertThat(rows(json("payment stop C").get("orders"), "reference", "uetr"))
         .containsExactly("T1-1-C " + orders().get(0).name().uetr());
-    assertThat(tasks()).containsExactly("payments_stopped C/T2-1 USD");
+    assertThat(tasks()).containsExactly("payments_stopped C");
     assertThat(refused("fixing pay C/T2-1 USD")).contains("payments_stopped");
     assertThat(refused("fixing pay C/T1-1 USD")).contains("not written again");
     request("payment resume C");

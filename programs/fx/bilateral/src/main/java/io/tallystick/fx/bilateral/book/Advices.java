@@ -142,6 +142,21 @@ final class Advices {
         .max(Comparator.comparingLong(Advice::receivedNs));
   }
 
+  /** The unused advices that state another amount than a net, in a currency that none agrees. */
+  List<Advice> differing(Fixing net) {
+    return advices.values().stream()
+        .filter(one -> one.state() == Advice.State.OPEN && one.valueDate().equals(net.valueDate()))
+        .filter(
+            one ->
+                net.leg(one.amount().currency())
+                    .map(leg -> leg.advice().isEmpty())
+                    .orElseGet(
+                        () ->
+                            one.amount().minor() != 0
+                                && net.terms().amounts().contains(one.amount().with(0))))
+        .toList();
+  }
+
   /** Frees the advices of some currencies for the successor of a void net. */
   void voiding(Fixing net, Predicate<String> keepsAdvice) {
     for (Leg leg : net.legs()) {

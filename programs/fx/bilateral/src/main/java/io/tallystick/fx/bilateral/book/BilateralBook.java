@@ -49,8 +49,11 @@ public final class BilateralBook implements SettlementBook {
     return book == null ? new CounterpartyBook(counterparty) : book;
   }
 
+  /** For a change. */
   private CounterpartyBook open(String counterparty) {
-    return counterparties.computeIfAbsent(counterparty, CounterpartyBook::new);
+    CounterpartyBook book = counterparties.computeIfAbsent(counterparty, CounterpartyBook::new);
+    book.current.expire();
+    return book;
   }
 
   /** By counterparty, oldest first. */
@@ -112,6 +115,7 @@ public final class BilateralBook implements SettlementBook {
       applyToFixing(ofFixing, open(ofFixing.fixing().counterparty()), atNs);
     } else if (event instanceof TermsEvent ofTerms) {
       terms.apply(ofTerms);
+      messages.addAmendment(ofTerms, atNs);
     } else if (event instanceof AdviceEvent advice) {
       open(advice.counterparty()).advices.apply(advice, atNs);
     } else if (event instanceof PaymentEvent payment) {
@@ -130,14 +134,14 @@ public final class BilateralBook implements SettlementBook {
   }
 
   private void applyToFixing(FixingEvent event, CounterpartyBook book, long atNs) {
-    Optional<Fixing> fixing = book.fixing(event.fixing());
+    Optional<Fixing> fixing = book.stored(event.fixing());
     if (event instanceof FixingEvent.Made made) {
       book.add(made, atNs);
       messages.addAdvice(made, atNs);
     } else if (event instanceof FixingEvent.TradesListed listed) {
       trades.add(listed, fixing.orElseThrow().has(Fixing.Mark.VOID));
-    } else if (event instanceof FixingEvent.Agreed) {
-      fixing.ifPresent(one -> book.put(one.marked(Fixing.Mark.AGREED_BY_OPERATORS, atNs)));
+    } else if (event instanceof FixingEvent.Agreed agreed) {
+      fixing.ifPresent(one -> book.put(one.agreed(agreed.seenNs(), atNs)));
     } else if (event instanceof FixingEvent.Voided) {
       trades.of(event.fixing()).forEach(line -> confirmations.waive(line.trade()));
       // A void ends an agreement. The advices of a net that was not agreed may fit its successor.
@@ -171,10 +175,11 @@ public final class BilateralBook implements SettlementBook {
 
   private Stream<String> lines(CounterpartyBook book) {
     List<String> lines = new ArrayList<>();
-    for (Fixing fixing : book.fixings()) {
+    for (Fixing fixing : book.stored()) {
       lines.add(line("fixing", fixing));
       trades.listed(fixing.name()).forEach(listed -> lines.add(line("trades", listed)));
     }
+    book.current.setOffs().forEach(setOff -> lines.add(line("set-off", setOff)));
     book.stop().ifPresent(stop -> lines.add(line("stop", stop)));
     book.advices().forEach(advice -> lines.add(line("advice", advice)));
     book.receipts().forEach(receipt -> lines.add(line("receipt", receipt)));
@@ -191,7 +196,8 @@ public final class BilateralBook implements SettlementBook {
     switch (parts[0]) {
       case "messages" ->
           messages.restore(StoredJson.read(parts[1], UnwrittenMessages.Stored.class));
-      case "terms" -> apply(BilateralEvents.parse(parts[1]), 0);
+      case "terms" -> terms.apply((TermsEvent) BilateralEvents.parse(parts[1]));
+      case "set-off" -> apply(StoredJson.read(parts[1], PaymentEvent.SetOff.class), 0);
       case "confirmed" -> confirmations.restore(parts[1]);
       case "trades" -> apply(StoredJson.read(parts[1], FixingEvent.TradesListed.class), 0);
       case "fixing" -> {

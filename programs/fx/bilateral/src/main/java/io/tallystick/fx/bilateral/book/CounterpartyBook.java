@@ -11,7 +11,6 @@ import io.tallystick.fx.trades.ledger.Ids;
 import io.tallystick.program.ledger.KeyedIds;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +25,16 @@ public final class CounterpartyBook {
   /** One fewer than the name of a bank's entry has. */
   private static final int DERIVED_NAME_DIGITS = 11;
 
+  /** Stored in snapshots, with the order's reference. */
+  private static final String CHARGES = "charges on the return of ";
+
+  /** A return that lacks more of its order is a partial return. */
+  private static final int CHARGES_PERCENT_MAX = 5;
+
   private final String counterparty;
   private final Map<FixingName, Fixing> fixings = new LinkedHashMap<>();
   final Advices advices = new Advices(fixings);
+  final CurrentFixings current = new CurrentFixings(fixings, advices);
   final Receipts receipts;
   Optional<PaymentStop> stop = Optional.empty();
 
@@ -46,27 +52,40 @@ public final class CounterpartyBook {
   }
 
   public Collection<Fixing> fixings() {
-    return Collections.unmodifiableCollection(fixings.values());
+    return current.all();
   }
 
   public Optional<Fixing> fixing(FixingName name) {
+    return current.find(name);
+  }
+
+  /** The fixings of a series that are not void, by number. */
+  public List<Fixing> series(FixingName any) {
+    return current.series(any);
+  }
+
+  Collection<Fixing> stored() {
+    return fixings.values();
+  }
+
+  Optional<Fixing> stored(FixingName name) {
     return Optional.ofNullable(fixings.get(name));
   }
 
-  /** The fixings of a series that are not void, by number. Their numbers have no gaps. */
-  public List<Fixing> series(FixingName any) {
-    FixingName name = any;
-    while (name.number() > 1 && fixings.containsKey(before(name))) {
-      name = before(name);
-    }
-    return Stream.iterate(name, fixings::containsKey, FixingName::next)
-        .map(fixings::get)
-        .filter(one -> !one.has(Fixing.Mark.VOID))
-        .toList();
+  /** The unused advices that state another amount than a net. */
+  public List<Advice> differing(Fixing net) {
+    return advices.differing(net);
   }
 
-  private static FixingName before(FixingName name) {
-    return new FixingName(name.counterparty(), name.series(), name.number() - 1);
+  /** Whether a debit is only what the banks have kept of a returned order, and so paid nobody. */
+  public boolean isCharges(Receipt receipt) {
+    return receipt.name().length() <= DERIVED_NAME_DIGITS
+        && receipt.remittance().startsWith(CHARGES)
+        && OrderReference.parse(counterparty, receipt.remittance().substring(CHARGES.length()))
+            .flatMap(order -> leg(order.fixing(), receipt.amount().currency()))
+            .map(
+                leg -> receipt.amount().size() <= leg.amount().size() / 100.0 * CHARGES_PERCENT_MAX)
+            .orElse(true);
   }
 
   public Collection<Advice> advices() {
@@ -107,6 +126,7 @@ public final class CounterpartyBook {
 
   void put(Fixing fixing) {
     fixings.put(fixing.name(), fixing);
+    current.watch(fixing);
   }
 
   void add(FixingEvent.Made terms, long atNs) {
@@ -128,11 +148,14 @@ public final class CounterpartyBook {
   List<Fixing> retire(String series, long changedNs, long atNs) {
     List<Fixing> all =
         fixings.values().stream().filter(one -> one.name().series().equals(series)).toList();
-    if (all.stream().anyMatch(one -> one.isOpen() || one.changedNs() > changedNs)) {
+    boolean isOpen = all.stream().anyMatch(one -> fixing(one.name()).orElseThrow().isOpen());
+    current.expire();
+    if (isOpen || all.stream().anyMatch(one -> one.changedNs() > changedNs)) {
       // The chain has taken the id that a void, a first order or a write-off would claim.
       all.forEach(one -> put(one.marked(Fixing.Mark.BEGUN, atNs)));
       return List.of();
     }
+    current.retiring(series);
     for (Fixing fixing : all) {
       receipts.change(fixing.name(), receipt -> receipt.retiring(fixing.name()));
       fixings.remove(fixing.name());
@@ -168,7 +191,9 @@ public final class CounterpartyBook {
                   ? new Leg.Orders(renewed.attempt(), false, orders.standing())
                   : orders);
     } else if (event instanceof PaymentEvent.Released released) {
-      fixing(event.fixing()).ifPresent(fixing -> put(fixing.released(released, atNs)));
+      stored(event.fixing()).ifPresent(fixing -> put(fixing.released(released, atNs)));
+    } else if (event instanceof PaymentEvent.SetOff setOff) {
+      current.add(setOff);
     }
   }
 
@@ -180,13 +205,16 @@ public final class CounterpartyBook {
       stop = stop.filter(one -> !one.since().equals(resumed.stoppedAt()));
     } else if (event instanceof CounterpartyEvent.Released all) {
       for (FixingName name : all.payables()) {
-        apply(new PaymentEvent.Released(name, all.exposure(), all.overdue(), all.limit()), atNs);
+        apply(
+            new PaymentEvent.Released(
+                name, all.exposure(), all.overdue(), all.limit(), all.despite()),
+            atNs);
       }
     }
   }
 
   private Optional<Leg> leg(FixingName name, String currency) {
-    return fixing(name).flatMap(fixing -> fixing.leg(currency));
+    return stored(name).flatMap(fixing -> fixing.leg(currency));
   }
 
   /** Settles a leg with money that has moved. A surplus becomes a receipt. */
@@ -225,8 +253,6 @@ public final class CounterpartyBook {
         event.fixing(), refund.currency(), atNs, orders -> orders.spent(event.attempt(), 0));
     long difference = refund.minor() - paid + receipts.undo(paidAfterAll, atNs);
     receipts.derive(
-        refund.with(difference),
-        (difference < 0 ? "charges on the return of " : "return of ") + order,
-        atNs);
+        refund.with(difference), (difference < 0 ? CHARGES : "return of ") + order, atNs);
   }
 }

@@ -1,11 +1,13 @@
 package io.tallystick.fx.bilateral.book;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.tallystick.fx.bilateral.event.FixingEvent;
 import io.tallystick.fx.bilateral.event.FixingName;
 import io.tallystick.fx.bilateral.event.PaymentEvent;
 import java.time.LocalDate;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +19,7 @@ import java.util.stream.Stream;
  *
  * @param legs one for each amount that is not 0; none once it is void
  * @param releases two people's approvals of a risk above the counterparty's limit
+ * @param seenNs an agreement by two people overrules the advices that arrived until then
  */
 public record Fixing(
     @JsonProperty("terms") FixingEvent.Made terms,
@@ -24,7 +27,8 @@ public record Fixing(
     @JsonProperty("legs") List<Leg> legs,
     @JsonProperty("marks") Set<Mark> marks,
     @JsonProperty("releases") List<PaymentEvent.Released> releases,
-    @JsonProperty("changedNs") long changedNs) {
+    @JsonProperty("changedNs") long changedNs,
+    @JsonProperty("seenNs") @JsonInclude(JsonInclude.Include.NON_DEFAULT) long seenNs) {
   /** The names are stored in snapshots. */
   public enum Mark {
     AGREED_BY_OPERATORS,
@@ -44,7 +48,7 @@ public record Fixing(
             .filter(one -> one.minor() != 0)
             .map(one -> Leg.of(one, atNs))
             .toList();
-    return new Fixing(terms, atNs, legs, Set.of(), List.of(), atNs);
+    return new Fixing(terms, atNs, legs, Set.of(), List.of(), atNs, 0);
   }
 
   public FixingName name() {
@@ -63,6 +67,10 @@ public record Fixing(
     return terms.basis() == FixingEvent.Basis.NET;
   }
 
+  public boolean isGross() {
+    return terms.basis() == FixingEvent.Basis.GROSS;
+  }
+
   public boolean isAgreed() {
     return !isNet() || has(Mark.AGREED_BY_OPERATORS) || isAdvised();
   }
@@ -74,16 +82,20 @@ public record Fixing(
 
   /** Whether any of our money has left for it, so that its receivables are an exposure. */
   public boolean isPaidOut() {
-    return legs.stream().anyMatch(Leg::isPaidOut);
+    return legs.stream().anyMatch(leg -> leg.paidOut() > 0 || leg.offset().isSetOff());
   }
 
   /** Whether it stands, and nothing of it is ordered, paid or written off. */
   public boolean isReplaceable() {
-    return !has(Mark.VOID) && !has(Mark.BEGUN) && !isPaidOut();
+    return !has(Mark.VOID) && !has(Mark.BEGUN) && legs.stream().allMatch(leg -> leg.paidOut() == 0);
   }
 
   public boolean isOpen() {
     return legs.stream().anyMatch(Leg::isOpen);
+  }
+
+  public Stream<Leg> openPayables() {
+    return legs.stream().filter(leg -> leg.isPayable() && leg.isOpen());
   }
 
   public Optional<Leg> leg(String currency) {
@@ -96,18 +108,30 @@ public record Fixing(
             .map(leg -> leg.currency().equals(changed.currency()) ? changed : leg)
             .toList();
     return new Fixing(
-        terms, madeNs, next, marks, releases, Math.max(changedNs, changed.changedNs()));
+        terms, madeNs, next, marks, releases, Math.max(changedNs, changed.changedNs()), seenNs);
   }
 
   Fixing marked(Mark mark, long atNs) {
     Set<Mark> next = EnumSet.of(mark);
     next.addAll(marks);
-    return new Fixing(terms, madeNs, mark == Mark.VOID ? List.of() : legs, next, releases, atNs);
+    return new Fixing(
+        terms, madeNs, mark == Mark.VOID ? List.of() : legs, next, releases, atNs, seenNs);
+  }
+
+  Fixing agreed(long advisedNs, long atNs) {
+    Set<Mark> next = marked(Mark.AGREED_BY_OPERATORS, atNs).marks;
+    return new Fixing(terms, madeNs, legs, next, releases, atNs, Math.max(seenNs, advisedNs));
+  }
+
+  Fixing withoutAgreement() {
+    Set<Mark> next = new HashSet<>(marks);
+    next.remove(Mark.AGREED_BY_OPERATORS);
+    return new Fixing(terms, madeNs, legs, next, releases, changedNs, seenNs);
   }
 
   Fixing released(PaymentEvent.Released release, long atNs) {
     List<PaymentEvent.Released> next =
         Stream.concat(releases.stream(), Stream.of(release)).toList();
-    return new Fixing(terms, madeNs, legs, marks, next, atNs);
+    return new Fixing(terms, madeNs, legs, marks, next, atNs, seenNs);
   }
 }

@@ -3,6 +3,7 @@ package io.tallystick.fx.bilateral.book;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.tallystick.fx.bilateral.event.FixingEvent;
 import io.tallystick.fx.bilateral.event.MessagesEvent;
+import io.tallystick.fx.bilateral.event.TermsEvent;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -66,6 +67,13 @@ public final class UnwrittenMessages {
   /** Notes a net, or its void. */
   void addAdvice(FixingEvent.Made terms, long atNs) {
     if (terms.basis() == FixingEvent.Basis.NET) {
+      add(OWN_FIXINGS, atNs);
+    }
+  }
+
+  /** Notes a trade that leaves its nets. */
+  void addAmendment(TermsEvent event, long atNs) {
+    if (event instanceof TermsEvent.Routed route && route.isGross()) {
       add(OWN_FIXINGS, atNs);
     }
   }

@@ -194,7 +194,7 @@ public final class BilateralDesk extends Desk {
   /** Fails with {@code member_unknown}. */
   public SettlementRisk risk(String counterparty) {
     rules().tables().requireMember(counterparty);
-    return paymentRules().risk(counterparty, List.of());
+    return paymentRules().risk(counterparty);
   }
 
   /** The receipts that no rule applies, with the reasons. */

@@ -2,6 +2,7 @@ package io.tallystick.fx.bilateral.desk;
 
 import io.tallystick.client.ChainResult;
 import io.tallystick.client.RowResult;
+import io.tallystick.fx.bilateral.book.Advice;
 import io.tallystick.fx.bilateral.book.BilateralBook;
 import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.book.Leg;
@@ -9,7 +10,6 @@ import io.tallystick.fx.bilateral.book.Receipt;
 import io.tallystick.fx.bilateral.event.Amount;
 import io.tallystick.fx.bilateral.event.FixingEvent;
 import io.tallystick.fx.bilateral.event.FixingName;
-import io.tallystick.fx.bilateral.event.PaymentEvent;
 import io.tallystick.fx.bilateral.event.ReceiptEvent;
 import io.tallystick.fx.bilateral.rules.NetDifferences;
 import io.tallystick.fx.trades.book.TradeState;
@@ -55,8 +55,8 @@ public final class Decisions {
   }
 
   /**
-   * Agrees a net in place of the counterparty's advice, or a gross fixing that another offsets. The
-   * approver sees the differing advice, or the other fixing.
+   * Agrees a net in place of the counterparty's advice, or a gross payable whose opposite amount
+   * was written off. The approver sees the differing advices, or the other fixing.
    */
   public PaymentOutcome agree(FixingName name) {
     Fixing fixing = live(name);
@@ -71,13 +71,21 @@ public final class Decisions {
     for (String difference : doubts.stream().limit(20).toList()) {
       evidence = evidence.and("Warning: " + difference + '.');
     }
+    long seenNs =
+        book.of(name.counterparty()).differing(fixing).stream()
+            .filter(any -> fixing.isNet())
+            .mapToLong(Advice::receivedNs)
+            .max()
+            .orElse(0);
     return request(
-        "agreement", evidence, key -> List.of(new FixingEvent.Agreed(fixing.terms()).posting(key)));
+        "agreement",
+        evidence,
+        key -> List.of(new FixingEvent.Agreed(fixing.terms(), seenNs).posting(key)));
   }
 
   private List<String> offsets(Fixing fixing) {
-    return fixing.legs().stream()
-        .filter(leg -> leg.isPayable() && leg.isOpen())
+    return fixing
+        .openPayables()
         .flatMap(leg -> desk.paymentRules().offsetting(fixing, leg).stream())
         .map(
             other ->
@@ -130,31 +138,12 @@ public final class Decisions {
     return new Releases(desk).request(names.stream().distinct().map(this::live).toList());
   }
 
-  /** Ends the open rest of a payable or receivable. */
-  public PaymentOutcome writeOff(FixingName name, String currency) {
-    Fixing fixing = live(name);
-    Leg leg = leg(fixing, currency);
-    if (!leg.isOpen()) {
-      return repeated(leg.writtenOff() > 0, "the %s of %s is settled".formatted(currency, name));
-    }
-    requireRouted(fixing);
-    return request(
-        "write-off",
-        Evidence.NONE,
-        key -> {
-          List<Posting> rows = new ArrayList<>();
-          rows.add(
-              new PaymentEvent.WrittenOff(name, leg.open())
-                  .posting(key + '/' + leg.changedNs() + '/' + fixing.has(Fixing.Mark.BEGUN)));
-          rows.addAll(BilateralRows.claimFirst(fixing));
-          rows.add(BilateralRows.claim(fixing, leg));
-          rows.add(
-              BilateralRows.writeOff(
-                  name.counterparty(),
-                  leg.open().with(-leg.open().minor()),
-                  KeyedIds.hex(rows.get(0).id())));
-          return rows;
-        });
+  public SetOffs setOffs() {
+    return new SetOffs(desk);
+  }
+
+  public WriteOffs writeOffs() {
+    return new WriteOffs(this);
   }
 
   /** Settles fixings with a receipt, in their order and as far as it goes. */
@@ -188,27 +177,6 @@ public final class Decisions {
                 Posting.of(BilateralRows.idOf(name), Code.BILATERAL, Accounts.none())));
   }
 
-  /** Ends the rest of a receipt: the bank keeps a credit, or bears a debit. */
-  public PaymentOutcome writeOff(String item) {
-    Receipt receipt = receipt(item);
-    if (!receipt.isOpen()) {
-      return repeated(receipt.ended() > 0, "the entry " + item + " is used up");
-    }
-    return request(
-        "write-off",
-        evidence(receipt),
-        key -> {
-          Posting event =
-              new ReceiptEvent.WrittenOff(receipt.counterparty(), receipt.name(), receipt.rest())
-                  .posting(key + '/' + receipt.changedNs());
-          return List.of(
-              event,
-              BilateralRows.claim(receipt),
-              BilateralRows.writeOff(
-                  receipt.counterparty(), receipt.rest(), KeyedIds.hex(event.id())));
-        });
-  }
-
   static Evidence evidence(Receipt receipt) {
     String text = receipt.remittance().isEmpty() ? "" : ", \"" + receipt.remittance() + '"';
     return Evidence.NONE.and(
@@ -221,7 +189,7 @@ public final class Decisions {
                 receipt.rest().text()));
   }
 
-  private Receipt receipt(String item) {
+  Receipt receipt(String item) {
     return book.receipt(item.toLowerCase(Locale.ROOT))
         .orElseThrow(
             () ->

@@ -67,7 +67,8 @@ final class Expectations {
   }
 
   /**
-   * Our own payment counts whenever the bank has made it, and so does a receipt that is inherited.
+   * Our own payment counts whenever the bank has made it. So do a refund, and a receipt that is
+   * inherited.
    */
   private Expected of(Fixing fixing, Amount amount, List<String> references, boolean inherits) {
     Optional<Leg> leg = fixing.leg(amount.currency());
@@ -83,6 +84,7 @@ final class Expectations {
                 : Stream.empty());
     boolean isDue =
         inherits
+            || leg.filter(one -> one.offset().isRefund()).isPresent()
             || amount.minor() < 0
             || !desk.clock()
                 .instant()
@@ -92,6 +94,7 @@ final class Expectations {
         fixing.valueDate(),
         amount,
         leg.map(one -> one.open().size()).orElse(0L),
+        leg.map(one -> one.offset().size()).orElse(0L),
         isDue,
         stated(references.stream(), advised));
   }
@@ -109,7 +112,13 @@ final class Expectations {
         .map(
             amount ->
                 new Expected(
-                    name, draft.valueDate(), amount, amount.size(), /* isDue= */ false, references))
+                    name,
+                    draft.valueDate(),
+                    amount,
+                    amount.size(),
+                    0,
+                    /* isDue= */ false,
+                    references))
         .toList();
   }
 

@@ -87,6 +87,10 @@ public final class NostroEntries implements BankDoubts {
     this.registers = new Registers(money);
   }
 
+  MemberMoney money() {
+    return money;
+  }
+
   void expire() {
     staleAt = Instant.MIN;
   }

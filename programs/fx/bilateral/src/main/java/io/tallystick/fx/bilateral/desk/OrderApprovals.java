@@ -140,6 +140,15 @@ public final class OrderApprovals {
         run.terms(), any -> new RunRequest(run, money).state(desk.clock().instant()));
   }
 
+  /** The minor units that the run of the payable's order may take from later orders. */
+  long shortfall(Payable payable) {
+    return order(payable)
+        .flatMap(this::run)
+        .filter(run -> state(run) != RunRequest.State.ENDED)
+        .map(run -> run.terms().shortfall())
+        .orElse(0L);
+  }
+
   /** Whether the latest run that has the payable's order was declined. */
   public boolean isDeclinedInRun(Payable payable) {
     return of(payable) == Stage.DECLINED

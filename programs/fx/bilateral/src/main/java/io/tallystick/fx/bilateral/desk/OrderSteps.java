@@ -52,11 +52,7 @@ public final class OrderSteps {
     return desk.settlements()
         .fixings()
         .sorted(Comparator.comparing(Fixing::valueDate))
-        .flatMap(
-            fixing ->
-                fixing.legs().stream()
-                    .filter(leg -> leg.isPayable() && leg.isOpen())
-                    .map(leg -> new Payable(fixing, leg)))
+        .flatMap(fixing -> fixing.openPayables().map(leg -> new Payable(fixing, leg)))
         .toList();
   }
 

@@ -280,6 +280,11 @@ public final class PaymentRuns {
     Timetable timetable = desk.timetable();
     Instant now = desk.clock().instant();
     LocalDate day = timetable.paymentDate(group.currency, group.valueDate, now);
+    Outlook outlook = new Outlook(desk, money);
+    long shortfall =
+        outlook
+            .projection()
+            .shortfall(payables.stream().map(one -> outlook.of(one).payment()).toList());
     RunEvent.Approved terms =
         new RunEvent.Approved(
             group.valueDate,
@@ -287,8 +292,14 @@ public final class PaymentRuns {
             payables.stream().map(one -> one.leg().open()).reduce(Amount::plus).orElseThrow(),
             digests.size(),
             timetable.tables().cutOffs().get(group.currency).on(day),
-            RunRequest.digest(digests));
+            RunRequest.digest(digests),
+            shortfall);
     List<String> remarks = new ArrayList<>(List.of(Evidence.summary(terms.text())));
+    if (shortfall > 0) {
+      remarks.add(
+          "Warning: it uses %s of the cash of orders that have left for later dates. Those lack it until the account is funded."
+              .formatted(terms.total().with(shortfall).text()));
+    }
     remarks.addAll(RunRemarks.of(desk, money, approvals, payables));
     return new RunBook.Run(terms, digests, remarks, now, isScheduled);
   }

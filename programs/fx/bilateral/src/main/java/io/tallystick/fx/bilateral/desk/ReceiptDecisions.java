@@ -120,7 +120,7 @@ public final class ReceiptDecisions {
       if (isDebit) {
         desk.decisions().requireRouted(fixing);
       }
-      long size = Math.min(rest, leg.open().size());
+      long size = Math.min(rest, leg.unsettled().size());
       if (size > 0) {
         parts.add(new ReceiptEvent.Applied(entry.name(), name, leg.amount().sized(size)));
       }

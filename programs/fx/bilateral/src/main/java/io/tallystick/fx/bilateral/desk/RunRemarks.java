@@ -99,6 +99,9 @@ final class RunRemarks {
         "With an overridden change", ours -> ours.match().filter(overridden::contains).isPresent());
     addByTrade("With overridden settlement terms", desk.termsRules()::isOverridden);
     add("Released despite the risk", one -> !one.fixing().releases().isEmpty());
+    add(
+        "Released although a changed trade is paid and not refunded",
+        one -> one.fixing().releases().stream().anyMatch(release -> !release.despite().isEmpty()));
     add("Repayments", one -> one.fixing().terms().basis() == FixingEvent.Basis.REPAYMENT);
     add("Ordered again", one -> one.leg().orders().attempt() > 1);
     add("Declined, expired or left out before", one -> approvals.of(one) == Stage.DECLINED);

@@ -8,7 +8,6 @@ import io.tallystick.program.ledger.Posting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -29,10 +28,7 @@ record Summary(Optional<String> title) {
     if (count < 2) {
       return OF_ONE;
     }
-    String totals =
-        Amount.totals(amounts.map(one -> one.with(one.size()))).stream()
-            .map(Amount::text)
-            .collect(Collectors.joining(" and "));
+    String totals = Amount.sumText(amounts.map(one -> one.with(one.size())));
     return new Summary(
         Optional.of(action.formatted(count) + (totals.isEmpty() ? "" : ", total " + totals) + '.'));
   }

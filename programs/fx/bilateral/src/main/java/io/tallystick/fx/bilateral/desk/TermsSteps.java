@@ -105,18 +105,24 @@ public final class TermsSteps {
                         .toList());
   }
 
-  /** Changes where our trade settles. The chain voids its fixings, so it loses to a first order. */
-  public PaymentOutcome route(TradeView named, SettlementSystem system) {
+  /**
+   * Changes where our trade settles. The chain voids its fixings, so it loses to a first order.
+   *
+   * @param isGross whether it is to settle here, but in no net
+   */
+  public PaymentOutcome route(TradeView named, SettlementSystem system, boolean isGross) {
     TradeView view = desk.affirmations().ourStanding(named);
     Trade ours = view.trade();
-    if (rules.system(ours) == system) {
+    boolean leavesNets = isGross && desk.timetable().nets(ours);
+    if (rules.system(ours) == system
+        && (system.isElsewhere() || rules.isRoutedGross(ours) == leavesNets)) {
       return PaymentOutcome.DONE_BEFORE;
     }
     List<Fixing> fixings = rules.fixingsOf(ours);
     if (view.state().isEnd() || !fixings.stream().allMatch(Fixing::isReplaceable)) {
       throw DeskError.TRADE_ORDERED.error(
           ours.label()
-              + " has an order or has ended: cancel it or book an opposite trade, and capture a new one");
+              + " or its net has an order, or it has ended: cancel it or book an opposite trade, and capture a new one");
     }
     TradeId first = rules.firstVersion(ours).id();
     int number =
@@ -139,7 +145,8 @@ public final class TermsSteps {
             key -> {
               List<Posting> rows = new ArrayList<>();
               rows.add(
-                  new TermsEvent.Routed(first.toString(), system, number).posting(key + version));
+                  new TermsEvent.Routed(first.toString(), system, number, leavesNets)
+                      .posting(key + version));
               fixings.forEach(
                   one -> rows.addAll(BilateralRows.replacing(one, List.of(ours), key + version)));
               return rows;

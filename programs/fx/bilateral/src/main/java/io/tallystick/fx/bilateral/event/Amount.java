@@ -31,6 +31,11 @@ public record Amount(String currency, long minor, int scale) {
             .values());
   }
 
+  /** Such as {@code EUR 100.00 and USD 110.00}: the totals, without their signs. */
+  public static String sumText(Stream<Amount> amounts) {
+    return totals(amounts).stream().map(one -> one.text()).collect(Collectors.joining(" and "));
+  }
+
   @JsonCreator
   public static Amount parse(String stored) {
     String[] words = stored.split(" ");

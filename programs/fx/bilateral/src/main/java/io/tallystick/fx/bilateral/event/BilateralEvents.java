@@ -35,6 +35,7 @@ public final class BilateralEvents {
           Map.entry("run-listed", RunEvent.Listed.class),
           Map.entry("run-lapsed", RunEvent.Lapsed.class),
           Map.entry("run-approved", RunEvent.Approved.class),
+          Map.entry("set-off", PaymentEvent.SetOff.class),
           Map.entry("written-off", PaymentEvent.WrittenOff.class),
           Map.entry("receipt", ReceiptEvent.Booked.class),
           Map.entry("receipt-undone", ReceiptEvent.Undone.class),

@@ -1,10 +1,11 @@
 package io.tallystick.fx.bilateral.event;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Objects;
 
 /** A decision on whether a counterparty is paid. */
 public sealed interface CounterpartyEvent extends BilateralEvent {
@@ -34,13 +35,20 @@ public sealed interface CounterpartyEvent extends BilateralEvent {
   /**
    * Two people let payables pass the limit, up to the risk that they read. All amounts are in
    * dollars.
+   *
+   * @param despite the changed trades whose payments these payables may repeat
    */
   record Released(
       @JsonProperty("payables") List<FixingName> payables,
       @JsonProperty("exposure") Amount exposure,
       @JsonProperty("overdue") Amount overdue,
-      @JsonProperty("limit") Amount limit)
+      @JsonProperty("limit") Amount limit,
+      @JsonProperty("despite") @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FixingName> despite)
       implements CounterpartyEvent {
+    public Released {
+      despite = Objects.requireNonNullElse(despite, List.of());
+    }
+
     @Override
     public String counterparty() {
       return payables.get(0).counterparty();
@@ -48,13 +56,18 @@ public sealed interface CounterpartyEvent extends BilateralEvent {
 
     @Override
     public String text() {
-      return "Lets us pay %s before %s has paid us. It then owes us %s, against a limit of %s.%s"
+      return "Lets us pay %s before %s has paid us. It then owes us %s, against a limit of %s.%s%s"
           .formatted(
-              payables.stream().map(FixingName::toString).collect(Collectors.joining(", ")),
+              FixingName.list(payables),
               counterparty(),
               exposure.text(),
               limit.text(),
-              overdue.minor() == 0 ? "" : " Warning: it is overdue with " + overdue.text() + '.');
+              overdue.minor() == 0 ? "" : " Warning: it is overdue with " + overdue.text() + '.',
+              despite.isEmpty()
+                  ? ""
+                  : " Warning: this may repeat our payment for the changed trade "
+                      + FixingName.list(despite)
+                      + ", which has not come back.");
     }
   }
 }

@@ -86,8 +86,13 @@ public sealed interface FixingEvent extends BilateralEvent {
    * Two people agree a net in place of the counterparty's advice.
    *
    * @param terms as the approver reads them
+   * @param seenNs when the latest differing advice that the approver reads arrived, in nanoseconds
+   *     since 1970; 0 for none
    */
-  record Agreed(@JsonProperty("terms") Made terms) implements FixingEvent {
+  record Agreed(
+      @JsonProperty("terms") Made terms,
+      @JsonProperty("seenNs") @JsonInclude(JsonInclude.Include.NON_DEFAULT) long seenNs)
+      implements FixingEvent {
     @Override
     public FixingName fixing() {
       return terms.fixing();

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.trades.error.TradeError;
+import java.util.Collection;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Names a fixing, as in {@code B/N260107-1}.
@@ -32,6 +34,11 @@ public record FixingName(String counterparty, String series, int number) {
         "there is no net, payable or receivable "
             + text
             + ": fx fixing list shows them, with names such as B/N260107-1");
+  }
+
+  /** Such as {@code B/T1-1, B/T2-1}. */
+  public static String list(Collection<FixingName> names) {
+    return names.stream().map(FixingName::toString).collect(Collectors.joining(", "));
   }
 
   public FixingName next() {

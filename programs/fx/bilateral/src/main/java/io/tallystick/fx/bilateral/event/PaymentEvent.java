@@ -1,7 +1,9 @@
 package io.tallystick.fx.bilateral.event;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import java.util.Objects;
 
 /** The settlement of a fixing's payables and receivables, apart from receipts. */
 public sealed interface PaymentEvent extends BilateralEvent {
@@ -69,16 +71,42 @@ public sealed interface PaymentEvent extends BilateralEvent {
   /**
    * Two people let a fixing's orders pass the counterparty's limit, up to the risk that they read.
    * All amounts are in dollars.
+   *
+   * @param despite see {@link CounterpartyEvent.Released}
    */
   record Released(
       @JsonProperty("fixing") FixingName fixing,
       @JsonProperty("exposure") Amount exposure,
       @JsonProperty("overdue") Amount overdue,
-      @JsonProperty("limit") Amount limit)
+      @JsonProperty("limit") Amount limit,
+      @JsonProperty("despite") @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FixingName> despite)
+      implements PaymentEvent {
+    public Released {
+      despite = Objects.requireNonNullElse(despite, List.of());
+    }
+
+    @Override
+    public String text() {
+      return new CounterpartyEvent.Released(List.of(fixing), exposure, overdue, limit, despite)
+          .text();
+    }
+  }
+
+  /**
+   * Two people set a payable off against a receivable, one of which is the refund of a changed
+   * trade. It moves no money, since both are in the counterparty's account.
+   *
+   * @param fixing has the payable
+   */
+  record SetOff(
+      @JsonProperty("fixing") FixingName fixing,
+      @JsonProperty("receivable") FixingName receivable,
+      @JsonProperty("amount") Amount amount)
       implements PaymentEvent {
     @Override
     public String text() {
-      return new CounterpartyEvent.Released(List.of(fixing), exposure, overdue, limit).text();
+      return "States that %s has agreed to set off %s of our payable %s against our receivable %s. Neither bank pays it."
+          .formatted(fixing.counterparty(), amount.text(), fixing, receivable);
     }
   }
 

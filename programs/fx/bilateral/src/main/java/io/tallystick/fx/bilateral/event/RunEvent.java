@@ -16,6 +16,8 @@ public sealed interface RunEvent extends BilateralEvent {
    *
    * @param number among the runs of its currency and value date, from 1
    * @param digest of the digests of all its orders, each of which covers the order's attempt
+   * @param shortfall the minor units that its orders may take from orders that have left for later
+   *     dates
    */
   record Approved(
       @JsonProperty("valueDate") LocalDate valueDate,
@@ -23,7 +25,8 @@ public sealed interface RunEvent extends BilateralEvent {
       @JsonProperty("total") Amount total,
       @JsonProperty("orders") int orders,
       @JsonProperty("cutOff") Instant cutOff,
-      @JsonProperty("digest") String digest)
+      @JsonProperty("digest") String digest,
+      @JsonProperty("shortfall") @JsonInclude(JsonInclude.Include.NON_DEFAULT) long shortfall)
       implements RunEvent {
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);

@@ -1,5 +1,6 @@
 package io.tallystick.fx.bilateral.event;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.tallystick.fx.trades.book.SettlementSystem;
 import io.tallystick.fx.trades.book.SettlementTerms;
@@ -34,14 +35,20 @@ public sealed interface TermsEvent extends BilateralEvent {
    *
    * @param side the first version of ours
    * @param number among the changes of this trade, from 1
+   * @param isGross whether it settles here by itself, although its currencies are netted
    */
   record Routed(
       @JsonProperty("side") String side,
       @JsonProperty("system") SettlementSystem system,
-      @JsonProperty("number") int number)
+      @JsonProperty("number") int number,
+      @JsonProperty("gross") @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isGross)
       implements TermsEvent {
     @Override
     public String text() {
+      if (isGross) {
+        return "The trade %s leaves its nets and settles gross. The counterparty gets our amended MT300."
+            .formatted(side);
+      }
       return "The trade %s settles %s. %s"
           .formatted(
               side,

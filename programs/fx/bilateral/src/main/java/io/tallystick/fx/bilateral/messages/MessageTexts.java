@@ -4,6 +4,7 @@ import io.tallystick.fx.bilateral.desk.BilateralDesk;
 import io.tallystick.fx.bilateral.event.BilateralEvent;
 import io.tallystick.fx.bilateral.event.BilateralEvents;
 import io.tallystick.fx.bilateral.event.FixingEvent;
+import io.tallystick.fx.bilateral.event.TermsEvent;
 import io.tallystick.fx.bilateral.rules.SwiftReferences;
 import io.tallystick.fx.bilateral.rules.Timetable;
 import io.tallystick.fx.formats.swift.Mt300Writer;
@@ -11,12 +12,17 @@ import io.tallystick.fx.formats.swift.Mt370Writer;
 import io.tallystick.fx.formats.swift.NetAdvice;
 import io.tallystick.fx.formats.swift.Party;
 import io.tallystick.fx.trades.book.Action;
+import io.tallystick.fx.trades.book.ChangeState;
 import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.book.TradeId;
 import io.tallystick.fx.trades.book.TradeReference;
+import io.tallystick.fx.trades.book.TradeState;
+import io.tallystick.fx.trades.book.TradeView;
 import io.tallystick.fx.trades.event.trade.ReferenceAdded;
 import io.tallystick.fx.trades.event.trade.TradeCaptured;
 import io.tallystick.fx.trades.ledger.Code;
+import io.tallystick.fx.trades.ledger.Ids;
+import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Settled;
 import java.time.Instant;
 import java.util.List;
@@ -73,7 +79,28 @@ final class MessageTexts {
         && replaced.terms().basis() == FixingEvent.Basis.NET) {
       return Optional.of(() -> advice(replaced.terms(), NetAdvice.Function.CANCEL, atNs));
     }
+    if (event instanceof TermsEvent.Routed route && route.isGross()) {
+      return Optional.of(() -> leavingNets(route, atNs));
+    }
     return Optional.empty();
+  }
+
+  /** Restates our latest version, or its cancellation: an earlier one would withdraw our change. */
+  private Message leavingNets(TermsEvent.Routed route, long atNs) {
+    TradeView latest = desk.trade(TradeId.parse(route.side()));
+    while (latest.change().replacement().isPresent()) {
+      latest = desk.trade(latest.change().replacement().get());
+    }
+    boolean isCancelled =
+        latest.state() == TradeState.CANCELLED
+            || latest.change().kind() == ChangeState.Kind.CANCEL_REQUESTED;
+    TradeId message = new TradeId(ownBank, KeyedIds.hex(new Ids().digest(route.note())));
+    return mt300(
+        isCancelled ? Mt300Writer.Function.CANC : Mt300Writer.Function.AMND,
+        message,
+        Optional.of(latest.id()),
+        latest.trade(),
+        atNs);
   }
 
   private Message confirmation(TradeId id, long atNs) {
@@ -115,7 +142,7 @@ final class MessageTexts {
                     desk.scales().of(ours.paidCurrency()),
                     payee(ownBank, ours.receivedCurrency()),
                     payee(ours.counterparty(), ours.paidCurrency()),
-                    timetable.nets(ours),
+                    desk.termsRules().nets(ours),
                     isRepeated),
                 desk.termsRules().system(ours)));
   }

@@ -3,7 +3,8 @@ package io.tallystick.fx.bilateral.pay;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.fx.bilateral.desk.BilateralDesk;
 import io.tallystick.fx.bilateral.desk.CounterpartyMoney;
-import io.tallystick.fx.bilateral.desk.DatedCash;
+import io.tallystick.fx.bilateral.desk.OrderSteps;
+import io.tallystick.fx.bilateral.desk.Outlook;
 import io.tallystick.fx.bilateral.event.FixingEvent;
 import io.tallystick.fx.bilateral.rules.Wait;
 import io.tallystick.fx.trades.bank.FxBank;
@@ -25,6 +26,7 @@ import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Settled;
 import java.io.IOException;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,8 +37,8 @@ public final class BilateralBank extends FxBank {
   private final Supplier<BilateralDesk> desk;
   private final BankBooks books;
 
-  /** Present while a server books its approved orders. */
-  private Optional<DatedCash> ofRound = Optional.empty();
+  /** By value date. Present while a server books its approved orders. */
+  private Optional<Map<LocalDate, Outlook>> ofRound = Optional.empty();
 
   /**
    * @param desk opens the desk, which many steps do not need
@@ -49,11 +51,11 @@ public final class BilateralBank extends FxBank {
   }
 
   /**
-   * Books orders that come earliest value date first. Finding the cash that earlier dates need
-   * reads the whole book, so it is done at the first order of each currency and date.
+   * Books orders that come earliest value date first. A projection reads the whole book, so it is
+   * made only at the first order of each date.
    */
   void bookInOrderOfDates(Attempts.Work bookings) throws IOException {
-    ofRound = Optional.of(new DatedCash(desk.get(), money(desk.get().ledger())));
+    ofRound = Optional.of(new HashMap<>());
     try {
       bookings.run();
     } finally {
@@ -106,10 +108,7 @@ public final class BilateralBank extends FxBank {
 
       @Override
       public long freeCash(long cash) {
-        return cash
-            - ofRound
-                .orElseGet(() -> new DatedCash(own, money(ledger)))
-                .reservedBefore(own.orders().require(payOut));
+        return cash - reservedAt(own.orders().require(payOut), ledger);
       }
 
       @Override
@@ -140,6 +139,19 @@ public final class BilateralBank extends FxBank {
                             payOut.currency(), one.fixing().valueDate(), own.clock().instant()));
       }
     };
+  }
+
+  private long reservedAt(OrderSteps.Payable payable, Ledger ledger) {
+    Outlook outlook =
+        ofRound
+            .orElseGet(HashMap::new)
+            .compute(
+                payable.fixing().valueDate(),
+                (date, known) ->
+                    known != null && known.has(payable)
+                        ? known
+                        : new Outlook(desk.get(), money(ledger)));
+    return outlook.projection().reservedAt(outlook.of(payable).payment());
   }
 
   @Override

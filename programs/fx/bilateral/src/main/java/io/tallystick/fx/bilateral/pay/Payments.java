@@ -1,21 +1,20 @@
 package io.tallystick.fx.bilateral.pay;
 
+import io.tallystick.base.Lazy;
 import io.tallystick.fx.bilateral.book.RunBook;
 import io.tallystick.fx.bilateral.desk.BilateralDesk;
-import io.tallystick.fx.bilateral.desk.DatedCash;
 import io.tallystick.fx.bilateral.desk.OrderApprovals;
 import io.tallystick.fx.bilateral.desk.OrderApprovals.Stage;
 import io.tallystick.fx.bilateral.desk.OrderSteps.Payable;
+import io.tallystick.fx.bilateral.desk.Outlook;
 import io.tallystick.fx.bilateral.event.RunEvent;
+import io.tallystick.fx.bilateral.rules.PaymentProjection.Outcome;
 import io.tallystick.fx.bilateral.rules.PaymentRules;
 import io.tallystick.fx.bilateral.rules.Wait;
-import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.payout.PayOutLog;
 import io.tallystick.nostro.payout.PayOutRunner;
-import io.tallystick.nostro.reconcile.NostroFunds;
-import io.tallystick.nostro.table.Nostro;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,27 +76,23 @@ public final class Payments {
    * Thousands may wait for cash or a limit, so they are left out without a request to the ledger.
    */
   private List<PayOut> bookable() {
-    BilateralDesk desk = payables.desk();
-    MemberMoney money = payables.money();
     List<Payable> approved = approved();
-    PaymentRules rules = desk.paymentRules();
-    DatedCash dated = new DatedCash(desk, money);
-    Map<Nostro, Long> cash = new HashMap<>();
+    PaymentRules rules = payables.desk().paymentRules();
+    Lazy<Outlook> outlook = new Lazy<>(() -> new Outlook(payables.desk(), payables.money()));
     List<PayOut> bookable = new ArrayList<>();
     for (Payable payable : approved) {
-      Nostro nostro = desk.timetable().nostro(payable.leg().currency()).orElseThrow();
-      long held =
-          cash.computeIfAbsent(
-              nostro, any -> new NostroFunds(money).cash(nostro, desk.timetable().banks()));
-      Optional<Wait> wait =
-          rules
-              .untilLeaving(payable.fixing(), nostro.currency())
-              .or(() -> rules.atBooking(payable.fixing()))
-              .or(() -> dated.shortage(payable, nostro, held));
-      if (wait.isEmpty()) {
+      Optional<Wait> early = rules.untilLeaving(payable.fixing(), payable.leg().currency());
+      Optional<Outcome> outcome =
+          early.isEmpty()
+              ? Optional.of(payable).filter(outlook.get()::has).map(outlook.get()::of)
+              : Optional.empty();
+      if (outcome.filter(Outcome::leavesNow).isPresent()) {
         bookable.add(payable.payOut());
-      } else if (isNew(payable, wait.get().reason())) {
-        log.refused(payable.payOut(), wait.get().refusal());
+      } else {
+        early
+            .or(() -> outcome.flatMap(one -> one.risk().or(one::cash)))
+            .filter(wait -> isNew(payable, wait.reason()))
+            .ifPresent(wait -> log.refused(payable.payOut(), wait.refusal()));
       }
     }
     return bookable;

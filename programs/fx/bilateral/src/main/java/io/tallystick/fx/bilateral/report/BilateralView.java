@@ -6,9 +6,10 @@ import io.tallystick.fx.bilateral.book.Leg;
 import io.tallystick.fx.bilateral.desk.BilateralDesk;
 import io.tallystick.fx.bilateral.desk.OrderSteps;
 import io.tallystick.fx.bilateral.event.Amount;
+import io.tallystick.fx.bilateral.rules.CashLadder.Rung;
 import io.tallystick.fx.bilateral.rules.Draft;
+import io.tallystick.fx.bilateral.rules.Funds;
 import io.tallystick.fx.bilateral.rules.SettlementRisk;
-import io.tallystick.fx.bilateral.tasks.CashNeed;
 import io.tallystick.fx.bilateral.tasks.NetPosition;
 import io.tallystick.fx.bilateral.tasks.PayableWaits;
 import io.tallystick.fx.trades.currency.Scales;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The listings of a bank's own desk. Amounts are positive if the bank receives them. */
 public final class BilateralView {
@@ -131,16 +133,46 @@ public final class BilateralView {
         "amount");
   }
 
-  public Listing<?> cash(List<CashNeed> needs) {
-    return listing(needs, CashNeed::cash)
-        .column("nostro", need -> need.nostro().name())
-        .column("currency", need -> need.cash().currency())
-        .column("date", CashNeed::date)
-        .amount("cash", need -> need.cash().minor())
-        .amount("credit line", need -> need.nostro().creditLine())
-        .amount("to pay", need -> need.toPay().minor())
-        .amount("to receive", need -> need.toReceive().minor())
-        .amount("needed", need -> need.needed().minor());
+  public static Listing<?> ladders(List<Rung> rungs) {
+    return listing(rungs, rung -> rung.funds().cash())
+        .column("nostro", rung -> rung.funds().nostro())
+        .column("currency", rung -> rung.funds().cash().currency())
+        .column("date", Rung::date)
+        .amountField("cash", rung -> rung.funds().cash().minor())
+        .amount("credit line", rung -> rung.funds().creditLine())
+        .amount("opening cash", Rung::opening)
+        .amount("to pay", Rung::payables)
+        .amount("unconfirmed", Rung::unconfirmed)
+        .amount("to receive", Rung::receipts)
+        .amount("needed", Rung::needed);
+  }
+
+  public static void laddersCsv(List<Rung> rungs, TableWriter table) throws IOException {
+    table.row(
+        "nostro",
+        "currency",
+        "date",
+        "credit_line",
+        "opening_cash",
+        "to_pay",
+        "unconfirmed",
+        "to_receive",
+        "needed");
+    for (Rung rung : rungs) {
+      Funds funds = rung.funds();
+      table.row(
+          Stream.concat(
+                  Stream.of(funds.nostro(), funds.cash().currency(), rung.date().toString()),
+                  Stream.of(
+                          funds.creditLine(),
+                          rung.opening(),
+                          rung.payables(),
+                          rung.unconfirmed(),
+                          rung.receipts(),
+                          rung.needed())
+                      .map(minorUnits -> rung.amount(minorUnits).units().toPlainString()))
+              .toArray(String[]::new));
+    }
   }
 
   public static Listing<?> risks(List<SettlementRisk> risks) {
@@ -186,6 +218,11 @@ public final class BilateralView {
       return fixing.has(Mark.VOID) ? "void" : "flat";
     }
     Leg leg = ofCurrency.get();
+    if (!leg.isOpen()
+        && leg.offset().size() > 0
+        && leg.paidOut() + leg.applied() + leg.writtenOff() == 0) {
+      return "offset";
+    }
     if (!leg.isOpen()) {
       return leg.writtenOff() > 0 ? "written_off" : leg.isPayable() ? "ordered" : "received";
     }

@@ -58,6 +58,11 @@ public record Draft(
     }
   }
 
+  /** See {@link Exposures}. A gross trade is a deal of its own until it is fixed. */
+  String deal() {
+    return basis == FixingEvent.Basis.NET ? series : series + '/' + valueDate;
+  }
+
   /** The nets, by currency. */
   public List<Amount> amounts(Scales scales) {
     Map<String, Amount> nets = new TreeMap<>();

@@ -10,6 +10,7 @@ import java.util.Set;
  *
  * @param amount negative for a payable
  * @param open minor units without a sign; 0 if it is settled or void
+ * @param offset the further minor units that only an entry with its reference settles
  * @param isDue whether an entry can settle it now
  */
 public record Expected(
@@ -17,6 +18,7 @@ public record Expected(
     LocalDate valueDate,
     Amount amount,
     long open,
+    long offset,
     boolean isDue,
     Set<String> references) {
   public String counterparty() {

@@ -1,152 +1,177 @@
 package io.tallystick.fx.bilateral.rules;
 
-import io.tallystick.base.Lazy;
 import io.tallystick.fx.bilateral.book.CounterpartyBook;
 import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.book.Leg;
 import io.tallystick.fx.bilateral.book.Receipt;
 import io.tallystick.fx.bilateral.event.Amount;
-import io.tallystick.fx.bilateral.event.FixingName;
-import io.tallystick.fx.trades.currency.Scales;
+import io.tallystick.fx.bilateral.event.PaymentEvent;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Works out the {@link SettlementRisk} of one counterparty at one moment. It reads the book once,
- * however many payables are checked.
+ * The {@link SettlementRisk} of one counterparty, as orders are added to those that are booked. No
+ * expected receipt lowers it.
+ *
+ * <p>A deal has the amounts that are exchanged for each other: those of a gross trade with its
+ * changes, or all nets of a value date. It is named by its series.
  */
 final class Exposures {
   private final String counterparty;
   private final Timetable timetable;
   private final Instant now;
-  private final Map<Deal, List<Amount>> owed = new HashMap<>();
-  private final Map<Deal, List<Amount>> writtenOff = new HashMap<>();
-  private final List<Amount> overdue;
-  private final Paid paid;
-  private final Lazy<Paid> paidWithoutRelease;
+  private final Map<String, List<Amount>> owed = new HashMap<>();
+  private final Map<String, List<Amount>> writtenOff = new HashMap<>();
+  private final Map<String, Amount> overdue = new HashMap<>();
+  private final Paid paid = new Paid();
 
-  /**
-   * Amounts that are exchanged for each other: those of a gross trade, or all nets of a value date.
-   */
-  private record Deal(LocalDate valueDate, Optional<FixingName> gross) {
-    static Deal of(Fixing fixing) {
-      return fixing.isNet()
-          ? ofNets(fixing.valueDate())
-          : new Deal(fixing.valueDate(), Optional.of(fixing.name()));
+  /** Released orders do not count against each other, since two people have accepted each. */
+  private final Paid paidWithoutRelease = new Paid();
+
+  /** Deals for which our money has left, with what is still owed on them by currency. */
+  private final class Paid {
+    private final Set<String> deals = new HashSet<>();
+    private final Map<String, Amount> totals = new HashMap<>();
+
+    void add(String deal) {
+      if (owed.containsKey(deal) && deals.add(deal)) {
+        owed.get(deal).forEach(one -> totals.merge(one.currency(), one, Amount::plus));
+      }
     }
 
-    static Deal ofNets(LocalDate valueDate) {
-      return new Deal(valueDate, Optional.empty());
+    SettlementRisk with(Collection<String> ordering) {
+      // Otherwise giving up a receipt would release the payment that waits for it.
+      List<Amount> givenUp = amounts(writtenOff, ordering.stream()).toList();
+      List<Amount> exposed = new ArrayList<>(totals.values());
+      exposed.addAll(givenUp);
+      amounts(owed, ordering.stream().filter(one -> !deals.contains(one))).forEach(exposed::add);
+      return SettlementRisk.of(
+          counterparty,
+          exposed,
+          Stream.concat(overdue.values().stream(), givenUp.stream()).toList(),
+          timetable,
+          now);
     }
   }
 
-  /** Deals for which our money has left, with what is still owed on them. */
-  private record Paid(Set<Deal> deals, List<Amount> owed) {}
-
   /**
-   * @param openNets the counterparty's nets before their cut-off
+   * @param unfixed the amounts of the counterparty's drafts, by deal
    * @param disputed credits, with the minor units that count as not received
    */
   Exposures(
       CounterpartyBook book,
-      List<Draft> openNets,
+      Map<String, List<Amount>> unfixed,
       Map<Receipt, Long> disputed,
-      Scales scales,
       Timetable timetable,
       Instant now) {
     this.counterparty = book.counterparty();
     this.timetable = timetable;
     this.now = now;
-    List<Amount> late = new ArrayList<>();
-    // A gross trade whose receivables have arrived is no exposure, whatever we have paid.
-    List<Fixing> counted = new ArrayList<>();
-    for (Fixing fixing : book.fixings()) {
-      if (fixing.isNet()) {
-        counted.add(fixing);
-      }
+    Collection<Fixing> fixings = book.fixings();
+    for (Fixing fixing : fixings) {
       for (Leg leg : fixing.legs()) {
-        if (leg.unreceived().minor() == 0 || leg.isClaim()) {
-          continue;
-        }
-        counted.add(fixing);
-        addReceivable(owed, Deal.of(fixing), leg.open());
-        addReceivable(writtenOff, Deal.of(fixing), leg.amount().sized(leg.writtenOff()));
-        if (SettlementRisk.isOverdue(fixing, leg, timetable, now)) {
-          late.add(leg.open());
+        if (leg.unreceived().minor() > 0 && !leg.isClaim()) {
+          addReceivable(fixing, leg);
         }
       }
     }
-    for (Receipt credit : disputed.keySet()) {
-      if (credit.lostOfEnded(disputed.get(credit)) > 0) {
-        late.add(credit.amount().sized(credit.lostOfEnded(disputed.get(credit))));
-      }
-      for (Receipt.Part part : credit.uncovered(disputed.get(credit))) {
-        Fixing fixing = book.fixing(part.fixing()).orElseThrow();
-        counted.add(fixing);
-        Amount amount = credit.amount().sized(part.size());
-        addReceivable(owed, Deal.of(fixing), amount);
-        // What has funded a payment already stops further ones at once.
-        if (fixing.isPaidOut() || now.isAfter(timetable.deadline(fixing, amount.currency()))) {
-          late.add(amount);
-        }
+    disputed.forEach((credit, lost) -> addDisputed(book, credit, lost));
+    unfixed.forEach((deal, amounts) -> amounts.forEach(one -> addOwed(owed, deal, one)));
+    for (Fixing fixing : fixings) {
+      if (owed.containsKey(fixing.name().series()) && fixing.isPaidOut()) {
+        add(fixing.name().series(), !fixing.releases().isEmpty());
       }
     }
-    for (Draft net : openNets) {
-      net.amounts(scales).forEach(one -> addReceivable(owed, Deal.ofNets(net.valueDate()), one));
-    }
-    this.overdue = Amount.totals(late.stream());
-    this.paid = paid(counted.stream());
-    this.paidWithoutRelease =
-        new Lazy<>(() -> paid(counted.stream().filter(one -> one.releases().isEmpty())));
   }
 
-  private static void addReceivable(Map<Deal, List<Amount>> byDeal, Deal deal, Amount amount) {
+  private void addReceivable(Fixing fixing, Leg leg) {
+    addOwed(owed, fixing.name().series(), leg.open());
+    addOwed(writtenOff, fixing.name().series(), leg.amount().sized(leg.writtenOff()));
+    if (SettlementRisk.isOverdue(fixing, leg, timetable, now)) {
+      addOverdue(leg.open());
+    }
+  }
+
+  private void addDisputed(CounterpartyBook book, Receipt credit, long lost) {
+    if (credit.lostOfEnded(lost) > 0) {
+      addOverdue(credit.amount().sized(credit.lostOfEnded(lost)));
+    }
+    for (Receipt.Part part : credit.uncovered(lost)) {
+      Fixing fixing = book.fixing(part.fixing()).orElseThrow();
+      Amount amount = credit.amount().sized(part.size());
+      addOwed(owed, fixing.name().series(), amount);
+      // A credit that has funded a payment already stops further ones at once.
+      if (fixing.isPaidOut() || now.isAfter(timetable.deadline(fixing, amount.currency()))) {
+        addOverdue(amount);
+      }
+    }
+  }
+
+  private void addOverdue(Amount amount) {
+    overdue.merge(amount.currency(), amount, Amount::plus);
+  }
+
+  private static void addOwed(Map<String, List<Amount>> byDeal, String deal, Amount amount) {
     if (amount.minor() > 0) {
       byDeal.computeIfAbsent(deal, any -> new ArrayList<>()).add(amount);
     }
   }
 
-  private Paid paid(Stream<Fixing> fixings) {
-    Set<Deal> deals = fixings.filter(Fixing::isPaidOut).map(Deal::of).collect(Collectors.toSet());
-    return new Paid(deals, Amount.totals(amounts(owed, deals.stream())));
-  }
-
-  /** The risk once the orders of these fixings are booked. */
-  SettlementRisk after(Collection<Fixing> ordering) {
-    return risk(paid, ordering);
-  }
-
-  /** Other released payables do not count, since two people have accepted their exposure too. */
-  boolean isReleased(Fixing fixing) {
-    return !fixing.releases().isEmpty()
-        && risk(paidWithoutRelease.get(), List.of(fixing)).isReleasedFor(fixing);
-  }
-
-  private SettlementRisk risk(Paid before, Collection<Fixing> ordering) {
-    List<Deal> deals = ordering.stream().map(Deal::of).distinct().toList();
-    // Otherwise giving up a receipt would release the payment that waits for it.
-    List<Amount> givenUp = amounts(writtenOff, deals.stream()).toList();
-    List<Amount> exposed = new ArrayList<>(before.owed);
-    exposed.addAll(givenUp);
-    amounts(owed, deals.stream().filter(one -> !before.deals.contains(one))).forEach(exposed::add);
-    return SettlementRisk.of(
-        counterparty,
-        exposed,
-        Stream.concat(overdue.stream(), givenUp.stream()).toList(),
-        timetable,
-        now);
-  }
-
-  private static Stream<Amount> amounts(Map<Deal, List<Amount>> byDeal, Stream<Deal> deals) {
+  private static Stream<Amount> amounts(Map<String, List<Amount>> byDeal, Stream<String> deals) {
     return deals.flatMap(deal -> byDeal.getOrDefault(deal, List.of()).stream());
+  }
+
+  /** Counts an order as booked. */
+  void add(String deal, boolean isReleased) {
+    paid.add(deal);
+    if (!isReleased) {
+      paidWithoutRelease.add(deal);
+    }
+  }
+
+  /** The risk once orders of these deals are booked too. */
+  SettlementRisk after(Set<String> deals) {
+    return paid.with(deals);
+  }
+
+  /** Why the next order, of this deal, cannot be booked. */
+  Optional<Wait> stop(String deal, List<PaymentEvent.Released> releases) {
+    SettlementRisk risk = after(Set.of(deal));
+    if (!risk.missingRates().isEmpty()) {
+      return Wait.of(
+          Wait.Reason.RATE_MISSING,
+          "the table rates has no rate of %s, so the exposure to %s is unknown",
+          String.join(", ", risk.missingRates()),
+          counterparty);
+    }
+    if (!releases.isEmpty() && paidWithoutRelease.with(Set.of(deal)).isCoveredBy(releases)) {
+      return Optional.empty();
+    }
+    if (risk.isOverdue()) {
+      return Wait.of(
+          Wait.Reason.COUNTERPARTY_OVERDUE,
+          writtenOff.containsKey(deal)
+              ? "%s has failed to pay %s, including what is written off"
+              : "%s is overdue with %s",
+          counterparty,
+          risk.overdue().text());
+    }
+    return risk.isAboveLimit()
+        ? Wait.of(
+            Wait.Reason.EXPOSURE_LIMIT,
+            "%s would owe us %s, which is %s above its limit of %s",
+            counterparty,
+            risk.exposure().text(),
+            Amount.dollars(risk.exposure().minor() - risk.limit().minor()).text(),
+            risk.limit().text())
+        : Optional.empty();
   }
 }

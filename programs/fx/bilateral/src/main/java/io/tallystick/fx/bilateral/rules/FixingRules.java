@@ -111,7 +111,7 @@ public final class FixingRules {
             .or(
                 () ->
                     lines.stream()
-                        .map(line -> timetable.fixingTime(line.trade()))
+                        .map(line -> terms.fixingTime(line.trade()))
                         .min(Comparator.naturalOrder()))
             .orElseThrow();
     List<Draft> drafts = new ArrayList<>();
@@ -145,6 +145,14 @@ public final class FixingRules {
         (key, line) -> groups.computeIfAbsent(key.getKey(), any -> new ArrayList<>()).add(line));
   }
 
+  /** Our sides that lack their confirmation, and that the desk will settle once they have it. */
+  public Stream<Trade> unconfirmed() {
+    return trades
+        .trades(TradeState.ALLEGED)
+        .filter(side -> timetable.isOurs(side) && !trades.get(side.id()).change().isPending())
+        .filter(ours -> timetable.settles(ours) && !terms.system(ours).isElsewhere());
+  }
+
   /** Our sides of the matches on the ledger. Another desk could still override any other match. */
   public Stream<Trade> confirmed() {
     Set<TradeId> unrecorded = trades.unrecorded().keySet();
@@ -174,16 +182,15 @@ public final class FixingRules {
    * its match decides, so the nets do not depend on when the server runs.
    */
   private Optional<Instant> cutOff(Trade ours, String currency) {
-    Instant first = timetable.fixingTime(ours);
-    if (!timetable.nets(ours)) {
+    Instant first = terms.fixingTime(ours);
+    if (!terms.nets(ours)) {
       return Optional.of(first);
     }
     // An amendment takes the place of the version that it replaces.
     boolean isInTime =
         terms
             .lineage(ours.id())
-            .filter(
-                one -> one.match().isPresent() && timetable.fixingTime(one.trade()).equals(first))
+            .filter(one -> one.match().isPresent() && terms.fixingTime(one.trade()).equals(first))
             .anyMatch(one -> !book.confirmations().isAfter(one.id(), first));
     return isInTime
         ? Optional.of(
@@ -208,7 +215,7 @@ public final class FixingRules {
           dueAt,
           true);
     }
-    boolean nets = timetable.nets(ours);
+    boolean nets = terms.nets(ours);
     String series = nets ? NET_SERIES.format(valueDate) : grossSeries(ours);
     FixingEvent.Basis basis = nets ? FixingEvent.Basis.NET : FixingEvent.Basis.GROSS;
     return new Group(ours.counterparty(), series, basis, valueDate, dueAt, timetable.settles(ours));
@@ -253,11 +260,13 @@ public final class FixingRules {
 
   /** The trades of a fixing that no longer settle as it has them. */
   public List<Trade> outdatedIn(Fixing fixing) {
-    return included(fixing).filter(this::isOutdated).map(TradeView::trade).toList();
+    return included(fixing).filter(view -> isOutdated(view, fixing)).map(TradeView::trade).toList();
   }
 
-  private boolean isOutdated(TradeView ours) {
-    return isCancelledByBoth(ours) || terms.system(ours.trade()).isElsewhere();
+  private boolean isOutdated(TradeView ours, Fixing fixing) {
+    return isCancelledByBoth(ours)
+        || terms.system(ours.trade()).isElsewhere()
+        || (fixing.isNet() && terms.isRoutedGross(ours.trade()));
   }
 
   /** Why a trade holds the unbooked orders of its fixing. */
@@ -289,7 +298,7 @@ public final class FixingRules {
   public Optional<String> pendingChange(Fixing fixing) {
     Stream<String> changed =
         included(fixing)
-            .filter(view -> view.state() == TradeState.CANCELLED || isOutdated(view))
+            .filter(view -> view.state() == TradeState.CANCELLED || isOutdated(view, fixing))
             .map(
                 view ->
                     "the trade %s has changed, and what replaces it is not confirmed or not booked yet"
@@ -350,7 +359,7 @@ public final class FixingRules {
                         view
                             .change()
                             .successor()
-                            .map(any -> timetable.fixingTime(view.trade()))
+                            .map(any -> terms.fixingTime(view.trade()))
                             .stream()));
     return earlier.reduce(fixing.terms().dueAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
   }

@@ -14,23 +14,15 @@ public final class NetDifferences {
    * A sentence for each unused advice in its currencies; empty while the advice is only missing.
    */
   public static List<String> of(Fixing net, CounterpartyBook book) {
-    return book.advices().stream()
-        .filter(
-            advice ->
-                advice.state() == Advice.State.OPEN
-                    && advice.valueDate().equals(net.valueDate())
-                    && advice.amount().minor() != 0)
-        .filter(
-            advice ->
-                net.leg(advice.amount().currency())
-                    .map(leg -> leg.advice().isEmpty())
-                    .orElseGet(() -> net.terms().amounts().contains(advice.amount().with(0))))
+    return book.differing(net).stream()
         .map(
             advice ->
                 "%s advises that we %s (%s), and by our net we %s%s"
                     .formatted(
                         book.counterparty(),
-                        advice.amount().directed(),
+                        advice.amount().minor() == 0
+                            ? "settle no " + advice.amount().currency()
+                            : advice.amount().directed(),
                         advice.reference()
                             + (advice.trades() == 0 ? "" : ", trades: " + advice.trades()),
                         net.leg(advice.amount().currency())

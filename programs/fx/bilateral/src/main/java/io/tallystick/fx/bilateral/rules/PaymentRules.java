@@ -5,17 +5,17 @@ import io.tallystick.fx.bilateral.book.CounterpartyBook;
 import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.book.Leg;
 import io.tallystick.fx.bilateral.book.Receipt;
-import io.tallystick.fx.bilateral.event.FixingEvent;
+import io.tallystick.fx.bilateral.event.Amount;
 import io.tallystick.fx.bilateral.event.OrderReference;
 import io.tallystick.fx.trades.currency.Scales;
 import java.time.Instant;
-import java.util.Collection;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,6 +27,7 @@ public final class PaymentRules {
   private final BankDoubts doubts;
   private final Lazy<List<Draft>> drafts;
   private final Map<String, Exposures> exposures = new HashMap<>();
+  private final Map<String, Rebookings> rebookings = new HashMap<>();
   private final Map<String, Map<Receipt, Long>> disputed = new HashMap<>();
 
   public PaymentRules(FixingRules fixings, Scales scales, BankDoubts doubts, Instant now) {
@@ -35,6 +36,11 @@ public final class PaymentRules {
     this.drafts = new Lazy<>(() -> fixings.drafts().stream().filter(Draft::isSettledHere).toList());
     this.fixings = fixings;
     this.now = now;
+  }
+
+  /** The moment for which it decides. */
+  public Instant now() {
+    return now;
   }
 
   /** The amounts that the desk will settle, and has yet to fix. */
@@ -50,32 +56,19 @@ public final class PaymentRules {
         .stop()
         .flatMap(
             stop ->
-                waits(
+                Wait.of(
                     Wait.Reason.PAYMENTS_STOPPED,
                     "all payments to %s are stopped by %s",
                     counterparty,
                     stop.who()));
   }
 
-  /**
-   * Present until the time at which the currency's orders leave. None leaves before the nostro
-   * account's first day, since the reconciliation begins with that day's opening balance.
-   */
+  /** Present until the time at which the currency's orders leave. */
   public Optional<Wait> untilLeaving(Fixing fixing, String currency) {
-    Timetable timetable = fixings.timetable();
-    Optional<Instant> ofCurrency =
-        timetable
-            .ownBank()
-            .paymentTimes()
-            .get(currency)
-            .leaving()
-            .map(time -> time.on(timetable.paymentDate(currency, fixing.valueDate(), now)));
-    Optional<Instant> firstDay =
-        timetable.nostro(currency).map(one -> Instant.ofEpochSecond(0, one.startNs(one.from())));
-    return Stream.concat(ofCurrency.stream(), firstDay.stream())
-        .max(Comparator.naturalOrder())
-        .filter(now::isBefore)
-        .flatMap(time -> waits(Wait.Reason.ORDER_SCHEDULED, "the order leaves at %s", time));
+    Instant time = fixings.timetable().bookingTime(currency, fixing.valueDate(), now);
+    return time.isAfter(now)
+        ? Wait.of(Wait.Reason.ORDER_SCHEDULED, "the order leaves at %s", time)
+        : Optional.empty();
   }
 
   /** Why its order cannot be requested. The risk is checked later, when the order is booked. */
@@ -86,7 +79,7 @@ public final class PaymentRules {
   private Optional<Wait> ofPayable(Fixing fixing, Leg payable) {
     String counterparty = fixing.name().counterparty();
     if (!fixing.isAgreed()) {
-      return waits(
+      return Wait.of(
           Wait.Reason.FIXING_UNAGREED, "%s has not agreed %s", counterparty, fixing.name());
     }
     Optional<String> hold = fixings.hold(fixing);
@@ -95,21 +88,47 @@ public final class PaymentRules {
     }
     Optional<Fixing> opposite = offsetting(fixing, payable);
     if (opposite.isPresent()) {
-      return waits(
+      return Wait.of(
           Wait.Reason.FIXING_OFFSET,
-          "the trade was amended or cancelled, and %s has not paid the opposite %s of %s",
+          "the trade was amended or cancelled, and %s has never paid the opposite %s of %s",
           counterparty,
           opposite.get().leg(payable.currency()).orElseThrow().unreceived().text(),
           opposite.get().name());
     }
-    return debitFor(fixing, payable).or(() -> endedOrder(fixing, payable));
+    return debitFor(fixing, payable)
+        .or(() -> rebooked(fixing, payable))
+        .or(() -> endedOrder(fixing, payable));
+  }
+
+  private Optional<Wait> rebooked(Fixing fixing, Leg payable) {
+    return unreturned(fixing, payable).stream()
+        .findFirst()
+        .flatMap(
+            one ->
+                Wait.of(
+                    Wait.Reason.POSSIBLY_REBOOKED,
+                    "it may rebook the trade of %s, which has changed since we paid, and whose %s has not come back",
+                    one.paid().name(),
+                    one.amount().text()));
+  }
+
+  /** The payments on changed trades that hold a payable. */
+  public List<Rebookings.Unreturned> unreturned(Fixing fixing, Leg payable) {
+    return rebookings
+        .computeIfAbsent(
+            fixing.name().counterparty(),
+            any -> new Rebookings(book(fixing), one -> fixings.pendingChange(one).isPresent()))
+        .holding(fixing, payable);
   }
 
   private Optional<Wait> debitFor(Fixing fixing, Leg payable) {
     Optional<Receipt> debit =
-        book(fixing).openReceipts().filter(one -> one.fits(payable)).findFirst();
+        book(fixing)
+            .openReceipts()
+            .filter(one -> one.fits(payable) && !book(fixing).isCharges(one))
+            .findFirst();
     if (debit.isPresent()) {
-      return waits(
+      return Wait.of(
           Wait.Reason.DEBIT_UNAPPLIED,
           "the debit %s of %s may have paid %s already: end that open item first",
           debit.get().name(),
@@ -120,7 +139,7 @@ public final class PaymentRules {
         .equalDebit(payable.open(), fixing.valueDate())
         .flatMap(
             entry ->
-                waits(
+                Wait.of(
                     Wait.Reason.DEBIT_UNAPPLIED,
                     "the debit %s has the same amount, so treasury may have paid it: run fx receipt apply or fx receipt dismiss",
                     entry));
@@ -128,7 +147,7 @@ public final class PaymentRules {
 
   private static Optional<Wait> endedOrder(Fixing fixing, Leg payable) {
     return payable.orders().isSpent()
-        ? waits(
+        ? Wait.of(
             Wait.Reason.ORDER_ENDED,
             "the order %s has come back or was withdrawn: check the settlement instructions, and order it again",
             new OrderReference(fixing.name(), payable.orders().attempt()))
@@ -136,13 +155,11 @@ public final class PaymentRules {
   }
 
   /**
-   * Another fixing of the same gross trade, by which the counterparty has yet to pay us in the
-   * payable's currency. A confirmed change agrees the new terms, but not that both amounts are
-   * paid.
+   * Another fixing of the same gross trade, whose receivable in the payable's currency has neither
+   * arrived nor offset it, as after a write-off. We repay only what we have received.
    */
   public Optional<Fixing> offsetting(Fixing fixing, Leg payable) {
-    if (fixing.terms().basis() != FixingEvent.Basis.GROSS
-        || fixing.has(Fixing.Mark.AGREED_BY_OPERATORS)) {
+    if (!fixing.isGross() || fixing.has(Fixing.Mark.AGREED_BY_OPERATORS)) {
       return Optional.empty();
     }
     return book(fixing).series(fixing.name()).stream()
@@ -157,16 +174,11 @@ public final class PaymentRules {
 
   /** Why an approved order cannot be booked. */
   public Optional<Wait> atBooking(Fixing fixing) {
-    return ofRisk(fixing)
-        .map(
-            wait ->
-                uncountedCredit(fixing)
-                    .map(remark -> new Wait(wait.reason(), wait.text() + ". " + remark))
-                    .orElse(wait));
+    return exposures(fixing.name().counterparty()).stop(fixing.name().series(), fixing.releases());
   }
 
   /** Names money that the bank has reported, and that may be what an order waits for. */
-  private Optional<String> uncountedCredit(Fixing fixing) {
+  public Optional<String> uncountedCredit(Fixing fixing) {
     Stream<String> held =
         fixing.legs().stream()
             .filter(leg -> !leg.isPayable())
@@ -196,71 +208,57 @@ public final class PaymentRules {
                     Collectors.toMap(one -> one, doubts::disputed, Long::sum, LinkedHashMap::new)));
   }
 
-  private Optional<Wait> ofRisk(Fixing fixing) {
-    SettlementRisk risk = risk(fixing.name().counterparty(), List.of(fixing));
-    if (!risk.missingRates().isEmpty()) {
-      return waits(
-          Wait.Reason.RATE_MISSING,
-          "the table rates has no rate of %s, so the exposure to %s is unknown",
-          String.join(", ", risk.missingRates()),
-          risk.counterparty());
-    }
-    if (exposures(risk.counterparty()).isReleased(fixing)) {
-      return Optional.empty();
-    }
-    if (risk.isOverdue()) {
-      return waits(
-          Wait.Reason.COUNTERPARTY_OVERDUE,
-          fixing.legs().stream().anyMatch(leg -> !leg.isPayable() && leg.writtenOff() > 0)
-              ? "%s has failed to pay %s, including what is written off for this deal: the order waits for two people"
-              : "%s is overdue with %s: the order waits for that receipt, or for two people",
-          risk.counterparty(),
-          risk.overdue().text());
-    }
-    return risk.isAboveLimit()
-        ? waits(
-            Wait.Reason.EXPOSURE_LIMIT,
-            "%s would owe us %s, and its limit is %s: the order waits for the receipt, or for two people",
-            risk.counterparty(),
-            risk.exposure().text(),
-            risk.limit().text())
-        : Optional.empty();
+  /** The risk of the orders that are booked. */
+  public SettlementRisk risk(String counterparty) {
+    return exposures(counterparty).after(Set.of());
   }
 
-  /** The risk once the orders of some of a counterparty's fixings are booked. */
-  public SettlementRisk risk(String counterparty, Collection<Fixing> ordering) {
-    return exposures(counterparty).after(ordering);
-  }
-
+  /** Drafts count only beside a net that is fixed, and finding them reads every trade. */
   private Exposures exposures(String counterparty) {
     return exposures.computeIfAbsent(
         counterparty,
         any ->
-            new Exposures(
-                fixings.book().of(counterparty),
-                openNets(counterparty),
-                disputed(counterparty),
-                scales,
-                fixings.timetable(),
-                now));
+            newExposures(
+                counterparty,
+                fixings.book().of(counterparty).fixings().stream().anyMatch(Fixing::isNet)
+                    ? drafts()
+                    : List.of()));
   }
 
-  /** They count only beside a net that is fixed, and finding them reads every trade. */
-  private List<Draft> openNets(String counterparty) {
-    return fixings.book().of(counterparty).fixings().stream().noneMatch(Fixing::isNet)
-        ? List.of()
-        : drafts().stream()
-            .filter(
-                one ->
-                    one.counterparty().equals(counterparty) && one.basis() == FixingEvent.Basis.NET)
-            .toList();
+  private Exposures newExposures(String counterparty, List<Draft> all) {
+    Map<String, List<Amount>> unfixed = new HashMap<>();
+    all.stream()
+        .filter(one -> one.counterparty().equals(counterparty))
+        .forEach(
+            one ->
+                unfixed
+                    .computeIfAbsent(one.deal(), any -> new ArrayList<>())
+                    .addAll(one.amounts(scales)));
+    return new Exposures(
+        fixings.book().of(counterparty), unfixed, disputed(counterparty), fixings.timetable(), now);
+  }
+
+  /**
+   * Projects the fixed payables together with those of the drafts.
+   *
+   * @param funds by currency
+   */
+  public PaymentProjection project(List<Payment> fixed, Map<String, Funds> funds) {
+    Timetable timetable = fixings.timetable();
+    List<Payment> all = new ArrayList<>(fixed);
+    for (Draft draft : drafts()) {
+      draft.amounts(scales).stream()
+          .filter(one -> one.minor() < 0)
+          .forEach(
+              amount ->
+                  all.add(
+                      Payment.of(
+                          draft, amount, timetable, now, stop(draft.counterparty()).isPresent())));
+    }
+    return new PaymentProjection(all, funds, counterparty -> newExposures(counterparty, drafts()));
   }
 
   private CounterpartyBook book(Fixing fixing) {
     return fixings.book().of(fixing.name().counterparty());
-  }
-
-  private static Optional<Wait> waits(Wait.Reason reason, String format, Object... values) {
-    return Optional.of(new Wait(reason, format.formatted(values)));
   }
 }

@@ -80,6 +80,7 @@ public final class ReceiptRules {
     left.removeIf(this::carryOver);
     left.removeIf(one -> settleByReference(one, 0));
     left.removeIf(one -> settleByReference(one, tolerance(one)));
+    left.removeIf(this::undoOffset);
     left.removeAll(settleByPayer(left));
     left.forEach(this::proposeByReference);
     LumpSums sums = new LumpSums(unsettled, this::open);
@@ -133,6 +134,26 @@ public final class ReceiptRules {
     }
     settle(entry, paid);
     return true;
+  }
+
+  /** A bank may still pay each amount of a changed trade in full. */
+  private boolean undoOffset(UnappliedEntry entry) {
+    Optional<Expected> paid =
+        bestNamed(entry).stream()
+            .filter(one -> one.offset() > 0 && !used.containsKey(one) && isEligible(entry, one))
+            .filter(
+                one -> {
+                  long shortfall = one.open() + one.offset() - entry.rest().size();
+                  return shortfall >= 0 && shortfall <= tolerance(entry);
+                })
+            .filter(any -> objection(entry).isEmpty())
+            .findFirst();
+    paid.ifPresent(
+        one -> {
+          used.put(one, -one.offset());
+          settle(entry, List.of(one));
+        });
+    return paid.isPresent();
   }
 
   /** In any currency and direction: a credit may return a payment of ours. */
@@ -342,8 +363,11 @@ public final class ReceiptRules {
   }
 
   private boolean canSettle(UnappliedEntry entry, Expected one) {
+    return open(one) > 0 && isEligible(entry, one);
+  }
+
+  private static boolean isEligible(UnappliedEntry entry, Expected one) {
     return one.isDue()
-        && open(one) > 0
         && entry.isInTimeFor(one)
         && !entry.is(Trait.FORWARD_DATED)
         && (entry.is(Trait.MOVABLE) || entry.isFrom(one.counterparty()))

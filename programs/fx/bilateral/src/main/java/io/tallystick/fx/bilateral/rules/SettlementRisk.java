@@ -3,9 +3,11 @@ package io.tallystick.fx.bilateral.rules;
 import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.book.Leg;
 import io.tallystick.fx.bilateral.event.Amount;
+import io.tallystick.fx.bilateral.event.PaymentEvent;
 import io.tallystick.fx.trades.rates.Rates;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedSet;
@@ -27,6 +29,9 @@ public record SettlementRisk(
     Amount overdue,
     Amount limit,
     SortedSet<String> missingRates) {
+  /** Money that was paid on a changed trade has this long to come back. */
+  private static final Duration REFUND_TIME = Duration.ofDays(5);
+
   /** Values the amounts at a moment. */
   static SettlementRisk of(
       String counterparty,
@@ -50,7 +55,9 @@ public record SettlementRisk(
     return !receivable.isPayable()
         && receivable.isOpen()
         && !receivable.isClaim()
-        && now.isAfter(timetable.receiptDeadline(fixing, receivable.currency()));
+        && now.isAfter(timetable.receiptDeadline(fixing, receivable.currency()))
+        && (!receivable.offset().isRefund()
+            || now.isAfter(Instant.ofEpochSecond(0, fixing.madeNs()).plus(REFUND_TIME)));
   }
 
   private static Amount dollars(List<Amount> amounts, Rates rates, Instant now) {
@@ -78,9 +85,9 @@ public record SettlementRisk(
     return overdue.minor() > 0;
   }
 
-  /** Whether two people have accepted at least this risk for the fixing's orders. */
-  boolean isReleasedFor(Fixing fixing) {
-    return fixing.releases().stream()
+  /** Whether two people have accepted at least this risk. */
+  boolean isCoveredBy(List<PaymentEvent.Released> releases) {
+    return releases.stream()
         .anyMatch(
             one ->
                 (!isAboveLimit() || exposure.minor() <= one.exposure().minor())

@@ -9,6 +9,7 @@ import io.tallystick.fx.trades.book.SettlementTerms.Agent;
 import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.book.TradeId;
 import io.tallystick.fx.trades.book.TradeView;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -76,6 +77,25 @@ public final class TermsRules {
         : SettlementSystem.HERE;
   }
 
+  /** Whether our trade settles in nets, unless it settles elsewhere. */
+  public boolean nets(Trade ours) {
+    return timetable.nets(ours) && !isRoutedGross(ours);
+  }
+
+  /** A net whose order was booked before the route's approval keeps the trade. */
+  public boolean isRoutedGross(Trade ours) {
+    return book.terms()
+            .route(firstVersion(ours).id())
+            .filter(TermsEvent.Routed::isGross)
+            .isPresent()
+        && fixingsOf(ours).stream().filter(Fixing::isNet).allMatch(Fixing::isReplaceable);
+  }
+
+  /** When the first leg of our trade is due to be fixed. */
+  Instant fixingTime(Trade ours) {
+    return timetable.fixingTime(ours, nets(ours));
+  }
+
   /** The terms of the latest message on any version of a side. */
   public SettlementTerms stated(TradeId side) {
     return lineage(side)
@@ -126,8 +146,10 @@ public final class TermsRules {
   /** An agent without a word of netting means gross settlement. */
   private Optional<Mismatch> method(Trade ours, SettlementTerms theirs, SettlementSystem system) {
     String stated = theirs.isNetted() ? "net" : "gross";
-    String own = system.isElsewhere() ? "elsewhere" : timetable.nets(ours) ? "net" : "gross";
-    if (stated.equals(own) || (!theirs.isNetted() && theirs.agents().isEmpty())) {
+    String own = system.isElsewhere() ? "elsewhere" : nets(ours) ? "net" : "gross";
+    if (stated.equals(own)
+        || isRoutedGross(ours)
+        || (!theirs.isNetted() && theirs.agents().isEmpty())) {
       return Optional.empty();
     }
     return Optional.of(

@@ -13,6 +13,7 @@ import java.time.LocalDate;
 import java.time.ZonedDateTime;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -37,9 +38,8 @@ public record Timetable(DeskTables tables, BankTables banks, Calendars calendars
    * currencies. A gross trade is fixed when the settlement day before its value date begins, so
    * that its order can be approved during that day.
    */
-  public Instant fixingTime(Trade ours) {
+  Instant fixingTime(Trade ours, boolean nets) {
     LocalDate valueDate = ours.terms().valueDate();
-    boolean nets = nets(ours);
     return currencies(ours)
         .map(
             currency ->
@@ -94,7 +94,7 @@ public record Timetable(DeskTables tables, BankTables banks, Calendars calendars
   /** By when our trade has to be confirmed, so that it settles on its value date as agreed. */
   public Instant confirmationDeadline(Trade ours) {
     return nets(ours)
-        ? fixingTime(ours)
+        ? fixingTime(ours, /* nets= */ true)
         : currencies(ours)
             .map(one -> tables.cutOffs().get(one).on(ours.terms().valueDate()))
             .min(Comparator.naturalOrder())
@@ -112,6 +112,37 @@ public record Timetable(DeskTables tables, BankTables banks, Calendars calendars
     LocalDate day =
         calendars.businessDayFrom(currency, today.isAfter(valueDate) ? today : valueDate);
     return cutOff.isOver(day, moment) ? calendars.businessDayFrom(currency, day.plusDays(1)) : day;
+  }
+
+  /** The first date on which an order can still settle. */
+  public LocalDate firstDate(String currency, Instant moment) {
+    return paymentDate(currency, LocalDate.EPOCH, moment);
+  }
+
+  /** The next settlement day after that of a moment in the currency's time zone. */
+  public LocalDate nextDay(String currency, Instant moment) {
+    return dayAfter(currency, LocalDate.ofInstant(moment, tables.cutOffs().get(currency).zone()));
+  }
+
+  public LocalDate dayAfter(String currency, LocalDate day) {
+    return calendars.businessDayFrom(currency, day.plusDays(1));
+  }
+
+  /**
+   * The earliest time at which the order of a value date is booked. None is booked before the
+   * nostro account's first day, since the reconciliation begins with that day's opening balance.
+   */
+  public Instant bookingTime(String currency, LocalDate valueDate, Instant moment) {
+    Optional<Instant> ofCurrency =
+        ownBank()
+            .paymentTimes()
+            .get(currency)
+            .leaving()
+            .map(time -> time.on(paymentDate(currency, valueDate, moment)));
+    Optional<Instant> firstDay =
+        nostro(currency).map(one -> Instant.ofEpochSecond(0, one.startNs(one.from())));
+    return Stream.concat(ofCurrency.stream(), firstDay.stream())
+        .reduce(moment, BinaryOperator.maxBy(Comparator.naturalOrder()));
   }
 
   /** The cut-off by which an amount has to be paid. A late fixing gets the next possible one. */

@@ -6,6 +6,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.fx.trades.error.DeskError;
 import io.tallystick.nostro.error.BankError;
 import io.tallystick.program.error.ProgramError;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Why an open payable is not ordered. */
@@ -14,6 +15,7 @@ public record Wait(Reason reason, String text) {
     FIXING_UNAGREED(DeskError.FIXING_UNAGREED),
     FIXING_HELD(DeskError.FIXING_HELD),
     FIXING_OFFSET(DeskError.FIXING_OFFSET),
+    POSSIBLY_REBOOKED(DeskError.POSSIBLY_REBOOKED),
     ORDER_ENDED(DeskError.ORDER_ENDED),
     DEBIT_UNAPPLIED(DeskError.DEBIT_UNAPPLIED),
     RATE_MISSING(DeskError.RATE_MISSING),
@@ -38,6 +40,10 @@ public record Wait(Reason reason, String text) {
     public String code() {
       return error.code();
     }
+  }
+
+  static Optional<Wait> of(Reason reason, String format, Object... values) {
+    return Optional.of(new Wait(reason, format.formatted(values)));
   }
 
   /** Whether a refusal is a wait, which a task explains. */

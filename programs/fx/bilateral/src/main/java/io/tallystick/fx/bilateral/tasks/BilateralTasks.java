@@ -9,6 +9,7 @@ import io.tallystick.fx.bilateral.desk.OrderSteps;
 import io.tallystick.fx.bilateral.event.FixingName;
 import io.tallystick.fx.bilateral.rules.FixingRules;
 import io.tallystick.fx.bilateral.rules.NetDifferences;
+import io.tallystick.fx.bilateral.rules.PaymentRules;
 import io.tallystick.fx.bilateral.rules.ReceiptMatch;
 import io.tallystick.fx.bilateral.rules.ReceiptProposal;
 import io.tallystick.fx.bilateral.rules.ReceiptRules;
@@ -30,20 +31,22 @@ public final class BilateralTasks {
   private final BilateralDesk desk;
   private final Timetable timetable;
   private final FixingRules fixingRules;
+  private final PaymentRules rules;
   private final List<BilateralTask> tasks = new ArrayList<>();
 
-  private BilateralTasks(BilateralDesk desk) {
+  private BilateralTasks(BilateralDesk desk, PaymentRules rules) {
     this.desk = desk;
+    this.rules = rules;
     this.timetable = desk.timetable();
     this.fixingRules = desk.fixingRules();
   }
 
   /** Earliest deadline first. */
   public static List<BilateralTask> of(BilateralDesk desk, PayableWaits waits) {
-    BilateralTasks all = new BilateralTasks(desk);
+    BilateralTasks all = new BilateralTasks(desk, waits.outlook().rules());
     all.tasks.addAll(TradeTasks.of(desk));
     all.tasks.addAll(TermsTasks.of(desk));
-    all.tasks.addAll(ReleaseTasks.of(desk));
+    all.tasks.addAll(StopTasks.of(desk, waits.outlook()));
     desk.settlements().fixings().forEach(all::ofFixing);
     desk.orders()
         .open()
@@ -120,16 +123,13 @@ public final class BilateralTasks {
     Fixing fixing = payable.fixing();
     Leg leg = payable.leg();
     if (wait.reason() == Wait.Reason.FIXING_UNAGREED
-        || wait.reason() == Wait.Reason.ORDER_SCHEDULED) {
+        || wait.reason() == Wait.Reason.ORDER_SCHEDULED
+        || StopTasks.REASONS.contains(wait.reason())) {
       return;
     }
     BilateralTask.Remedy never = writeOff(fixing, leg, "it is never to be paid");
     List<BilateralTask.Remedy> remedies =
         switch (wait.reason()) {
-          case PAYMENTS_STOPPED ->
-              List.of(
-                  BilateralTask.Remedy.of(
-                      "it may be paid again", "payment", "resume", fixing.name().counterparty()));
           case NOT_REQUESTED ->
               List.of(
                   BilateralTask.Remedy.of(
@@ -160,12 +160,12 @@ public final class BilateralTasks {
                       fixing.valueDate(),
                       "--again"),
                   never);
-          case EXPOSURE_LIMIT, COUNTERPARTY_OVERDUE ->
+          case POSSIBLY_REBOOKED -> rebookingRemedies(fixing, leg);
+          case FIXING_OFFSET ->
               List.of(
+                  never,
                   BilateralTask.Remedy.of(
-                      "we accept the risk of paying first", "fixing", "release", fixing.name()),
-                  never);
-          case FIXING_OFFSET -> offsetRemedies(fixing, leg);
+                      "it is to be paid all the same", "fixing", "agree", fixing.name()));
           case DEBIT_UNAPPLIED -> debitRemedies(fixing, leg);
           default -> List.of();
         };
@@ -190,29 +190,27 @@ public final class BilateralTasks {
         .orElse(List.of());
   }
 
-  private List<BilateralTask.Remedy> offsetRemedies(Fixing fixing, Leg payable) {
-    List<Fixing> voidable =
-        desk.settlements().of(fixing.name().counterparty()).series(fixing.name()).stream()
-            .filter(one -> !one.has(Fixing.Mark.BEGUN))
-            .toList();
-    Object[] together =
-        Stream.concat(Stream.of("fixing", "void"), voidable.stream().map(Fixing::name)).toArray();
-    // Amounts of different value dates would only be fixed again as they are.
-    long redone =
-        voidable.stream()
-            .map(one -> Map.entry(one.valueDate(), one.terms().dueAt()))
-            .distinct()
-            .count();
-    return List.of(
-        fixing.has(Fixing.Mark.BEGUN) || redone == voidable.size()
-            ? writeOff(fixing, payable, "neither bank pays these opposite amounts")
-            : BilateralTask.Remedy.of("only the trade's latest terms are to settle", together),
-        BilateralTask.Remedy.of(
-            "both banks pay each amount in full", "fixing", "agree", fixing.name()));
+  private List<BilateralTask.Remedy> rebookingRemedies(Fixing fixing, Leg payable) {
+    List<BilateralTask.Remedy> remedies = new ArrayList<>();
+    rules.unreturned(fixing, payable).stream()
+        .flatMap(one -> one.refund().stream())
+        .limit(3)
+        .forEach(
+            refund ->
+                remedies.add(
+                    BilateralTask.Remedy.of(
+                        "it agrees to keep the refund %s as this payment".formatted(refund),
+                        "fixing",
+                        "set-off",
+                        fixing.name(),
+                        refund)));
+    remedies.add(
+        BilateralTask.Remedy.of("it is a further trade", "fixing", "release", fixing.name()));
+    return remedies;
   }
 
   private static BilateralTask.Remedy writeOff(Fixing fixing, Leg leg, String when) {
-    return BilateralTask.Remedy.of(when, "fixing", "write-off", fixing.name(), leg.currency());
+    return BilateralTask.Remedy.writeOff(when, fixing.name(), leg.currency());
   }
 
   private void add(
@@ -244,6 +242,22 @@ public final class BilateralTasks {
                 .formatted(name.counterparty(), leg.open().text(), name),
             Optional.empty(),
             List.of(writeOff(fixing, leg, "we bear the charges"))));
+  }
+
+  private void ofCharges(Receipt charges) {
+    tasks.add(
+        new BilateralTask(
+            DeskError.CLAIM_OPEN.code(),
+            charges.counterparty(),
+            charges.name(),
+            "the banks have kept %s as %s. This claim stops no payment"
+                .formatted(charges.rest().text(), charges.remittance()),
+            Optional.empty(),
+            List.of(
+                BilateralTask.Remedy.of(
+                    "we bear the charges", "receipt", "write-off", charges.name()),
+                BilateralTask.Remedy.of(
+                    "it is to pay them to us", "receipt", "repay", charges.name()))));
   }
 
   private void ofProposal(ReceiptProposal proposal) {
@@ -281,6 +295,10 @@ public final class BilateralTasks {
 
   private void ofReceipt(Receipt receipt, ReceiptRules.Doubt doubt) {
     if (doubt == ReceiptRules.Doubt.PROPOSED) {
+      return;
+    }
+    if (desk.settlements().of(receipt.counterparty()).isCharges(receipt)) {
+      ofCharges(receipt);
       return;
     }
     boolean isCredit = receipt.amount().minor() > 0;

@@ -2,62 +2,46 @@ package io.tallystick.fx.bilateral.tasks;
 
 import io.tallystick.fx.bilateral.book.RunBook;
 import io.tallystick.fx.bilateral.desk.BilateralDesk;
-import io.tallystick.fx.bilateral.desk.DatedCash;
 import io.tallystick.fx.bilateral.desk.OrderApprovals;
 import io.tallystick.fx.bilateral.desk.OrderSteps;
+import io.tallystick.fx.bilateral.desk.Outlook;
 import io.tallystick.fx.bilateral.desk.RecoveryHolds;
-import io.tallystick.fx.bilateral.event.Amount;
 import io.tallystick.fx.bilateral.rules.PaymentRules;
-import io.tallystick.fx.bilateral.rules.Timetable;
 import io.tallystick.fx.bilateral.rules.Wait;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PayOut;
-import io.tallystick.nostro.reconcile.NostroFunds;
-import io.tallystick.nostro.table.Nostro;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Finds why open payables are not ordered. It reads the orders and the cash once. */
 public final class PayableWaits {
   private final BilateralDesk desk;
+  private final MemberMoney money;
   private final PaymentRules rules;
   private final RecoveryHolds recovery;
   private final OrderApprovals approvals;
-  private final DatedCash dated;
-  private final Map<String, Amount> cash = new TreeMap<>();
+  private final Outlook outlook;
 
   public PayableWaits(BilateralDesk desk, MemberMoney money) {
     this.desk = desk;
-    this.rules = desk.paymentRules();
+    this.money = money;
+    this.outlook = new Outlook(desk, money);
+    this.rules = outlook.rules();
     this.recovery = new RecoveryHolds(desk, money);
-    this.approvals = new OrderApprovals(desk, money);
-    this.dated = new DatedCash(desk, money);
-    Timetable timetable = desk.timetable();
-    for (String currency : timetable.tables().instalments().keySet()) {
-      timetable
-          .nostro(currency)
-          .ifPresent(
-              nostro ->
-                  cash.put(
-                      currency,
-                      new Amount(
-                          currency,
-                          new NostroFunds(money).cash(nostro, timetable.banks()),
-                          desk.scales().of(currency))));
-    }
+    this.approvals = outlook.approvals();
   }
 
-  /** At the nostro account from which each currency is paid, after the orders under way. */
-  public Map<String, Amount> cash() {
-    return Collections.unmodifiableMap(cash);
+  public Outlook outlook() {
+    return outlook;
   }
 
-  /** All that keeps an open payable from the bank, most basic first. Empty if it is about to go. */
+  MemberMoney money() {
+    return money;
+  }
+
+  /** All that keeps an open payable from the bank, or will, most basic first. */
   public List<Wait> of(OrderSteps.Payable payable) {
     Optional<Wait> first = rules.beforeRequest(payable.fixing(), payable.leg());
     if (first.isPresent()) {
@@ -68,12 +52,25 @@ public final class PayableWaits {
     return Stream.of(
             held,
             missing,
-            funds(payable),
+            outlook.of(payable).cash(),
             approval(payable, held.isEmpty() && missing.isEmpty()),
-            rules.atBooking(payable.fixing()),
+            outlook.of(payable).risk(),
             rules.untilLeaving(payable.fixing(), payable.leg().currency()))
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  /** Whether the payable joins a run of the currency's schedule, as a matter of routine. */
+  public boolean awaitsScheduledRun(OrderSteps.Payable payable) {
+    return !desk.timetable().ownBank().paymentTimes().get(payable.leg().currency()).runs().isEmpty()
+        && approvals.of(payable) == OrderApprovals.Stage.UNREQUESTED
+        && of(payable).stream()
+            .map(Wait::reason)
+            .allMatch(
+                reason ->
+                    reason == Wait.Reason.ORDER_SCHEDULED
+                        || (reason != Wait.Reason.PAYMENTS_STOPPED
+                            && StopTasks.REASONS.contains(reason)));
   }
 
   private Optional<Wait> instruction(PayOut payOut) {
@@ -83,16 +80,6 @@ public final class PayableWaits {
             Wait.Reason.SETTLEMENT_INSTRUCTION_MISSING,
             "the table settlement-instructions has no row for %s in %s"
                 .formatted(payOut.member(), payOut.currency()));
-  }
-
-  private Optional<Wait> funds(OrderSteps.Payable payable) {
-    Amount open = payable.leg().open();
-    Optional<Nostro> nostro = desk.timetable().nostro(open.currency());
-    if (nostro.isEmpty()) {
-      return waits(
-          Wait.Reason.NOSTRO_SHORT, "the table nostros has no account in " + open.currency());
-    }
-    return dated.shortage(payable, nostro.get(), cash.get(open.currency()).minor());
   }
 
   private Optional<Wait> approval(OrderSteps.Payable payable, boolean canBeRequested) {

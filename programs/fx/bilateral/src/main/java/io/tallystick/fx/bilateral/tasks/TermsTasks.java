@@ -37,6 +37,23 @@ final class TermsTasks {
         .toList();
   }
 
+  /** Frees the other trades of its nets. Empty if it is not netted, or one of them has an order. */
+  static Optional<BilateralTask.Remedy> leavingNets(BilateralDesk desk, Trade ours) {
+    TermsRules rules = desk.termsRules();
+    return Optional.of(
+            BilateralTask.Remedy.of(
+                "it agrees to settle this trade outside the nets",
+                "trade",
+                "route",
+                ours.label(),
+                "gross"))
+        .filter(
+            any ->
+                rules.nets(ours)
+                    && !rules.system(ours).isElsewhere()
+                    && rules.fixingsOf(ours).stream().allMatch(Fixing::isReplaceable));
+  }
+
   private static boolean isUnsettled(List<Fixing> fixings) {
     return fixings.isEmpty() || fixings.stream().anyMatch(Fixing::isOpen);
   }
@@ -63,6 +80,7 @@ final class TermsTasks {
                           first.label(),
                           system.name().toLowerCase(Locale.ROOT))));
     }
+    leavingNets(desk, first).ifPresent(remedies::add);
     String text =
         "%s. No order is booked for %s%s until the confirmation or our table is corrected"
             .formatted(

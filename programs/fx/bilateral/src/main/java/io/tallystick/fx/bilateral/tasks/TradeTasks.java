@@ -255,6 +255,9 @@ final class TradeTasks {
   }
 
   private void add(ErrorCode code, Trade ours, String text, BilateralTask.Remedy... remedies) {
+    boolean holdsNets = code == DeskError.CHANGE_UNCONFIRMED || code == DeskError.CHANGE_REQUESTED;
+    Stream<BilateralTask.Remedy> leaving =
+        holdsNets ? TermsTasks.leavingNets(desk, ours).stream() : Stream.empty();
     String warnings = String.join(" ", refusals.warnings(book.get(ours.id())));
     tasks.add(
         new BilateralTask(
@@ -263,6 +266,6 @@ final class TradeTasks {
             ours.label(),
             warnings.isEmpty() ? text : text + ". " + warnings.substring(0, warnings.length() - 1),
             Optional.of(timetable.confirmationDeadline(ours)),
-            List.of(remedies)));
+            Stream.concat(Stream.of(remedies), leaving).toList()));
   }
 }

@@ -34,7 +34,7 @@ public enum DeskError implements ErrorCode {
       "Task: your bank has amended or cancelled a confirmed trade, and the counterparty has not."),
   CLAIM_OPEN(
       UNPROCESSABLE,
-      "Task: an incoming payment fell short within the tolerance. The rest stays owed, and stops nothing."),
+      "Task: an incoming payment fell short within the tolerance, or a return lacks its charges. The claim stops nothing."),
   CLOSE_OVERDUE(UNPROCESSABLE, "Alarm: a value date is still open long after its closing time."),
   CONFIRMATION_DIFFERS(
       UNPROCESSABLE, "The counterparty's confirmation differs from the desk's terms of the trade."),
@@ -73,8 +73,7 @@ public enum DeskError implements ErrorCode {
       UNPROCESSABLE, "Money has moved for the net or trade, so it cannot be booked again."),
   FIXING_OFFSET(
       UNPROCESSABLE,
-      "A payable waits, because a receivable of the same gross trade has [the opposite"
-          + " amount](../fx/desk/confirmations.md#a-gross-trade-cancelled-after-payment)."),
+      "A payable of a [changed trade](../fx/desk/changed-trades.md) waits, because the opposite receivable was written off."),
   FIXING_UNAGREED(
       UNPROCESSABLE, "A net waits, because the counterparty's advice is missing or differs."),
   FIXING_VOID(UNPROCESSABLE, "The net, payable or receivable is void."),
@@ -115,6 +114,9 @@ public enum DeskError implements ErrorCode {
   PAYABLE_CHANGED(
       UNPROCESSABLE, "The payable of a requested order has been settled, reduced or voided since."),
   PAYMENTS_STOPPED(UNPROCESSABLE, "An operator has stopped all payments to the counterparty."),
+  POSSIBLY_REBOOKED(
+      UNPROCESSABLE,
+      "A payable waits, because it may repeat our payment for a [changed trade](../fx/desk/changed-trades.md)."),
   PROVIDER_IN_DEFAULT(
       UNPROCESSABLE, "The bank that should provide the cover is in default itself."),
   RATE_JUMPS(UNPROCESSABLE, "A new rate differs sharply from the previous one."),
@@ -129,9 +131,6 @@ public enum DeskError implements ErrorCode {
       "Task: an entry may settle a receivable or payable, if two people confirm it."),
   RECEIPT_UNAPPLIED(UNPROCESSABLE, "Task: a counterparty's entry settles nothing by itself."),
   REFERENCE_MALFORMED(UNPROCESSABLE, "A reference has an invalid character or length."),
-  RELEASE_NEEDED(
-      UNPROCESSABLE,
-      "Task: a net waits for an incoming payment that may not come before its cut-off."),
   REPORT_FAILED(INTERNAL, "Alarm: the report of a value date could not be written."),
   ROW_NEEDED(UNPROCESSABLE, "The new tables lack a member or currency that is still in use."),
   RUN_LAPSED(

@@ -40,10 +40,13 @@ final class CounterpartyPages implements ConsolePages.Section {
         .number("Exposure", risk -> OwnDay.money(risk.exposure()))
         .number("Limit", risk -> OwnDay.money(risk.limit()))
         .number("Overdue", risk -> OwnDay.unlessZero(risk.overdue()))
-        .state("State", CounterpartyPages::state);
+        .state("State", this::state);
   }
 
-  private static Cell state(SettlementRisk risk) {
+  private Cell state(SettlementRisk risk) {
+    if (own.desk().settlements().of(risk.counterparty()).stop().isPresent()) {
+      return Cell.badge("payments stopped", Tone.BAD);
+    }
     if (risk.isOverdue()) {
       return Cell.badge("overdue", Tone.BAD);
     }
@@ -64,7 +67,7 @@ final class CounterpartyPages implements ConsolePages.Section {
     PageContent page = new PageContent(bank.name().isEmpty() ? id : bank.name(), own.clock());
     OwnTables tables = new OwnTables(own, id::equals);
     if (id.equals(own.bank().id())) {
-      page.subtitle("Our own bank, " + bank.bic()).row(tables.cash(tables.cashNeeds()));
+      page.subtitle("Our own bank, " + bank.bic()).row(tables.cash());
     } else {
       List<SettlementRisk> risk = tables.risks();
       page.subtitle("Counterparty " + id + ", " + bank.bic())

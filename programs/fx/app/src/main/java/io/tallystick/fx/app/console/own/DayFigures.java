@@ -5,7 +5,6 @@ import io.tallystick.fx.bilateral.rules.Timetable;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.Facts;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -24,15 +23,24 @@ final class DayFigures {
         .cutOffs()
         .forEach(
             (currency, cutOff) ->
-                cutOffs.put(
-                    currency,
-                    cutOff.on(
-                        timetable.paymentDate(currency, LocalDate.EPOCH, own.clock().now()))));
+                cutOffs.put(currency, cutOff.on(timetable.firstDate(currency, own.clock().now()))));
     Facts tiles = Facts.tiles();
     cutOffs.entrySet().stream()
         .sorted(Map.Entry.comparingByValue())
         .limit(CUT_OFFS_MAX)
         .forEach(one -> tiles.add(one.getKey() + " cut-off", own.clock().deadline(one.getValue())));
+    timetable.ownBank().paymentTimes().entrySet().stream()
+        .flatMap(
+            one ->
+                one
+                    .getValue()
+                    .nextRun(own.clock().now())
+                    .map(time -> Map.entry(one.getKey(), time))
+                    .stream())
+        .min(
+            Map.Entry.<String, Instant>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
+        .ifPresent(
+            next -> tiles.add("Next run, " + next.getKey(), own.clock().deadline(next.getValue())));
     Map<Boolean, Long> open =
         own.desk()
             .settlements()
@@ -46,6 +54,10 @@ final class DayFigures {
             "Open payables",
             Cell.count(open.get(true)).over(Cell.count(requested).text() + " awaiting approval"))
         .add("Open receivables", Cell.count(open.get(false)))
-        .add("Exceptions", Cell.count(own.exceptions().size()));
+        .add(
+            "Exceptions",
+            Cell.count(
+                own.exceptions().size()
+                    + own.nostros().openItemsApartFrom(own.entriesWithTasks())));
   }
 }

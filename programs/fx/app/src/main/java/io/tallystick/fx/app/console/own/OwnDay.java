@@ -8,10 +8,10 @@ import io.tallystick.fx.bilateral.rules.Wait;
 import io.tallystick.fx.bilateral.tasks.BilateralTask;
 import io.tallystick.fx.bilateral.tasks.BilateralTasks;
 import io.tallystick.fx.bilateral.tasks.PayableWaits;
+import io.tallystick.fx.bilateral.tasks.RequestedSteps;
 import io.tallystick.fx.trades.load.Member;
 import io.tallystick.program.console.Cell;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -24,11 +24,13 @@ public final class OwnDay extends DeskDay {
   private final BilateralDesk desk;
   private final Lazy<PayableWaits> waits;
   private final Lazy<List<BilateralTask>> tasks;
+  private final Lazy<RequestedSteps> requested;
 
   public OwnDay(BilateralDesk desk, Reading reading) {
     super(reading);
     this.desk = desk;
     this.waits = new Lazy<>(() -> new PayableWaits(desk, nostros().memberMoney()));
+    this.requested = new Lazy<>(() -> new RequestedSteps(desk.ledger().awaitingApproval()));
     this.tasks = new Lazy<>(() -> BilateralTasks.of(desk, waits()));
   }
 
@@ -52,16 +54,12 @@ public final class OwnDay extends DeskDay {
   }
 
   /**
-   * The tasks apart from routine waits. A debit's own task stands for the payables that it holds,
-   * and one task for all that a stop holds.
+   * The tasks apart from routine waits. A debit's own task stands for the payables that it holds.
    */
   List<BilateralTask> exceptions() {
     Set<String> subjects = tasks().stream().map(BilateralTask::subject).collect(Collectors.toSet());
-    Set<String> stopped = new HashSet<>();
     return tasks().stream()
-        .filter(one -> !isRoutine(one))
-        .filter(one -> !is(one, Wait.Reason.PAYMENTS_STOPPED) || stopped.add(one.counterparty()))
-        .map(one -> is(one, Wait.Reason.PAYMENTS_STOPPED) ? wholeStop(one) : one)
+        .filter(one -> !awaitsApproval(one))
         .filter(
             one ->
                 !is(one, Wait.Reason.DEBIT_UNAPPLIED)
@@ -69,28 +67,18 @@ public final class OwnDay extends DeskDay {
         .toList();
   }
 
-  /** Under "receive first", every order waits for a receipt that comes on its value date. */
-  private boolean isRoutine(BilateralTask task) {
-    return awaitsApproval(task) || (is(task, Wait.Reason.EXPOSURE_LIMIT) && isFarOff(task));
+  /** The entries whose open items have a task of the desk. */
+  Set<String> entriesWithTasks() {
+    return tasks().stream().flatMap(one -> one.entry().stream()).collect(Collectors.toSet());
+  }
+
+  /** Whether one of the task's steps waits for its approval. */
+  boolean isRequested(BilateralTask task) {
+    return requested.get().covers(task);
   }
 
   boolean isFarOff(BilateralTask task) {
     return task.deadline().filter(clock().now().plus(SOON)::isBefore).isPresent();
-  }
-
-  private BilateralTask wholeStop(BilateralTask first) {
-    String bank = first.counterparty();
-    List<Amount> held =
-        desk.orders().open().stream()
-            .filter(one -> one.fixing().name().counterparty().equals(bank))
-            .map(one -> one.leg().open())
-            .toList();
-    String totals =
-        Amount.totals(held.stream()).stream().map(Amount::text).collect(Collectors.joining(", "));
-    String text =
-        "the stop of all payments to %s holds %s: %s"
-            .formatted(bank, Cell.counted(held.size(), "payable"), totals);
-    return new BilateralTask(first.code(), bank, bank, text, first.deadline(), first.remedies());
   }
 
   private static boolean is(BilateralTask task, Wait.Reason reason) {

@@ -57,7 +57,7 @@ public final class OwnPages {
     return new PageContent("Now", own.clock())
         .subtitle("The day of " + own.bank().id() + " with its counterparties.")
         .row(DayFigures.of(own))
-        .row(tables.cash(tables.cashNeeds()))
+        .row(tables.cash())
         .aboveRequests()
         .rowIfAny(exceptions)
         .aboveTasks()
@@ -74,8 +74,7 @@ public final class OwnPages {
     for (WaitingRow row : waiting) {
       if (EventReader.tolerant(FxEvents::read).read(row).orElse(null)
           instanceof RunEvent.Approved run) {
-        String text =
-            "Cut-off in %s: %s.".formatted(own.clock().zone(), own.clock().due(run.cutOff()));
+        String text = "Cut-off: %s.".formatted(own.clock().due(run.cutOff()));
         remarks.add(new RequestRemark(row, RequestRemark.Kind.EFFECT, text));
       }
     }

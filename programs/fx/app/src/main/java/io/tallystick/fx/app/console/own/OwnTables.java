@@ -5,15 +5,14 @@ import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.book.Leg;
 import io.tallystick.fx.bilateral.event.Amount;
 import io.tallystick.fx.bilateral.report.BilateralView;
+import io.tallystick.fx.bilateral.rules.CashLadder.Rung;
 import io.tallystick.fx.bilateral.rules.SettlementRisk;
 import io.tallystick.fx.bilateral.rules.Timetable;
 import io.tallystick.fx.bilateral.tasks.BilateralTask;
-import io.tallystick.fx.bilateral.tasks.CashNeed;
 import io.tallystick.fx.bilateral.tasks.NetPosition;
 import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.error.DeskError;
 import io.tallystick.fx.trades.load.Member;
-import io.tallystick.nostro.console.TreasuryPages;
 import io.tallystick.program.console.Address;
 import io.tallystick.program.console.Bars;
 import io.tallystick.program.console.Cell;
@@ -96,8 +95,8 @@ final class OwnTables {
         .text("With", one -> Links.bank(one.net.counterparty()))
         .text("Booked as", OwnTables::fixing)
         .text("Value date", one -> Links.valueDate(one.net.valueDate()))
-        .number("We pay", one -> one.amount.minor() < 0 ? OwnDay.money(one.amount) : Cell.EMPTY)
-        .number("We receive", one -> one.amount.minor() > 0 ? OwnDay.money(one.amount) : Cell.EMPTY)
+        .number("We pay", one -> one.amount.minor() < 0 ? amount(one) : Cell.EMPTY)
+        .number("We receive", one -> one.amount.minor() > 0 ? amount(one) : Cell.EMPTY)
         .text("Cut-off", this::cutOff)
         .state("State", one -> Cell.badge(OwnTasks.kind(one.state), tone(one.state)))
         .rowsPerPage(ROWS)
@@ -115,6 +114,17 @@ final class OwnTables {
         amount,
         own.desk().timetable().deadline(fixing, amount.currency()),
         new BilateralView(own.desk()).state(fixing, fixing.leg(amount.currency()), own.waits()));
+  }
+
+  private static Cell amount(Payment one) {
+    Cell whole = OwnDay.money(one.amount);
+    return one.net
+        .fixing()
+        .flatMap(fixing -> fixing.leg(one.amount.currency()))
+        .map(Leg::open)
+        .filter(open -> open.minor() != 0 && !open.equals(one.amount))
+        .map(open -> whole.over(open.text() + " open"))
+        .orElse(whole);
   }
 
   private static Cell fixing(Payment one) {
@@ -136,34 +146,30 @@ final class OwnTables {
     return switch (state) {
       case "received", "ordered" -> Tone.GOOD;
       case "expected", "due", "not_fixed" -> Tone.INFO;
-      case "flat", "written_off", "not_paid_here" -> Tone.PLAIN;
+      case "flat", "offset", "written_off", "not_paid_here" -> Tone.PLAIN;
       case "overdue" -> Tone.BAD;
       default -> Tone.WARN;
     };
   }
 
-  List<CashNeed> cashNeeds() {
-    return CashNeed.all(own.desk(), own.waits().cash());
-  }
-
-  Table<?> cash(List<CashNeed> needs) {
-    return new Table<>("cash", "Cash that each nostro needs", needs)
-        .note("The need counts on the credit line and on earlier dates' receipts.")
-        .text(
-            "Nostro",
-            one ->
-                Cell.text(one.nostro().name())
-                    .to(Address.of(TreasuryPages.NAME, one.nostro().name())))
+  Table<?> cash() {
+    List<Rung> rungs =
+        own.waits().outlook().ladders().stream().sorted(Comparator.comparing(Rung::date)).toList();
+    return new Table<>("cash", "Cash that each nostro needs", rungs)
+        .note(
+            "The need counts on the credit line and on earlier dates' receipts, and includes unconfirmed trades.")
+        .text("Nostro", one -> Links.nostro(one.funds().nostro()))
         .text("Date", one -> Cell.text(one.date()))
-        .number("Cash now", one -> own.money(one.cash().minor(), one.cash().currency()))
-        .number("Credit line", one -> OwnDay.unlessZero(one.cash().with(one.nostro().creditLine())))
-        .number("To pay", one -> OwnDay.unlessZero(one.toPay()))
-        .number("To receive", one -> OwnDay.unlessZero(one.toReceive()))
-        .number("Needed", one -> OwnDay.unlessZero(one.needed()))
+        .number("Opening cash", one -> own.money(one.opening(), one.funds().cash().currency()))
+        .number("Credit line", one -> OwnDay.unlessZero(one.amount(one.funds().creditLine())))
+        .number("To pay", one -> OwnDay.unlessZero(one.amount(one.payables())))
+        .number("Unconfirmed", one -> OwnDay.unlessZero(one.amount(one.unconfirmed())))
+        .number("To receive", one -> OwnDay.unlessZero(one.amount(one.receipts())))
+        .number("Needed", one -> OwnDay.unlessZero(one.amount(one.needed())))
         .state(
             "State",
             one ->
-                one.needed().minor() > 0
+                one.needed() > 0
                     ? Cell.badge("to fund", Tone.WARN)
                     : Cell.badge("covered", Tone.GOOD))
         .rowsPerPage(ROWS)

@@ -18,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The tasks of a bank's own desk, with their buttons. */
@@ -50,9 +49,12 @@ final class OwnTasks {
         .text(
             "With",
             one -> one.counterparty().isEmpty() ? Cell.EMPTY : Links.bank(one.counterparty()))
-        .text("Cause", one -> Cell.text(sentence(one.text())))
+        .text("Cause", one -> Cell.text(sentence(own.clock().localised(one.text()))))
         .text("Cut-off", one -> one.deadline().map(own.clock()::deadline).orElse(Cell.EMPTY))
         .state("Kind", one -> Cell.badge(kind(one.code()), tone(one)))
+        .text(
+            "Step",
+            one -> own.isRequested(one) ? Cell.badge("awaits approval", Tone.INFO) : Cell.EMPTY)
         .rowsPerPage(ROWS);
   }
 
@@ -85,15 +87,31 @@ final class OwnTasks {
     (selected.isEmpty() ? own.exceptions().stream().limit(UNSELECTED_MAX) : selected.stream())
         .map(this::task)
         .forEach(tasks::add);
-    Set<String> listed =
-        own.tasks().stream().flatMap(one -> one.entry().stream()).collect(Collectors.toSet());
+    tasks.addAll(new RunTasks(own, actions).all());
     // Counterparties have no debts that a pay-in would end.
-    tasks.addAll(new BankTasks(own.nostros()).all(Links.BANKS, (task, debt) -> {}, listed));
+    tasks.addAll(
+        new BankTasks(own.nostros()).all(Links.BANKS, (task, debt) -> {}, own.entriesWithTasks()));
     return tasks;
   }
 
   List<Task> ofCounterparty(String bank) {
-    return first(own.tasks().stream().filter(one -> one.counterparty().equals(bank)).toList());
+    List<Task> tasks =
+        first(own.tasks().stream().filter(one -> one.counterparty().equals(bank)).toList());
+    if (own.desk().settlements().of(bank).stop().isEmpty()) {
+      Action stop =
+          new Action(
+              "Stop payments to " + bank,
+              "Stops all further orders to %s at once. Only two people can resume them."
+                  .formatted(bank),
+              DeskActions.fx("payment", "stop", bank));
+      tasks.add(
+          new Task(
+                  Tone.PLAIN,
+                  "Payments to " + bank + " are not stopped",
+                  "A stop needs no approval.")
+              .or("If it is in trouble", actions.atDesk(stop.drastic().previewed())));
+    }
+    return tasks;
   }
 
   List<Task> ofTrade(Trade trade) {
@@ -137,11 +155,19 @@ final class OwnTasks {
         new Task(
                 tone(one),
                 kind(one.code()) + ": " + (isItem ? one.counterparty() : one.subject()),
-                sentence(one.text()) + when)
-            .see(Links.bank(one.counterparty()));
+                sentence(own.clock().localised(one.text())) + when)
+            .see(
+                one.counterparty().isEmpty()
+                    ? Links.nostro(one.subject())
+                    : Links.bank(one.counterparty()));
+    if (own.isRequested(one)) {
+      task.awaitsApproval("A step");
+    }
     for (BilateralTask.Remedy remedy : one.remedies()) {
       // Each rests on a fact that only the operator knows, so none is the usual step.
-      task.or("If " + remedy.when(), actions.atDesk(RemedyActions.of(one, remedy)));
+      task.or(
+          "If " + own.clock().localised(remedy.when()),
+          actions.atDesk(RemedyActions.of(one, remedy, own.clock())));
     }
     return task;
   }
@@ -158,7 +184,7 @@ final class OwnTasks {
     return switch (code) {
       case "fixing_unagreed" -> "Net not agreed";
       case "fixing_held" -> "Payable held";
-      case "fixing_offset" -> "Opposite amount awaited";
+      case "fixing_offset" -> "Opposite amount unpaid";
       case "not_fixed" -> "Not booked yet";
       default -> Cell.words(code);
     };

@@ -3,9 +3,12 @@ package io.tallystick.fx.app.console.own;
 import io.tallystick.fx.bilateral.tasks.BilateralTask;
 import io.tallystick.fx.trades.book.SettlementSystem;
 import io.tallystick.fx.trades.error.DeskError;
+import io.tallystick.program.console.Cell;
+import io.tallystick.program.console.PageClock;
 import io.tallystick.program.console.action.Action;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Turns the remedies of a bank's own desk into buttons. */
@@ -13,10 +16,13 @@ final class RemedyActions {
   private RemedyActions() {}
 
   /** The command works out the transfers, so the dialog shows them before the tab signs. */
-  static Action of(BilateralTask task, BilateralTask.Remedy remedy) {
+  static Action of(BilateralTask task, BilateralTask.Remedy remedy, PageClock clock) {
     List<String> words = remedy.words();
     String command = words.get(1) + ' ' + words.get(2);
-    Action action = words.get(1).equals("trade") ? ofTrade(task, words) : ofMoney(task, words);
+    Action action =
+        words.get(1).equals("trade")
+            ? ofTrade(task, words)
+            : ofMoney(task, words, " " + OwnTasks.sentence(clock.localised(task.text())));
     if (List.of("trade cancel", "fixing void", "fixing release").contains(command)
         || command.endsWith("write-off")) {
       action.drastic();
@@ -51,6 +57,20 @@ final class RemedyActions {
                     "release",
                     "Release all",
                     "Lets us pay %s first. If a counterparty then fails to pay, that money is lost.")
+                .map(Action::drastic),
+            ofAll(
+                    tasks,
+                    "fixing",
+                    "write-off",
+                    "Write off all",
+                    "Gives up the open amounts %s. This is final.")
+                .map(Action::drastic),
+            ofAll(
+                    tasks,
+                    "receipt",
+                    "write-off",
+                    "Write off all entries",
+                    "Books the entries %s as our gain or loss. This is final.")
                 .map(Action::drastic))
         .flatMap(Optional::stream)
         .toList();
@@ -71,11 +91,12 @@ final class RemedyActions {
     if (tasks.size() < 2 || offered.size() < tasks.size()) {
       return Optional.empty();
     }
-    List<String> subjects =
-        offered.stream().flatMap(words -> words.stream().skip(3)).distinct().toList();
-    Action action =
-        new Action(button, effect.formatted(String.join(", ", subjects)), command).then(subjects);
-    subjects.forEach(action::concerns);
+    List<List<String>> subjects =
+        offered.stream().map(words -> words.subList(3, words.size())).distinct().toList();
+    String names =
+        subjects.stream().map(words -> String.join(" ", words)).collect(Collectors.joining(", "));
+    Action action = new Action(button, effect.formatted(names), command);
+    subjects.forEach(words -> action.then(words).concerns(words.get(0)));
     return Optional.of(action.previewed());
   }
 
@@ -96,11 +117,18 @@ final class RemedyActions {
                   + OwnTasks.sentence(task.text()),
               words);
       case "route" ->
-          new Action(
-              "Route " + trade,
-              "Has %s settle %s. No message is sent, so tell %s yourself."
-                  .formatted(trade, SettlementSystem.parse("system", words.get(4)).text(), bank),
-              words);
+          words.get(4).equals("gross")
+              ? new Action(
+                  "Settle %s gross".formatted(trade),
+                  "Takes %s out of its nets, which then need a new agreement. %s gets our amended MT300."
+                      .formatted(trade, bank),
+                  words)
+              : new Action(
+                  "Route " + trade,
+                  "Has %s settle %s. No message is sent, so tell %s yourself."
+                      .formatted(
+                          trade, SettlementSystem.parse("system", words.get(4)).text(), bank),
+                  words);
       case "amend" ->
           new Action(
               "Amend " + trade,
@@ -123,10 +151,9 @@ final class RemedyActions {
     };
   }
 
-  private static Action ofMoney(BilateralTask task, List<String> words) {
+  private static Action ofMoney(BilateralTask task, List<String> words, String cause) {
     String subject = words.get(3);
     String bank = task.counterparty();
-    String cause = " " + OwnTasks.sentence(task.text());
     return switch (words.get(1) + ' ' + words.get(2)) {
       case "refusal dismiss" ->
           new Action(
@@ -147,16 +174,20 @@ final class RemedyActions {
               words);
       case "fixing release" ->
           new Action(
-              "Release " + subject,
+              "Release "
+                  + (words.size() == 4 ? subject : Cell.counted(words.size() - 3, "payable")),
               "Lets us pay before %s has paid. If it then fails to pay, that money is lost."
                       .formatted(bank)
                   + cause,
               words);
-      case "payment request" ->
+      case "fixing set-off" ->
           new Action(
-              "Request the %s run".formatted(subject),
-              "Requests one approval for the %s payables of %s.".formatted(subject, words.get(4)),
+              "Set off " + subject,
+              "States that %s keeps the money of %s as our payment for %s."
+                      .formatted(bank, words.get(4), subject)
+                  + cause,
               words);
+      case "payment request" -> requestRun(words);
       case "payment resume" ->
           new Action(
               "Resume payments to " + bank,
@@ -179,6 +210,13 @@ final class RemedyActions {
               words);
       default -> ofReceipt(words, cause);
     };
+  }
+
+  static Action requestRun(List<String> words) {
+    return new Action(
+        "Request the %s run".formatted(words.get(3)),
+        "Requests one approval for the %s payables of %s.".formatted(words.get(3), words.get(4)),
+        words);
   }
 
   private static Action ofReceipt(List<String> words, String cause) {
