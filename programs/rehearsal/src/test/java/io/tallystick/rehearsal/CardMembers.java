@@ -240,19 +240,24 @@ final class CardMembers {
                     !code.isEmpty(), "a false sale has made room for a refund to a real card"));
   }
 
+  /** Members with open authorisations stay, and so do those that would leave with them. */
   void leave(List<String> members) {
-    if (left.addAll(members)) {
+    List<String> leaving = members.stream().filter(member -> !left.contains(member)).toList();
+    if (left.addAll(leaving)) {
       scheme.cardMembers("left", left);
-      importMembers();
+      if (importMembers().output().contains("member_has_holds")) {
+        leaving.forEach(left::remove);
+      }
     }
   }
 
-  private void importMembers() {
+  private Office.Result importMembers() {
     Office.Result result = office.run("cards table import tables/left");
     while (result.wasKilled() || result.output().contains("--again")) {
       result = office.run("cards table import tables/left%s", result.wasKilled() ? "" : " --again");
     }
     isTableWaiting = result.asksForRepeat();
+    return result;
   }
 
   /** Reads the results that have arrived. */

@@ -67,6 +67,7 @@ final class LoadCommand extends LedgerCommand {
         throw usage(table.get().wireName() + " exists as .csv and as .xlsx: keep one of them");
       }
     }
+    others.forEach(name -> refuseMisnamed(name, files.keySet()));
     tell("ignored, since there is no table of this name: ", others);
     List<String> names = Arrays.stream(TableName.values()).map(TableName::fileName).toList();
     require(!files.isEmpty(), folder + " contains none of " + String.join(", ", names));
@@ -80,13 +81,7 @@ final class LoadCommand extends LedgerCommand {
         .forEach(context.err()::println);
     if (!result.isWaiting()) {
       new Catalogue(ledger)
-          .latest(
-              Set.of(
-                  TableName.MEMBERS,
-                  TableName.BINS,
-                  TableName.REASONS,
-                  TableName.FUNDING,
-                  TableName.HOLIDAYS))
+          .latest(Set.of(TableName.MEMBERS, TableName.BINS, TableName.FUNDING, TableName.HOLIDAYS))
           .warnings()
           .forEach(this::warn);
     }
@@ -147,12 +142,21 @@ final class LoadCommand extends LedgerCommand {
         .findFirst();
   }
 
+  /** Ignoring {@code scheme_fees.csv} would leave the former fees in force, or none. */
+  private void refuseMisnamed(String file, Set<TableName> found) {
+    for (TableName table : TableName.values()) {
+      require(
+          found.contains(table) || !table.resembles(file),
+          "%s is not read under this name: save it as %2$s.csv or %2$s.xlsx, or move it out of the folder"
+              .formatted(TerminalText.of(file), table.wireName()));
+    }
+  }
+
   private List<Row> read(TableName table, Path file) throws IOException {
     return TableFiles.read(
         table, file, form.get(), found -> tell(file.getFileName() + ": ", found));
   }
 
-  /** Reports ignored columns and sheets, such as misspelt ones. */
   private void tell(String file, TableSummary found) {
     tell(file + "ignored columns: ", found.unknownColumns());
     tell(file + "ignored sheets: ", found.otherSheets());

@@ -57,7 +57,8 @@ final class ClearingTasks {
     tasks.addAll(new AdmissionTasks(day).open());
     tasks.addAll(new RoutedIssuers(day).tasks());
     tasks.addAll(arbitrations());
-    tasks.addAll(new LimitTasks(day).all());
+    tasks.addAll(TableTasks.of(day));
+    tasks.addAll(new CreditTasks(day).all());
     tasks.addAll(members().all());
     // The nostro accounts know only the debts of members that have paid through them.
     List<Debts.Debt> others =

@@ -95,6 +95,9 @@ public enum CardError implements ErrorCode {
   LATE_APPROVALS_IGNORED(
       UNPROCESSABLE,
       "Alarm: an issuer sends late approvals faster than the acceptor can record them."),
+  MEMBER_HAS_HOLDS(
+      UNPROCESSABLE,
+      "A member cannot [leave](../cards/clearing.md#remove-a-member) while it has authorisations to present."),
   MEMBER_LOST(
       INVALID,
       "The new table `members` lacks a member, or a currency of one, that has been in use."),
@@ -117,6 +120,8 @@ public enum CardError implements ErrorCode {
       "Alarm: all or a part of an automatic pay-out is [kept"
           + " back](../cards/settlement.md#pay-outs)."),
   RANGE_HAS_CARDS(INVALID, "The table `bins` marks a range as routed that has imported cards."),
+  REPRESENTMENT_MISSING(
+      INVALID, "The table `reasons` allows a chargeback, but has no row for its representment."),
   RESULT_FILE_MISSING(
       UNPROCESSABLE,
       "The console cannot show why records were rejected, because their result file is not in its"
@@ -127,6 +132,7 @@ public enum CardError implements ErrorCode {
           + " hold stays."),
   ROWS_TOO_MANY(INVALID, "A file of cards has too many rows."),
   TABLE_CHANGED_MEANWHILE(CONFLICT, "Another process loaded the same table at the same time."),
+  TABLE_COLUMN_UNKNOWN(INVALID, "A file has a column that its table does not have."),
   TABLE_ROWS_OVERLAP(INVALID, "Two rows of a table apply to the same transactions."),
   TABLE_VALUE_MALFORMED(
       INVALID,

@@ -8,13 +8,18 @@ import java.util.Locale;
  * The deadline and the fee of a stage of disputes.
  *
  * @param reason in lower case; empty for any
- * @param days after the previous stage, or after clearing
+ * @param days after the previous stage, or after clearing; {@link #NOT_ALLOWED} for {@code none}
  * @param fee minor units of the sale's currency
  * @param currency of the sale; empty for any
  */
 public record ReasonRow(String reason, Stage stage, int days, long fee, String currency) {
   /** The longest deadline. */
   public static final int DAYS_MAX = 999;
+
+  /** The days of a representment whose chargeback is final. */
+  static final int NOT_ALLOWED = -1;
+
+  private static final String NONE = "none";
 
   static ReasonRow of(Row row) {
     String reason = row.text("reason").toLowerCase(Locale.ROOT);
@@ -24,17 +29,22 @@ public record ReasonRow(String reason, Stage stage, int days, long fee, String c
     Stage stage =
         Stage.ofMember(row.required("stage").toLowerCase(Locale.ROOT).replaceAll("[ _–]", "-"))
             .orElseThrow(() -> row.malformed("stage", Stage.CHOICES));
+    boolean isNone = stage == Stage.REPRESENTMENT && row.text("days").equalsIgnoreCase(NONE);
     return new ReasonRow(
         reason,
         stage,
-        (int) row.number("days", 0, DAYS_MAX),
+        isNone ? NOT_ALLOWED : (int) row.number("days", 0, DAYS_MAX),
         row.minorUnits("fee", 0, InterchangeRow.FEE_MAX, 0),
         row.currency("currency"));
   }
 
   String[] texts() {
     return new String[] {
-      reason, stage.wireName(), Integer.toString(days), Long.toString(fee), currency
+      reason,
+      stage.wireName(),
+      days == NOT_ALLOWED ? NONE : Integer.toString(days),
+      Long.toString(fee),
+      currency
     };
   }
 }

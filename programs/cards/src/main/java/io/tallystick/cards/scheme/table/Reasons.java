@@ -1,5 +1,6 @@
 package io.tallystick.cards.scheme.table;
 
+import io.tallystick.cards.scheme.error.CardError;
 import io.tallystick.cards.scheme.file.Stage;
 import java.util.Collection;
 import java.util.HashMap;
@@ -23,8 +24,12 @@ public final class Reasons {
         rows.putIfAbsent(List.of(row.reason(), row.stage().wireName(), row.currency()), row));
   }
 
-  /** The row of a stage, for a sale in a currency. */
+  /** The row that allows a stage, for a sale in a currency. */
   public Optional<ReasonRow> find(String reason, Stage stage, String currency) {
+    return stated(reason, stage, currency).filter(row -> row.days() != ReasonRow.NOT_ALLOWED);
+  }
+
+  private Optional<ReasonRow> stated(String reason, Stage stage, String currency) {
     for (String name : List.of(reason.toLowerCase(Locale.ROOT), "")) {
       for (String code : List.of(currency, "")) {
         ReasonRow row = rows.get(List.of(name, stage.wireName(), code));
@@ -46,18 +51,28 @@ public final class Reasons {
     return all().filter(row -> row.stage() == Stage.CHARGEBACK).mapToInt(ReasonRow::days).max();
   }
 
-  /** Names the reasons whose chargebacks no acquirer could contest. */
-  List<String> warnings() {
+  /** Names the chargebacks without a row for their representment, as in "fraud in EUR". */
+  public Optional<String> withoutRepresentment() {
     return all()
-        .filter(row -> row.stage() == Stage.CHARGEBACK && !row.reason().isEmpty())
-        .filter(row -> find(row.reason(), Stage.REPRESENTMENT, row.currency()).isEmpty())
+        .filter(row -> row.stage() == Stage.CHARGEBACK)
+        .filter(row -> stated(row.reason(), Stage.REPRESENTMENT, row.currency()).isEmpty())
         .map(
             row ->
-                "reasons has no representment for "
-                    + (row.reason() + ' ' + row.currency()).strip()
-                    + ", so such a chargeback is final at once")
+                (row.reason().isEmpty() ? "any reason" : row.reason())
+                    + " in "
+                    + (row.currency().isEmpty() ? "any currency" : row.currency()))
         .sorted()
-        .toList();
+        .reduce((one, other) -> one + ", " + other);
+  }
+
+  /** An omitted row would make such a chargeback final at once. */
+  void refuseMissingRepresentment() {
+    Optional<String> missing = withoutRepresentment();
+    if (missing.isPresent()) {
+      throw CardError.REPRESENTMENT_MISSING.error(
+          "reasons: no acquirer could contest a chargeback for %s. Add a row for representment with the same reason and currency. If the chargeback is to be final, write none in its days"
+              .formatted(missing.get()));
+    }
   }
 
   /** Refuses fees in a currency in which the network has no position to receive them. */

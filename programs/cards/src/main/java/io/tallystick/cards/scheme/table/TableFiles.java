@@ -1,6 +1,7 @@
 package io.tallystick.cards.scheme.table;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.scheme.error.CardError;
 import io.tallystick.nostro.table.BankTableRows;
 import io.tallystick.program.calendar.HolidayTable;
 import io.tallystick.program.currency.Money;
@@ -26,6 +27,11 @@ public final class TableFiles {
   private static final Set<String> CODES =
       Set.of("from", "to", "mcc", "reason", "days", "pay_out", "routed", "verified", "arn_digits");
   private static final Set<String> DAYS = Set.of("valid_from", "settlement_day");
+
+  /**
+   * A column of {@code caps} up to 0.8. It is safe to ignore, since {@code stop_at} is required.
+   */
+  private static final String FORMER_CAP = "cap";
 
   private static final Set<TableName> NEEDED =
       Set.of(TableName.MEMBERS, TableName.BINS, TableName.INTERCHANGE);
@@ -74,12 +80,14 @@ public final class TableFiles {
    * All rows of a file.
    *
    * @param found receives the detected format and the ignored columns and rows
-   * @throws TallystickException {@code table_empty} (INVALID) if clearing requires rows
+   * @throws TallystickException {@code table_column_unknown}, or {@code table_empty} if clearing
+   *     requires rows (both INVALID)
    */
   public static List<Row> read(
       TableName table, Path file, ReadOptions form, Consumer<TableSummary> found)
       throws IOException {
     try (TableReader reader = TableReader.open(file, columns(table), form)) {
+      refuseUnknownColumns(table, reader.summary());
       found.accept(reader.summary());
       List<Row> rows = rows(table, file.getFileName().toString(), reader);
       if (rows.isEmpty() && NEEDED.contains(table)) {
@@ -92,7 +100,27 @@ public final class TableFiles {
     }
   }
 
-  /** All rows of a text. */
+  /**
+   * An absent column has a default, and an absent condition matches everything. So an unknown
+   * column may be a misspelt one, or a condition that the table cannot apply.
+   */
+  private static void refuseUnknownColumns(TableName table, TableSummary found) {
+    List<String> unknown =
+        found.unknownColumns().stream()
+            .filter(name -> table != TableName.CAPS || !name.equalsIgnoreCase(FORMER_CAP))
+            .toList();
+    if (!unknown.isEmpty()) {
+      throw CardError.TABLE_COLUMN_UNKNOWN.error(
+          "rename or remove the unknown %s '%s'. The columns of %s are %s"
+              .formatted(
+                  unknown.size() == 1 ? "column" : "columns",
+                  String.join("', '", unknown),
+                  table.wireName(),
+                  String.join(", ", table.columns())));
+    }
+  }
+
+  /** All rows of a stored text, which may have columns that are no longer read. */
   public static List<Row> read(TableName table, InputStream in) throws IOException {
     try (TableReader reader = TableReader.open(in, columns(table), ReadOptions.AUTOMATIC)) {
       return rows(table, table.fileName(), reader);

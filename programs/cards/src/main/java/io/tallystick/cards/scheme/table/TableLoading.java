@@ -88,6 +88,9 @@ public final class TableLoading {
       tables.refuseUnpayableFees();
     }
     tables.refuseUnpayableDisputeFees();
+    if (files.containsKey(TableName.REASONS)) {
+      tables.reasons().refuseMissingRepresentment();
+    }
     tables.caps().refuseMissing(files.keySet());
     tables.arnDigits().refuseTaken();
     if (changes.containsKey(TableName.BINS) && !tables.bins().routedIssuers().isEmpty()) {

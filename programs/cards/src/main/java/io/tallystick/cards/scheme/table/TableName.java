@@ -4,7 +4,10 @@ import io.tallystick.nostro.table.BankRow;
 import io.tallystick.program.calendar.HolidayTable;
 import io.tallystick.tables.Column;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The tables and their columns. */
 public enum TableName {
@@ -39,6 +42,10 @@ public enum TableName {
   /** The tables from which {@link Tables#settlementDay} follows. */
   public static final Set<TableName> OF_SETTLEMENT_DAYS = Set.of(FUNDING, DAYS, HOLIDAYS);
 
+  /** Excludes a spreadsheet's lock file, which begins with a tilde. */
+  private static final Pattern TABLE_FILE =
+      Pattern.compile("([^.~]+)(\\.(csv|tsv|txt|xls.?|ods))+");
+
   private final int number;
   private final String wireName;
   private final List<String> columns;
@@ -66,6 +73,16 @@ public enum TableName {
   /** The file's name. */
   public String fileName() {
     return wireName + ".csv";
+  }
+
+  /** Whether a file has this table's name, apart from signs, digits, the plural or its format. */
+  public boolean resembles(String file) {
+    Matcher name = TABLE_FILE.matcher(file.toLowerCase(Locale.ROOT));
+    return name.matches() && stem(name.group(1)).equals(stem(wireName));
+  }
+
+  private static String stem(String name) {
+    return name.replaceAll("[^a-z]", "").replaceFirst("s$", "");
   }
 
   /** The columns in minor units. */

@@ -302,12 +302,9 @@ public final class Tables {
         .collect(Collectors.toSet());
   }
 
-  /**
-   * What is valid in {@code bins}, {@code reasons} and {@code funding}, but may not be intended.
-   */
+  /** Rows of {@code bins} and {@code funding} that are valid, but may not be intended. */
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>(arnDigits.warnings());
-    warnings.addAll(reasons.warnings());
     for (FundingRow row : funding.values()) {
       if (!holidays.areKnown(row.currency())) {
         warnings.add(

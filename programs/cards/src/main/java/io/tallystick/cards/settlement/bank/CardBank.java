@@ -1,6 +1,7 @@
 package io.tallystick.cards.settlement.bank;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.scheme.card.LeavingAcquirers;
 import io.tallystick.cards.scheme.event.settlement.PayOutEnded;
 import io.tallystick.cards.scheme.file.MemberName;
 import io.tallystick.cards.scheme.ledger.Ids;
@@ -115,10 +116,12 @@ public final class CardBank implements PrefundedProgram {
             .load(
                 files,
                 who,
-                (before, after) ->
-                    new NostroChanges(
-                            new CardMoney(ledger, books, after.members().values()), Money::scale)
-                        .check(ofBanks(before), ofBanks(after), version));
+                (before, after) -> {
+                  new LeavingAcquirers(ledger).check(before, after);
+                  return new NostroChanges(
+                          new CardMoney(ledger, books, after.members().values()), Money::scale)
+                      .check(ofBanks(before), ofBanks(after), version);
+                });
     if (!result.isWaiting()) {
       new AccountClaims(money(ledger)).update(former, tables(ledger).nostros());
     }

@@ -212,14 +212,13 @@ class CardsCommandLineTest {
   @Test
   void whatIsNotReadOfTablesIsTold() throws IOException {
     Path members = folder.resolve("members.csv");
-    Files.writeString(members, "member,currencies,shown as\nA,EUR,Bank A\n");
+    Files.writeString(members, "member,currencies\nA,EUR\n");
     Files.writeString(folder.resolve("caps.csv"), "member,currency,cap,stop_at\nA,EUR,5,None\n");
-    Files.writeString(folder.resolve("scheme_fees.csv"), "rule\n");
+    Files.writeString(folder.resolve("contacts.csv"), "name\n");
     assertThat(run("load", folder.toString())).isZero();
     assertThat(text.toString())
-        .contains("members.csv: ignored columns: shown as")
         .contains("caps.csv: ignored columns: cap")
-        .contains("ignored, since there is no table of this name: scheme_fees.csv");
+        .contains("ignored, since there is no table of this name: contacts.csv");
     Files.writeString(members, "name,currencies\nA,EUR\n");
     assertThat(run("load", folder.toString())).isEqualTo(1);
     assertThat(text.toString())

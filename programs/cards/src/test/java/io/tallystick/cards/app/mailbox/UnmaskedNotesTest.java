@@ -60,7 +60,8 @@ class UnmaskedNotesTest {
   @BeforeEach
   void load() {
     Clearer.load(ledger);
-    Clearer.load(ledger, Map.of(TableName.REASONS, "4837,chargeback,120,0,"));
+    Clearer.load(
+        ledger, Map.of(TableName.REASONS, "4837,chargeback,120,0,\n4837,representment,none,0,"));
   }
 
   private ClearedFile clear(byte[] content) throws IOException {

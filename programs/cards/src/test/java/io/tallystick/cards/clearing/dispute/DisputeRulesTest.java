@@ -166,7 +166,9 @@ class DisputeRulesTest {
   @Test
   void aCaseKeepsTheDeadlineThatItWasGiven() {
     play("CB");
-    Clearer.load(scheme.ledger, Map.of(TableName.REASONS, "other,chargeback,1,0,"));
+    Clearer.load(
+        scheme.ledger,
+        Map.of(TableName.REASONS, "other,chargeback,1,0,\nother,representment,1,0,"));
     scheme.ledger.pass(Duration.ofDays(45));
     assertThat(new DisputeReads(scheme.ledger).open(Samples.DAY.plusDays(45), any -> true))
         .hasSize(1);

@@ -28,6 +28,7 @@ public final class Disputes {
       paid,pre-arbitration,30,300,EUR
       paid,arbitration,30,5000,EUR
       final,chargeback,10,0,
+      final,representment,none,0,
       """;
 
   final InMemoryLedger ledger = InMemoryLedger.signed(Code::isOurs);

@@ -9,20 +9,19 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** The tasks of unstated limits, and of original credits that have expired unpresented. */
-final class LimitTasks {
-  /** Of expired credits. The others appear as these end. */
+/** The tasks of original credits that have expired unpresented. */
+final class CreditTasks {
+  /** The others appear as these end. */
   private static final int TASKS_MAX = 20;
 
   private final ClearingDay day;
 
-  LimitTasks(ClearingDay day) {
+  CreditTasks(ClearingDay day) {
     this.day = day;
   }
 
   List<Task> all() {
     List<Task> tasks = new ArrayList<>();
-    day.tables().caps().missing().map(LimitTasks::unstated).ifPresent(tasks::add);
     List<String> currencies =
         day.tables().members().values().stream()
             .map(Member::currencies)
@@ -30,7 +29,7 @@ final class LimitTasks {
             .distinct()
             .toList();
     List<RoutedAuthorisation> expired = day.kept().credits().read(currencies, day.newestNs());
-    expired.stream().limit(TASKS_MAX).map(LimitTasks::expired).forEach(tasks::add);
+    expired.stream().limit(TASKS_MAX).map(CreditTasks::expired).forEach(tasks::add);
     if (expired.size() > TASKS_MAX) {
       tasks.add(
           new Task(
@@ -39,14 +38,6 @@ final class LimitTasks {
               "They are listed as the earlier ones end."));
     }
     return tasks;
-  }
-
-  private static Task unstated(String missing) {
-    return new Task(
-            Tone.BAD,
-            "No limit is stated for " + missing,
-            "Their cards are authorised without a limit, and they can refund only what their funds and sales cover. Give each a stop_at in caps.csv: an amount in minor units, or none.")
-        .command("Import the folder with caps.csv", List.of("cards", "table", "import", "tables"));
   }
 
   private static Task expired(RoutedAuthorisation credit) {
