@@ -91,7 +91,6 @@ class ScheduleTest {
 
     assertThat(tables.settlementDay(currency, TimeText.moment(closed)).map(SettlementDay::day))
         .contains(day);
-    assertThat(tables.warnings()).noneMatch(warning -> warning.contains("calendar"));
   }
 
   @Test

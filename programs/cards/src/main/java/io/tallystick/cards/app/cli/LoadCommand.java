@@ -81,7 +81,8 @@ final class LoadCommand extends LedgerCommand {
         .forEach(context.err()::println);
     if (!result.isWaiting()) {
       new Catalogue(ledger)
-          .latest(Set.of(TableName.MEMBERS, TableName.BINS, TableName.FUNDING, TableName.HOLIDAYS))
+          .latest(Set.of(TableName.MEMBERS, TableName.BINS))
+          .arnDigits()
           .warnings()
           .forEach(this::warn);
     }

@@ -64,7 +64,7 @@ final class OwedCommands {
         "Drop messages that an issuer will never acknowledge. A second person approves it.",
         "The issuer then has to correct its holds itself, so send it their list first."
       },
-      footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} B --network-id 261112000000017"})
+      footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} B --until 2027-01-04T18:00:00Z"})
   static final class Drop extends LedgerCommand {
     @Parameters(paramLabel = "ISSUER", description = "The issuer's short name.")
     String issuer;
@@ -78,7 +78,8 @@ final class OwedCommands {
     @Option(
         names = "--until",
         paramLabel = "TIME",
-        description = "Only those owed by then, such as 2027-01-04T18:00:00Z (default: now).")
+        description =
+            "Only those owed by then, such as 2027-01-04T18:00:00Z: the time of the list that the issuer has got.")
     String until;
 
     @Mixin final ThroughOption through = new ThroughOption();
@@ -93,6 +94,9 @@ final class OwedCommands {
           networkId == null
               || (References.isNetworkId(networkId) && Long.parseLong(networkId) != 0),
           AuthorisationCommand.NETWORK_ID_RULE);
+      require(
+          until != null || through.isGiven() || networkId != null,
+          "the issuer never learns of a dropped message: send it the output of cards owed-message list, and give the time of that list as --until");
       String member = new Catalogue(ledger).member(issuer.toUpperCase(Locale.ROOT)).code();
       OwedDropped wanted =
           new OwedDropped(

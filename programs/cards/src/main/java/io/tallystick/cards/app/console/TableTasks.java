@@ -16,6 +16,7 @@ final class TableTasks {
     List<Task> tasks = new ArrayList<>();
     tables.caps().missing().map(TableTasks::unstatedLimits).ifPresent(tasks::add);
     tables.reasons().withoutRepresentment().map(TableTasks::finalChargebacks).ifPresent(tasks::add);
+    tables.withoutFurtherDays(day.clock().now()).forEach(currency -> tasks.add(lastDay(currency)));
     return tasks;
   }
 
@@ -31,6 +32,13 @@ final class TableTasks {
         TableName.REASONS,
         "No acquirer can contest a chargeback for " + missing,
         "Add a row for representment to reasons.csv, with the same reason and currency. If the chargeback is to be final, write none in its days.");
+  }
+
+  private static Task lastDay(String currency) {
+    return task(
+        TableName.DAYS,
+        "No further funding deadline is stated for " + currency,
+        "A window that closes from now on waits for cards window settle. Add rows to days.csv, or give the currency a row in funding.csv.");
   }
 
   private static Task task(TableName table, String title, String text) {

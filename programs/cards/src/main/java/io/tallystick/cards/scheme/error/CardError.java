@@ -82,6 +82,8 @@ public enum CardError implements ErrorCode {
       UNPROCESSABLE,
       "Alarm: a program's account has [an unauthorised"
           + " posting](../operate/security/unauthorised-postings.md)."),
+  HOLIDAYS_MISSING(
+      INVALID, "A currency in `funding` has neither a shipped calendar nor a row in `holidays`."),
   HOLD_BUSY(UNAVAILABLE, "Other messages kept changing the hold that a message refers to."),
   HOLD_CHANGED(UNPROCESSABLE, "The hold changed while the command ran."),
   HOLD_ENDED(UNPROCESSABLE, "The authorisation no longer holds any money."),

@@ -61,7 +61,7 @@ public final class ArnDigits {
   }
 
   /** One line for each pair of members that share digits. Issuers look the same as acquirers. */
-  List<String> warnings() {
+  public List<String> warnings() {
     Map<String, Integer> shared = sharedByPair();
     List<String> lines = new ArrayList<>();
     shared.entrySet().stream()

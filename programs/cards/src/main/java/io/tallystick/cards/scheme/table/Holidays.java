@@ -1,6 +1,7 @@
 package io.tallystick.cards.scheme.table;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.cards.scheme.error.CardError;
 import io.tallystick.program.calendar.Calendars;
 import io.tallystick.program.calendar.HolidayTable;
 import io.tallystick.program.calendar.ShippedCalendars;
@@ -33,10 +34,14 @@ final class Holidays {
     return ShippedCalendars.read().with(days);
   }
 
-  /** Whether a currency has a shipped calendar, or rows. */
-  boolean areKnown(String currency) {
-    return ShippedCalendars.CURRENCIES.contains(currency)
-        || days.stream().anyMatch(day -> day.currency().equals(currency));
+  /** Refuses a currency that has neither a shipped calendar nor rows. */
+  void requireKnown(String currency) {
+    if (!ShippedCalendars.CURRENCIES.contains(currency)
+        && days.stream().noneMatch(day -> day.currency().equals(currency))) {
+      throw CardError.HOLIDAYS_MISSING.error(
+          "funding: no calendar is shipped for %1$s. List its holidays in holidays.csv, with the columns currency,date,open and rows such as %1$s,2027-01-01,no"
+              .formatted(currency));
+    }
   }
 
   Stream<String[]> texts() {

@@ -83,15 +83,8 @@ public final class TableLoading {
       difference(catalogue, table, tables.text(table))
           .ifPresent(change -> changes.put(table, change));
     }
-    if (changes.containsKey(TableName.MEMBERS) || changes.containsKey(TableName.SCHEME_FEES)) {
-      // Existing tables of earlier releases may violate this rule.
-      tables.refuseUnpayableFees();
-    }
     tables.refuseUnpayableDisputeFees();
-    if (files.containsKey(TableName.REASONS)) {
-      tables.reasons().refuseMissingRepresentment();
-    }
-    tables.caps().refuseMissing(files.keySet());
+    refuseIncomplete(tables, files.keySet(), changes.keySet());
     tables.arnDigits().refuseTaken();
     if (changes.containsKey(TableName.BINS) && !tables.bins().routedIssuers().isEmpty()) {
       refuseRoutingOfKeptCards(before.bins(), tables.bins());
@@ -104,6 +97,21 @@ public final class TableLoading {
     return changes.isEmpty()
         ? new Result(List.of(), false)
         : change(changes, effects, guarded.isApprovedAlone(), who);
+  }
+
+  /** Stored tables may break these rules, and must not stop the import of other tables. */
+  private static void refuseIncomplete(
+      Tables tables, Set<TableName> imported, Set<TableName> changed) {
+    if (changed.contains(TableName.MEMBERS) || changed.contains(TableName.SCHEME_FEES)) {
+      tables.refuseUnpayableFees();
+    }
+    if (imported.contains(TableName.REASONS)) {
+      tables.reasons().refuseMissingRepresentment();
+    }
+    if (imported.contains(TableName.FUNDING) || imported.contains(TableName.HOLIDAYS)) {
+      tables.refuseUnknownHolidays();
+    }
+    tables.caps().refuseMissing(imported);
   }
 
   private static List<String> switchedIssuers(Tables before, Tables after) {

@@ -302,18 +302,18 @@ public final class Tables {
         .collect(Collectors.toSet());
   }
 
-  /** Rows of {@code bins} and {@code funding} that are valid, but may not be intended. */
-  public List<String> warnings() {
-    List<String> warnings = new ArrayList<>(arnDigits.warnings());
-    for (FundingRow row : funding.values()) {
-      if (!holidays.areKnown(row.currency())) {
-        warnings.add(
-            "there is no calendar of "
-                + row.currency()
-                + ", so its windows settle on every weekday: list its holidays in holidays.csv");
-      }
-    }
-    return warnings;
+  /** Without a calendar, a window would be held on a day on which no member can pay. */
+  void refuseUnknownHolidays() {
+    funding.keySet().forEach(holidays::requireKnown);
+  }
+
+  /** The currencies that settle by {@code days} alone, and have no deadline after a time. */
+  public List<String> withoutFurtherDays(Instant now) {
+    return days.all()
+        .map(SettlementDay::currency)
+        .distinct()
+        .filter(currency -> settlementDay(currency, now).isEmpty())
+        .toList();
   }
 
   /**

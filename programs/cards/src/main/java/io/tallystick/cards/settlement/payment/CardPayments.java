@@ -20,7 +20,6 @@ import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.program.currency.Money;
 import io.tallystick.program.error.ProgramError;
-import io.tallystick.program.event.Evidence;
 import io.tallystick.program.event.PayInEntered;
 import io.tallystick.program.event.PayOutBooked;
 import io.tallystick.program.ledger.Ledger;
@@ -268,7 +267,8 @@ public final class CardPayments {
             debited.reference(),
             who);
     IntFunction<Posting> row = attempt -> correction.posting(ids, attempt);
-    return FourEyes.request(ledger, booking(row), Evidence.NONE, first -> List.of());
+    return FourEyes.request(
+        ledger, booking(row), EqualCorrections.of(ledger, correction), first -> List.of());
   }
 
   static Booking booking(IntFunction<Posting> row) {

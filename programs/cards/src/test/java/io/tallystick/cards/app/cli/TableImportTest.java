@@ -16,6 +16,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
@@ -101,5 +102,29 @@ class TableImportTest {
     load("reasons.csv", REASONS + "x,chargeback,9,0,EUR/x,representment,none,0,EUR");
 
     assertThat(tasks()).doesNotContain("No acquirer can contest");
+  }
+
+  @Test
+  void fundingRequiresTheCalendarOfItsCurrency() throws IOException {
+    Clearer.load(ledger);
+    assertThat(load("funding.csv", "currency,days,at,pay_out/SGD,1,14:00,no"))
+        .contains("holidays_missing", "SGD");
+    assertThat(load("holidays.csv", "currency,date,open/SGD,2027-01-01,no"))
+        .contains("funding: 1 row, loaded now");
+  }
+
+  @Test
+  void theEndOfTheStatedDeadlinesHasATask() throws IOException {
+    String task = "No further funding deadline is stated for EUR";
+    Clearer.load(ledger);
+    Clearer.load(ledger, Map.of(TableName.DAYS, "EUR,2026-12-22,2026-12-22T14:00:00Z"));
+    assertThat(tasks()).doesNotContain(task);
+    ledger.pass(Duration.ofDays(2));
+    Clearer.load(ledger, Map.of(TableName.HOLDS, "5812,,60,0"));
+    assertThat(tasks()).contains(task);
+
+    load("funding.csv", "currency,days,at,pay_out/EUR,1,14:00,no");
+
+    assertThat(tasks()).doesNotContain(task);
   }
 }

@@ -128,9 +128,12 @@ class RoutedOperationsTest {
   void twoPeopleDropOnlyWhatWasOwedAtTheRequest() {
     MessageOwed acknowledged = steps.timeOut(2, 100);
     steps.timeOut(1, 200);
-    assertThat(run("owed-message drop B")).contains("2 messages", "waits");
+    assertThat(run("owed-message drop B")).contains("as --until");
+    assertThat(ledger.waiting()).isEmpty();
+    String until = " --until " + clock.instant().plus(Duration.ofHours(1));
+    assertThat(run("owed-message drop B" + until)).contains("2 messages", "waits");
     MessageOwed later = steps.timeOut(3, 300);
-    assertThat(run("owed-message drop b")).contains("2 messages", "waits");
+    assertThat(run("owed-message drop b" + until)).contains("2 messages", "waits");
     submit(new OwedEnded(acknowledged.id(), OwedEnded.Way.ACKNOWLEDGED, "00").posting());
     assertThat(run("owed-message list B")).contains(FIRST + " ", "time_out", "2.00");
 

@@ -64,7 +64,7 @@ class ArnDigitsTest {
 
   @Test
   void sharedDigitsAreWarnedOfUntilAMemberHasItsOwn() {
-    assertThat(tables().warnings())
+    assertThat(tables().arnDigits().warnings())
         .singleElement()
         .asString()
         .startsWith("A and C share the digits 541333");
@@ -73,7 +73,7 @@ class ArnDigitsTest {
 
     give("", "000007");
 
-    assertThat(tables().warnings()).isEmpty();
+    assertThat(tables().arnDigits().warnings()).isEmpty();
     assertThat(send("C", sale("000007"))).isEqualTo("accepted");
   }
 

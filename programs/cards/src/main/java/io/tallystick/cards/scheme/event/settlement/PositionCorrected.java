@@ -21,7 +21,7 @@ public record PositionCorrected(
     implements Event {
   private static final Pattern FORM = Notes.form("correction (.*) by (.*)");
 
-  static Optional<PositionCorrected> read(TransferRow row) {
+  public static Optional<PositionCorrected> read(TransferRow row) {
     Movement moved = row.movement();
     return Notes.match(FORM, row.note())
         .map(
@@ -35,14 +35,16 @@ public record PositionCorrected(
                     note.group(2)));
   }
 
+  public Movement movement() {
+    return new Movement(
+        Accounts.position(debited, currency),
+        Accounts.position(credited, currency),
+        amount,
+        currency);
+  }
+
   public Posting posting(Ids ids, int attempt) {
-    Movement movement =
-        new Movement(
-            Accounts.position(debited, currency),
-            Accounts.position(credited, currency),
-            amount,
-            currency);
-    return Posting.of(ids.of("correct/" + reference, attempt), code(), movement).with(note());
+    return Posting.of(ids.of("correct/" + reference, attempt), code(), movement()).with(note());
   }
 
   @Override
