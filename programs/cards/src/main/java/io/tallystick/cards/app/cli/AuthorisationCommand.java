@@ -47,6 +47,7 @@ final class AuthorisationCommand extends LedgerCommand {
                     .flatMap(row -> MessageAnswered.read(row).stream())
                     .map(MessageAnswered::token),
                 routed.authorisations().stream().map(one -> one.key().token()))
+            .filter(token -> !token.isEmpty())
             .distinct()
             .toList();
     Listing<?> authorisations =

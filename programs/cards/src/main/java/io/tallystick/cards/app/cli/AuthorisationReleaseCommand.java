@@ -25,7 +25,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     description = {
       "Release a hold that its acquirer will neither present nor reverse.",
-      "A second person approves it. A later presentment still charges the card."
+      "A second person approves it. A later presentment still charges the card.",
+      "The issuer of an original credit is repaid from the acquirer's position, and a later record is rejected."
     },
     footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} 261112000000017"})
 final class AuthorisationReleaseCommand extends LedgerCommand {

@@ -4,7 +4,6 @@ import io.tallystick.cards.authorisation.routed.log.RoutedAuthorisation;
 import io.tallystick.cards.scheme.table.Member;
 import io.tallystick.program.console.Task;
 import io.tallystick.program.console.Tone;
-import io.tallystick.program.currency.Money;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -47,16 +46,11 @@ final class CreditTasks {
             Tone.BAD,
             "%s has not presented an original credit of %s"
                 .formatted(acquirer, credit.message().money(credit.unpresentedCredit())),
-            "%1$s has paid it out, and it still uses the limit of %2$s. Ask %2$s to present it. Otherwise release it first, so that its record no longer clears. Once the release is approved, repay %1$s with: cards position correct %2$s %3$s %4$s --credit %1$s --reference credit-%5$s"
-                .formatted(
-                    credit.issuer(),
-                    acquirer,
-                    credit.currency(),
-                    Money.format(credit.unpresentedCredit(), credit.currency()),
-                    networkId))
+            "%1$s has paid it out, and it still uses the limit of %2$s. Ask %2$s to present it."
+                .formatted(credit.issuer(), acquirer))
         .see(Links.authorisation(networkId))
         .command(
-            "If it will not be presented, release it before the correction",
+            "If it will not be presented, repay the issuer from the acquirer's position",
             List.of("cards", "authorisation", "release", Long.toString(networkId)));
   }
 }

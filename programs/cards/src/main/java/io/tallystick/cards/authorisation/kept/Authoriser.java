@@ -47,7 +47,27 @@ public final class Authoriser implements Decider {
     if (request.type() == MessageType.DECLINE_ADVICE) {
       return completedFuture(CardResponse.of(ResponseCode.APPROVED));
     }
-    CompletableFuture<CardResponse> outcome = decide(request);
+    if (request.isTooShort() && directory.find(request.key().token()).isEmpty()) {
+      return tooShort(request);
+    }
+    return acknowledged(request, decide(request));
+  }
+
+  /**
+   * Beside its token, the reason would narrow down the digits that the token hides. So only an
+   * advice is recorded, which cannot be declined, and without its token.
+   */
+  private CompletableFuture<CardResponse> tooShort(CardRequest request) {
+    if (request.type() != MessageType.ADVICE) {
+      return acknowledged(request, completedFuture(CardResponse.of(ResponseCode.UNKNOWN_CARD)));
+    }
+    CardRequest advice = request.withoutCard();
+    return acknowledged(
+        advice, new Copies(sender(), advice).withoutHold(ResponseCode.UNKNOWN_CARD));
+  }
+
+  private static CompletableFuture<CardResponse> acknowledged(
+      CardRequest request, CompletableFuture<CardResponse> outcome) {
     return request.type().isAdvice()
         ? outcome.thenApply(response -> new MessageRows().acknowledged(request, response))
         : outcome;
@@ -67,10 +87,6 @@ public final class Authoriser implements Decider {
   }
 
   private CompletableFuture<CardResponse> decide(CardRequest request) {
-    if (request.isTooShort() && directory.find(request.key().token()).isEmpty()) {
-      // Not recorded: the reason would narrow down the digits that the token hides.
-      return completedFuture(CardResponse.of(ResponseCode.UNKNOWN_CARD));
-    }
     MessageSender sender = sender();
     if (request.type().isReversal()) {
       return new Reversal(sender, request, events).decide().thenApply(this::ofReversal);

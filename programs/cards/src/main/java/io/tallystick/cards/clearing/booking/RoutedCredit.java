@@ -33,7 +33,7 @@ final class RoutedCredit {
     }
     String why =
         log.isReleasedCredit()
-            ? "the network has released this original credit, and settles it by a correction"
+            ? "the network has released this original credit, and settled it by a correction"
             : "records cannot exceed their original credit: the remainder is %d minor units"
                 .formatted(log.unpresentedCredit());
     return Optional.of(

@@ -167,6 +167,26 @@ public record CardRequest(
         copy);
   }
 
+  /** The same without its token, from which its id and its network id then do not derive either. */
+  public CardRequest withoutCard() {
+    MessageKey blank =
+        new MessageKey("", key.bin(), key.rrn(), key.terminal(), key.stan(), key.day());
+    return new CardRequest(
+        type,
+        blank,
+        "",
+        isTooShort,
+        acquirer,
+        kind,
+        amount,
+        currency,
+        authorisationCode,
+        transmission,
+        original,
+        acceptance,
+        copy);
+  }
+
   /** The advice that reverses all of this request. */
   CardRequest reversal() {
     return new CardRequest(

@@ -28,7 +28,7 @@ public final class CompletionRule {
       boolean isIncrement, long amount, String code, String rrn, String terminal) {}
 
   /**
-   * @param repeatsIncrement whether the advice has an increment's amount, and so states no total
+   * @param repeatsIncrement whether the advice only reports an increment, and so states no total
    */
   public record Match<A>(A authorisation, boolean repeatsIncrement) {}
 
@@ -54,9 +54,32 @@ public final class CompletionRule {
       return Optional.empty();
     }
     Candidate<A> found = fitting.get(0);
-    boolean repeatsIncrement =
-        any(found, one -> one.isIncrement() && one.amount() == advice.amount());
-    return Optional.of(new Match<>(found.authorisation(), repeatsIncrement));
+    return Optional.of(new Match<>(found.authorisation(), repeatsIncrement(found)));
+  }
+
+  /**
+   * A total can equal an increment, so the references decide. If they fit both equally, the hold
+   * stays: the presentment releases an excess, but cannot restore money that was spent.
+   */
+  private boolean repeatsIncrement(Candidate<?> found) {
+    int ofRequest =
+        found.requests().stream()
+            .filter(one -> !one.isIncrement())
+            .mapToInt(this::sharedReferences)
+            .max()
+            .orElse(0);
+    return any(
+        found,
+        one ->
+            one.isIncrement()
+                && one.amount() == advice.amount()
+                && sharedReferences(one) >= ofRequest);
+  }
+
+  /** Of the authorisation code and the RRN. */
+  private int sharedReferences(Approved request) {
+    boolean hasCode = !code().isEmpty() && request.code().equals(code());
+    return (hasCode ? 1 : 0) + (request.rrn().equals(advice.key().rrn().strip()) ? 1 : 0);
   }
 
   private boolean fits(Candidate<?> candidate) {

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  *
  * <pre>
  * clear KIND:AMOUNT[:id=N|code=N|rrn=N|usd]… -> RESULT…   A's next file
- * credits AMOUNT (reserved) | tasks AMOUNT… (of expired credits) | release N
+ * credits AMOUNT (reserved) | tasks AMOUNT… (of expired credits) | release N | positions OF_A OF_B
  * pay-in AMOUNT | pay-out AMOUNT -> RESULT | suspend
  * </pre>
  */
@@ -69,7 +69,7 @@ final class CreditScript {
   void play(String script) {
     List<String> messages = new ArrayList<>();
     for (String line : script.strip().split("\\s*[\n;]\\s*", -1)) {
-      if (line.matches("(clear|credits|tasks|release|pay-in|pay-out|suspend)\\b.*")) {
+      if (line.matches("(clear|credits|positions|tasks|release|pay-in|pay-out|suspend)\\b.*")) {
         send(messages);
         String[] sides = line.split(" -> ", -1);
         assertThat(operate(List.of(sides[0].split(" ", -1))))
@@ -98,6 +98,9 @@ final class CreditScript {
       case "credits" -> {
         return "credits "
             + ledger.cardholderBalances(List.of(ACCOUNT)).get(ACCOUNT).debitsPending();
+      }
+      case "positions" -> {
+        return "positions " + ledger.net("pos:A:EUR") + ' ' + ledger.net("pos:B:EUR");
       }
       case "tasks" -> {
         Stream<String> amounts = TASK.matcher(now()).results().map(one -> one.group(1));

@@ -3,13 +3,19 @@ package io.tallystick.cards.authorisation.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.tallystick.cards.app.mailbox.AuthorisationFiles;
 import io.tallystick.cards.scheme.file.Field;
 import io.tallystick.cards.scheme.file.RecordDraft;
 import io.tallystick.cards.scheme.file.Samples;
+import io.tallystick.cards.settlement.closing.WindowClosing;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,8 +35,10 @@ class OneHoldTest {
       another merchant has a sale of its own: a 200; c 180 CODE 42=M-10 -> 380
       so has another code, even with the RRN: a 200 25=06; c 180 38=OTHER 37=RRN1 25=06 -> 380
       the total includes the increments: a 200; i 50; c 240 CODE -> 240
-      the advice of an increment changes nothing: a 200; i 50; c 50 CODE -> 250
-      also after the completion: a 200; i 50; c 240 CODE; c 50 CODE -> 240
+      the advice of an increment changes nothing: a 200; i 50; c 50 CODE 37=RRN2 -> 250
+      also after the completion: a 200; i 50; c 240 CODE; c 50 CODE 37=RRN2 -> 240
+      a total with the request's references may equal an increment: a 200; i 50; c 50 CODE 37=RRN1 -> 50
+      also without a code: a 200 25=06; i 50; c 50 BLANK 37=RRN1 25=06 -> 50
       an advice completes no other advice: c 30 38=Y1; c 40 38=Y1 -> 70
       a reversed request backs nothing: a 200; r 200; c 180 CODE -> 180
       without a code, two pre-authorisations: a 200 25=06; c 180 BLANK 37=RRN1 25=06 -> 180
@@ -75,7 +83,7 @@ class OneHoldTest {
     for (String message : messages.split("; ", -1)) {
       String rest = message.substring(2).replace("CODE", "38=ISS1").replace("BLANK", "-38");
       String name = "m" + ++number;
-      boolean repeatsIncrement = messages.contains("i 50") && rest.startsWith("50 ");
+      boolean repeatsIncrement = rest.startsWith("50 ") && rest.endsWith("37=RRN2");
       script.play(
           switch (message.charAt(0)) {
             case 'a' -> "approved " + name + ' ' + rest;
@@ -93,6 +101,25 @@ class OneHoldTest {
     new RoutingScript()
         .play(
             "approved a 200 3=030000; c 0120 180 -38 3=030000 37=RRN1 -> 00; issuer 0120 id=1; reserved 180");
+  }
+
+  @Test
+  void theCodeDecidesIfAnIncrementKeepsTheRrn() {
+    new RoutingScript()
+        .play(
+            """
+            approved a 200; approved i 50 id=a 37=RRN1; c 0120 50 38=ISS2 37=RRN1 -> 00; reserved 250; owed 0
+            d 0120 50 38=ISS1 37=RRN1 -> 00; issuer 0120 id=1; reserved 50
+            """);
+  }
+
+  @Test
+  void anAdviceThatFitsTheIncrementAsWellAsTheRequestLeavesTheHold() throws IOException {
+    try (Issuing scheme = new Issuing()) {
+      scheme.play(
+          "a 0100 200 -> 00; i 0100 50 raises=a 37=RRN1 -> 00; c 0120 50 code=a 37=RRN1 -> 00");
+      assertThat(scheme.card()).isEqualTo("9000 250 0");
+    }
   }
 
   @Test
@@ -136,7 +163,7 @@ class OneHoldTest {
         """
             .replace("CARD", SHORT_CARD_OF_C));
     int rows = script.ledger.size();
-    script.play("b 0100 1 CARD -> 14; c 0120 1 CARD -> 00".replace("CARD", SHORT_CARD_OF_C));
+    script.play("b 0100 1 CARD -> 14".replace("CARD", SHORT_CARD_OF_C));
     assertThat(script.ledger.size()).isEqualTo(rows);
     script.play(
         """
@@ -145,5 +172,30 @@ class OneHoldTest {
         approved e 5 2=411111215555556
         """
             .replace("CARD", SHORT_CARD_OF_C));
+  }
+
+  @Test
+  void theAdviceOfAShortNumberHasOneRowInItsAcquirersLogWithoutItsToken(@TempDir Path out)
+      throws IOException {
+    RoutingScript script = new RoutingScript();
+    script.play(
+        """
+        table BINS 541333,541333,A,,AT/411111,411111,B,,AT,yes/41111199,41111199,C,,DE,yes
+        c 0120 77 CARD -> 00; c 0121 77 CARD @2 -> 00; reserved 0; owed 0
+        """
+            .replace("CARD", SHORT_CARD_OF_C));
+    int window = new WindowClosing(script.ledger).close("anna");
+    new AuthorisationFiles(script.ledger, out, false).write(window, any -> true);
+
+    assertThat(Files.readAllLines(out.resolve("A/A-window-1.authorisations.csv")))
+        .hasSize(2)
+        .last(InstanceOfAssertFactories.STRING)
+        .contains(",77,", ",RRN1,")
+        .endsWith(",advice")
+        .doesNotContain("tok:");
+    for (String issuer : List.of("B/B", "C/C")) {
+      assertThat(Files.readAllLines(out.resolve(issuer + "-window-1.authorisations.csv")))
+          .hasSize(1);
+    }
   }
 }

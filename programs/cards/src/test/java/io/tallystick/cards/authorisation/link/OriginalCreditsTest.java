@@ -2,12 +2,14 @@ package io.tallystick.cards.authorisation.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.cards.authorisation.routed.log.ReservationRelease;
 import io.tallystick.cards.authorisation.routed.log.RoutedTrace;
 import io.tallystick.cards.scheme.card.AuthorisationEvent;
 import io.tallystick.cards.scheme.ledger.Code;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -74,7 +77,7 @@ class OriginalCreditsTest {
       approved a 300 3=260000; approved b 300 3=260000; approved c 400 3=260000; pass P8D; credits 1000
       d 0100 1 3=260000 -> 05; clear refund:1 refund:100:id=1 -> acquirer_over_limit ok; credits 900; tasks 3.00 4.00 2.00
       r 0420 300 3=260000 id=b -> 00; issuer 0420 -> 00; credits 600; release 3; credits 200
-      e 0100 701 3=260000 -> 05; approved f 700 3=260000
+      positions -500 500; e 0100 301 3=260000 -> 05; approved f 300 3=260000
 
       a released credit is neither cleared nor reversed, although there is headroom
       approved a 200 3=260000; pass P8D; release 1; r 0420 200 3=260000 id=a -> 00; owed 0
@@ -91,7 +94,7 @@ class OriginalCreditsTest {
       approved a 100 3=260000; approved b 200 3=260000; approved c 300 3=260000; clear refund:50:id=3 -> ok; tasks
       pass P8D; tasks 1.00 2.00 2.50; table CAPS A,EUR,0; clear refund:100:id=1 -> ok; tasks 2.00 2.50
       r 0420 200 3=260000 id=b -> 00; issuer 0420 -> 00; tasks 2.50
-      release 3; tasks; clear refund:250:id=3 -> amount_exceeds_original
+      positions -150 150; release 3; positions -400 400; tasks; clear refund:250:id=3 -> amount_exceeds_original
 
       without a limit a credit is still reserved, and its record ends that
       table CAPS A,EUR,none; approved a 90000000 3=260000; credits 90000000; clear refund:90000000:id=1 -> ok; credits 0
@@ -125,18 +128,20 @@ class OriginalCreditsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"release 1", "r 0420 600 3=260000 of=a -> 00; issuer 0420 -> 00"})
-  void aRecordIsRejectedIfItsCreditEndsMeanwhile(String end) {
+  @CsvSource({"release 1, 400", "r 0420 600 3=260000 of=a -> 00; issuer 0420 -> 00, 1000"})
+  void aRecordIsRejectedIfItsCreditEndsMeanwhile(String end, long headroom) {
     CreditScript script = new CreditScript(folder);
     script.play("approved a 600 3=260000");
 
-    assertThat(script.clear(beforeRefunds(script, end), List.of("refund:600:id=1", "refund:1000")))
+    assertThat(
+            script.clear(
+                beforeRefunds(script, end), List.of("refund:600:id=1", "refund:" + headroom)))
         .containsExactly("amount_exceeds_original", "ok");
     script.play("credits 0; tasks");
   }
 
   @Test
-  void theOperatorSeesACreditAsSuchAndTheStepsThatEndItInOrder() {
+  void theOperatorSeesACreditAsSuchAndTheStepThatEndsIt() {
     CreditScript script = new CreditScript(folder);
     script.play("approved a 600 3=260000; clear refund:100:id=1 -> ok; pass P8D");
     long networkId = script.credit("1").key().networkId();
@@ -145,9 +150,24 @@ class OriginalCreditsTest {
     assertThat(first.name()).isEqualTo("request");
     assertThat(first.detail()).startsWith("Original credit of 6.00 EUR");
     assertThat(script.now())
-        .containsSubsequence(
-            "release it first",
-            "cards position correct A EUR 5.00 --credit B --reference credit-" + networkId);
+        .contains("cards authorisation release " + networkId)
+        .doesNotContain("position correct");
+  }
+
+  @Test
+  void aReleaseRepaysOnceAndNothingIfARecordOvertakesIt() {
+    CreditScript script = new CreditScript(folder);
+    ReservationRelease release = new ReservationRelease(script.ledger);
+    script.play("approved a 600 3=260000");
+    release.release(script.credit("1"), "anna");
+    script.play("positions 0 0; clear refund:100:id=1 -> ok");
+    script.ledger.approveAll();
+    script.play("positions -100 100; credits 500; release 1; positions -600 600; credits 0");
+
+    assertThat(release.release(script.credit("1"), "anna").outcome())
+        .isEqualTo(PaymentOutcome.DONE_BEFORE);
+    script.play("positions -600 600");
+    script.verifyBooks();
   }
 
   /** Plays some lines after the first chain of refunds was judged, and before it is submitted. */

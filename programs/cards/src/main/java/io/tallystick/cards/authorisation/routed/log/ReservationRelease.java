@@ -3,6 +3,8 @@ package io.tallystick.cards.authorisation.routed.log;
 import io.tallystick.cards.scheme.card.MessageRows;
 import io.tallystick.cards.scheme.error.CardError;
 import io.tallystick.cards.scheme.event.route.Change;
+import io.tallystick.cards.scheme.event.route.RouteKey;
+import io.tallystick.cards.scheme.event.settlement.PositionCorrected;
 import io.tallystick.cards.scheme.file.WireNames;
 import io.tallystick.cards.scheme.ledger.Answers;
 import io.tallystick.cards.scheme.ledger.Ids;
@@ -13,11 +15,13 @@ import io.tallystick.program.event.Evidence;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Ends the reservation of a routed authorisation that its acquirer will neither present nor
- * reverse. The issuer gets no reversal, since only the acquirer can ask for one. Safe to repeat.
+ * reverse. The issuer gets no reversal, since only the acquirer can ask for one. It has paid out an
+ * original credit, so the same chain repays it from the acquirer's position. Safe to repeat.
  */
 public final class ReservationRelease {
   private final Ledger ledger;
@@ -52,7 +56,11 @@ public final class ReservationRelease {
                   found.key().networkId(),
                   found.isOpen() ? "open without a reservation" : WireNames.of(found.status())));
     }
-    List<Posting> rows = StepPlan.of(found, new Change.Released(who), nowNs).rows(ledger::publicId);
+    List<Posting> rows =
+        new ArrayList<>(StepPlan.of(found, new Change.Released(who), nowNs).rows(ledger::publicId));
+    if (found.isReservedCredit()) {
+      rows.add(repayment(found, who));
+    }
     Evidence evidence = Evidence.NONE.and(effect(found, reserved));
     List<RowResult> results =
         ledger
@@ -70,11 +78,23 @@ public final class ReservationRelease {
     throw Answers.refused(results);
   }
 
+  private static Posting repayment(RoutedAuthorisation credit, String who) {
+    RouteKey key = credit.key();
+    return new PositionCorrected(
+            key.acquirer(),
+            credit.issuer(),
+            credit.currency(),
+            credit.unpresentedCredit(),
+            "credit-" + key.networkId(),
+            who)
+        .posting(key.repaymentId(credit.nextStep()));
+  }
+
   private static String effect(RoutedAuthorisation found, long reserved) {
     long networkId = found.key().networkId();
     String money = found.message().money(reserved);
     return found.isReservedCredit()
-        ? "Original credit %s: %s has paid out %s for %s, which has not presented it. After the release its record is rejected, so repay the issuer with cards position correct."
+        ? "Original credit %s: %s has paid out %s for %s, which has not presented it. %4$s repays %2$s in the open window, and a later record of the credit is rejected."
             .formatted(networkId, found.issuer(), money, found.key().acquirer())
         : "Authorisation %s reserves %s of the limit of %s."
             .formatted(networkId, money, found.issuer());

@@ -236,7 +236,7 @@ public final class RoutedAuthorisation {
     return isReservedCredit() && isReversible() ? authorised - presented : 0;
   }
 
-  /** Whether the operator has ended a credit, to repay its issuer by a correction. */
+  /** Whether the operator has ended a credit, and thereby repaid its issuer. */
   public boolean isReleasedCredit() {
     return isReservedCredit() && changes(Change.Released.class).findAny().isPresent();
   }

@@ -33,6 +33,10 @@ public record RouteKey(String token, String acquirer, long networkId) {
     return id(step, "owed");
   }
 
+  public Id repaymentId(int step) {
+    return id(step, "repayment");
+  }
+
   private Id id(int step, String row) {
     return new Ids()
         .of("route/" + token + '/' + acquirer + '/' + networkId + '/' + step + '/' + row);

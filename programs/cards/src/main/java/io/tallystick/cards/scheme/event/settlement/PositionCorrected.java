@@ -8,6 +8,7 @@ import io.tallystick.program.event.Event;
 import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.TransferRow;
+import io.tallystick.protocol.Id;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -44,7 +45,12 @@ public record PositionCorrected(
   }
 
   public Posting posting(Ids ids, int attempt) {
-    return Posting.of(ids.of("correct/" + reference, attempt), code(), movement()).with(note());
+    return posting(ids.of("correct/" + reference, attempt));
+  }
+
+  /** Under an id that no operator's reference can take. */
+  public Posting posting(Id id) {
+    return Posting.of(id, code(), movement()).with(note());
   }
 
   @Override
