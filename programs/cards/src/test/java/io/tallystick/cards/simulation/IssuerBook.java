@@ -9,13 +9,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What a bank holds on its cards. It knows only the messages that it has received, and applies each
+ * A bank's holds on its cards. It knows only the messages that it has received, and applies each
  * once. Holds never expire here, so that a missing reversal stays visible. Amounts are minor units.
  */
 final class IssuerBook {
   private final Map<String, Hold> holds = new LinkedHashMap<>();
 
-  /** One authorisation. Its messages are told apart by their steps. */
+  /** One authorisation. Each of its messages has a step of its own. */
   static final class Hold {
     final String sale;
     final String networkId;

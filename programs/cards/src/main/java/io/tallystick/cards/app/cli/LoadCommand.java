@@ -72,10 +72,11 @@ final class LoadCommand extends LedgerCommand {
     List<String> names = Arrays.stream(TableName.values()).map(TableName::fileName).toList();
     require(!files.isEmpty(), folder + " contains none of " + String.join(", ", names));
     boolean first = new Catalogue(ledger).inForce(Long.MAX_VALUE).isEmpty();
-    IssuerSwitch issuers = new IssuerSwitch(ledger);
     TableLoading.Result result =
         new CardBank().load(ledger, files, who(), new ImportApprovals(ledger));
-    issuers.notice(files.containsKey(TableName.MEMBERS)).ifPresent(this::warn);
+    if (!result.unswitched().isEmpty()) {
+      warn(switchNotice(result, files.containsKey(TableName.MEMBERS)));
+    }
     files.getOrDefault(TableName.NOSTROS, List.of()).stream()
         .flatMap(row -> BankTableRows.warnings(row::text).stream())
         .forEach(context.err()::println);
@@ -108,6 +109,17 @@ final class LoadCommand extends LedgerCommand {
       RequestedTables tables = RequestedTables.read(ledger, arguments);
       bank.load(ledger, tables.rows(), tables.who(), approvals);
     };
+  }
+
+  private static String switchNotice(TableLoading.Result result, boolean hasMembers) {
+    String issuers = String.join(", ", result.unswitched());
+    if (!hasMembers) {
+      return "not switched to forwarded messages: %s. Their requests get 91 until you import members again"
+          .formatted(issuers);
+    }
+    return (result.isWaiting() ? "once approved, this import switches" : "switched")
+        + " to forwarded messages: "
+        + issuers;
   }
 
   private void report(Map<TableName, List<Row>> files, TableLoading.Result result) {

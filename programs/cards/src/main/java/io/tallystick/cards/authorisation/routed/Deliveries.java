@@ -9,11 +9,13 @@ import io.tallystick.cards.scheme.event.route.NumberLost;
 import io.tallystick.cards.scheme.event.route.OwedEnded;
 import io.tallystick.cards.scheme.event.route.OwedSetAside;
 import io.tallystick.cards.scheme.event.route.RouteKey;
+import io.tallystick.cards.scheme.event.route.RouteStep;
 import io.tallystick.cards.scheme.file.SealedCard;
 import io.tallystick.cards.scheme.token.CardTokens;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.projection.Projection;
+import io.tallystick.protocol.Id;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,8 +25,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -236,12 +240,36 @@ final class Deliveries {
   }
 
   /** Whether the messages of an authorisation go into its issuer's file, as of the last poll. */
-  boolean isSetAside(RouteKey key) {
+  /**
+   * Whether an increment may be sent. An owed message states a total, which would undo an increment
+   * that had overtaken it.
+   */
+  CompletableFuture<Boolean> isQuiet(RoutedAuthorisation found) {
+    if (found.undecided().isPresent() || isSetAside(found.key())) {
+      return CompletableFuture.completedFuture(false);
+    }
+    // Only a poll shows a drop, but a lookup shows an acknowledgement sooner.
+    List<Id> ends =
+        found.steps().stream()
+            .filter(one -> !hasEnded(one))
+            .map(RoutedAuthorisation.Logged::step)
+            .filter(RouteStep::owes)
+            .map(step -> OwedEnded.id(step.key().owedId(step.number())))
+            .toList();
+    return ends.isEmpty()
+        ? CompletableFuture.completedFuture(true)
+        : host.read(
+            ledger ->
+                ledger.findAllStored(ends.stream().map(ledger::publicId).toList()).stream()
+                    .allMatch(Optional::isPresent));
+  }
+
+  private boolean isSetAside(RouteKey key) {
     return setAside.contains(key);
   }
 
   /** Whether the last poll has shown that the message of a step is no longer owed. */
-  boolean hasEnded(RoutedAuthorisation.Logged cause) {
+  private boolean hasEnded(RoutedAuthorisation.Logged cause) {
     Owing known = owing;
     return known.atNs() > cause.timestampNs() && !known.keys().contains(cause.step().key());
   }

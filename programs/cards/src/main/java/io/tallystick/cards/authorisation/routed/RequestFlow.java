@@ -27,9 +27,6 @@ import io.tallystick.cards.scheme.event.cardholder.CopyRecorded;
 import io.tallystick.cards.scheme.event.cardholder.MessageType;
 import io.tallystick.cards.scheme.event.cardholder.ResponseCode;
 import io.tallystick.cards.scheme.event.route.Change;
-import io.tallystick.cards.scheme.event.route.OwedEnded;
-import io.tallystick.cards.scheme.event.route.RouteStep;
-import io.tallystick.protocol.Id;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -214,29 +211,8 @@ final class RequestFlow {
     ResponseCode code =
         found.hasMessage() ? RoutingRules.increment(request, found) : ResponseCode.NO_ORIGINAL;
     return code == ResponseCode.APPROVED
-        ? isQuiet().thenApply(isQuiet -> isQuiet ? RESERVE : WAIT)
+        ? router.deliveries().isQuiet(found).thenApply(isQuiet -> isQuiet ? RESERVE : WAIT)
         : decline(REFUSE, code);
-  }
-
-  /** An owed message states a total, which would undo an increment that had overtaken it. */
-  private CompletableFuture<Boolean> isQuiet() {
-    if (found.undecided().isPresent() || router.deliveries().isSetAside(found.key())) {
-      return completedFuture(false);
-    }
-    // Only a poll shows a drop, but a lookup shows an acknowledgement sooner.
-    List<Id> ends =
-        found.steps().stream()
-            .filter(one -> !router.deliveries().hasEnded(one))
-            .map(RoutedAuthorisation.Logged::step)
-            .filter(RouteStep::owes)
-            .map(step -> OwedEnded.id(step.key().owedId(step.number())))
-            .toList();
-    return ends.isEmpty()
-        ? completedFuture(true)
-        : host.read(
-            ledger ->
-                ledger.findAllStored(ends.stream().map(ledger::publicId).toList()).stream()
-                    .allMatch(Optional::isPresent));
   }
 
   private CompletableFuture<RequestState> pause() {

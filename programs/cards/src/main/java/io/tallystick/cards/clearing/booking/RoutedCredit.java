@@ -40,7 +40,7 @@ final class RoutedCredit {
         Rejection.of(record, Field.AMOUNT, ClearingError.AMOUNT_EXCEEDS_ORIGINAL, why));
   }
 
-  /** What the credit means for the sender's limit, if {@link #refuse} has passed its record. */
+  /** The credit's effect on the sender's limit, if {@link #refuse} has passed its record. */
   static RefundBook.Credit of(RoutedSale side) {
     if (!side.takesStep()) {
       return RefundBook.Credit.NONE;

@@ -8,7 +8,7 @@ import io.tallystick.program.ledger.Ledger;
 import java.util.Optional;
 
 /**
- * What limits a pay-out, in minor units.
+ * A member's limit for pay-outs and its use, in minor units.
  *
  * @param unfunded what the member owes beyond its funds; negative if it has more
  */

@@ -37,8 +37,10 @@ public final class TableLoading {
 
   /**
    * @param changed tables that have a new version now; none while the change waits
+   * @param unswitched the issuers that had not switched to forwarded messages. An import of {@code
+   *     members} switches them all
    */
-  public record Result(List<TableName> changed, boolean isWaiting) {}
+  public record Result(List<TableName> changed, boolean isWaiting, List<String> unswitched) {}
 
   public TableLoading(Ledger ledger) {
     this(ledger, new ImportApprovals(ledger));
@@ -92,11 +94,19 @@ public final class TableLoading {
     // Before the tables are in force, so that every member has accounts when its files are cleared.
     ledger.open(MemberAccounts.of(tables));
     GuardedChange guarded = guard.apply(before, tables);
-    List<String> effects = new ArrayList<>(switchedIssuers(before, tables));
+    List<String> unswitched = tables.issuersUnswitchedIn(before);
+    List<String> effects = new ArrayList<>();
+    if (files.containsKey(TableName.MEMBERS) && !unswitched.isEmpty()) {
+      effects.add(
+          "Warning: this switches %s to forwarded messages. Their hosts must be ready for them."
+              .formatted(String.join(", ", unswitched)));
+    }
     effects.addAll(guarded.effects());
-    return changes.isEmpty()
-        ? new Result(List.of(), false)
-        : change(changes, effects, guarded.isApprovedAlone(), who);
+    Optional<List<TableName>> changed =
+        changes.isEmpty()
+            ? Optional.of(List.of())
+            : change(changes, effects, guarded.isApprovedAlone(), who);
+    return new Result(changed.orElse(List.of()), changed.isEmpty(), unswitched);
   }
 
   /** Stored tables may break these rules, and must not stop the import of other tables. */
@@ -112,20 +122,6 @@ public final class TableLoading {
       tables.refuseUnknownHolidays();
     }
     tables.caps().refuseMissing(imported);
-  }
-
-  private static List<String> switchedIssuers(Tables before, Tables after) {
-    List<String> switched =
-        after.issuers().stream()
-            .filter(before.members()::containsKey)
-            .filter(code -> !before.members().get(code).hasSwitched())
-            .filter(code -> after.members().get(code).hasSwitched())
-            .toList();
-    return switched.isEmpty()
-        ? List.of()
-        : List.of(
-            "Warning: this switches %s to forwarded messages. Their hosts must be ready for them."
-                .formatted(String.join(", ", switched)));
   }
 
   /** Their balances could no longer be spent, and their holds would not be posted. */
@@ -146,7 +142,8 @@ public final class TableLoading {
     }
   }
 
-  private Result change(
+  /** Returns the changed tables; empty while the change waits. */
+  private Optional<List<TableName>> change(
       Map<TableName, TableChange> changes,
       List<String> effects,
       boolean areBanksApproved,
@@ -154,16 +151,14 @@ public final class TableLoading {
     changes.values().forEach(change -> submitParts(TableStore.parts(change.after())));
     boolean isApproved = areBanksApproved && OF_BANKS.containsAll(changes.keySet());
     if (isApproved || !approvals.isRequired()) {
-      return putInForce(changes, who);
+      return Optional.of(putInForce(changes, who));
     }
-    return approvals
-        .changeTables(
-            Subject.CARD_TABLES,
-            List.copyOf(changes.values()),
-            effects,
-            RequestedTables.arguments(changes.values(), who),
-            () -> putInForce(changes, who))
-        .orElse(new Result(List.of(), true));
+    return approvals.changeTables(
+        Subject.CARD_TABLES,
+        List.copyOf(changes.values()),
+        effects,
+        RequestedTables.arguments(changes.values(), who),
+        () -> putInForce(changes, who));
   }
 
   /** Empty if the text is in force already. */
@@ -191,7 +186,7 @@ public final class TableLoading {
   }
 
   /** In one chain, so that tables which were approved together never apply in part. */
-  private Result putInForce(Map<TableName, TableChange> changes, String who) {
+  private List<TableName> putInForce(Map<TableName, TableChange> changes, String who) {
     List<Posting> rows = new ArrayList<>();
     changes.forEach(
         (table, change) ->
@@ -203,7 +198,7 @@ public final class TableLoading {
       refuseIfTaken(tables.get(at), results.get(at));
     }
     Answers.allSettled(results);
-    return new Result(tables, false);
+    return tables;
   }
 
   private static void refuseIfTaken(TableName table, RowResult result) {

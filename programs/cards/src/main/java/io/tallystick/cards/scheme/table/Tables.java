@@ -169,11 +169,16 @@ public final class Tables {
     return Collections.unmodifiableNavigableMap(members);
   }
 
-  /** The members that have a routed range or an issuer's link, sorted. */
-  public List<String> issuers() {
+  /**
+   * The members with a routed range or an issuer's link here that were active and had not switched
+   * to forwarded messages in earlier tables, sorted.
+   */
+  List<String> issuersUnswitchedIn(Tables before) {
     return Stream.concat(
             bins().routedIssuers().stream(),
             links().stream().filter(LinkRow::isIssuer).map(LinkRow::member))
+        .filter(before.members::containsKey)
+        .filter(code -> !before.members.get(code).hasSwitched() && !before.members.get(code).left())
         .distinct()
         .sorted()
         .toList();

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a member's {@code stop_at} limits in one currency. Amounts are in minor units.
+ * A member's use of its {@code stop_at} in one currency. Amounts are in minor units.
  *
  * @param holds the holds and reservations of the cards that it has issued
  * @param credits the reservations of the original credits that it has sent as an acquirer
@@ -22,12 +22,12 @@ import java.util.Map;
  * @param funds its available funds, less its debt
  */
 public record Exposure(long holds, long credits, long position, long funds) {
-  /** What limits its cards and raises alarms. A credit position does not lower it. */
+  /** The exposure for its cards and for alarms. A credit position does not lower it. */
   public long total() {
     return holds + Math.max(0, credits - position) - funds;
   }
 
-  /** What limits its refunds, original credits and pay-outs; negative if it has more. */
+  /** The exposure for its refunds, original credits and pay-outs; negative with a surplus. */
   public long unfunded() {
     return credits - position - funds;
   }

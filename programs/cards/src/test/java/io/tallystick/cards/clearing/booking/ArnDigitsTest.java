@@ -111,4 +111,12 @@ class ArnDigitsTest {
         .isInstanceOfSatisfying(
             TallystickException.class, e -> assertThat(e.code()).isEqualTo(code));
   }
+
+  @Test
+  void theStoredTableHasTheDigitsWithTheirZeros() {
+    give("541333", "000007");
+    Catalogue catalogue = new Catalogue(ledger);
+    assertThat(catalogue.text(catalogue.inForce(TableName.MEMBERS, Long.MAX_VALUE).orElseThrow()))
+        .contains(",state,arn_digits,", "A,,,EUR,,541333,", "B,,,EUR,,,", "C,,,EUR,,000007,");
+  }
 }

@@ -8,20 +8,15 @@ import io.tallystick.cards.scheme.event.route.Change;
 import io.tallystick.cards.scheme.event.route.RouteKey;
 import io.tallystick.cards.scheme.event.route.RouteStep;
 import io.tallystick.cards.scheme.event.route.RoutedMessage;
-import io.tallystick.cards.scheme.table.HoldTerms;
 import io.tallystick.program.ledger.Settled;
 import io.tallystick.protocol.Id;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -31,23 +26,13 @@ public final class RoutedAuthorisation {
   private final RouteKey key;
   private final List<Logged> steps = new ArrayList<>();
   private final Map<Integer, RoutedRequest> requests = new LinkedHashMap<>();
-
-  /** Every amount that was authorised at some time. */
-  private final Set<Long> totals = new HashSet<>();
-
-  /** By the time of each advice, in nanoseconds since 1970: the amount authorised until then. */
-  private final NavigableMap<Long, Long> beforeAdvices = new TreeMap<>();
+  private final RoutedAmounts amounts = new RoutedAmounts();
 
   private Status status = Status.NONE;
   private int nextStep;
   private int holdStep;
   private boolean isExpired;
-  private long authorised;
-  private long presented;
   private long reserved;
-
-  /** The part of the authorised amount that has passed the issuer's limit. */
-  private long admitted;
 
   /** That of the first message, and then of the approval. */
   public enum Status {
@@ -131,15 +116,15 @@ public final class RoutedAuthorisation {
     } else if (change instanceof Change.Released) {
       isExpired = true;
     } else if (change instanceof Change.Presented presentment) {
-      presented += presentment.amount();
+      amounts.present(presentment.amount());
       if (status == Status.OPEN && presentment.isFinal()) {
         status = Status.PRESENTED;
       }
     }
-    if (status == Status.OPEN && presented > 0 && presented >= authorised) {
+    if (status == Status.OPEN && presented() > 0 && presented() >= authorised()) {
       status = Status.PRESENTED;
     }
-    totals.add(authorised);
+    amounts.endStep();
   }
 
   private void receive(RoutedRequest request, long timeNs) {
@@ -152,7 +137,7 @@ public final class RoutedAuthorisation {
     requests.put(step, request);
     RoutedMessage message = request.message();
     if (message.type() == MessageType.ADVICE) {
-      beforeAdvices.put(timeNs, authorised);
+      amounts.adviseAt(timeNs);
       requests.values().forEach(earlier -> earlier.lowerTo(0));
       decide(
           request,
@@ -173,15 +158,11 @@ public final class RoutedAuthorisation {
   private void decide(RoutedRequest request, Change.Decided decided) {
     request.decide(decided);
     if (request.isApproved()) {
-      admitted = Math.min(admitted, authorised);
-      if (request.received().refusal().isEmpty()) {
-        admitted = decided.amount() + (request.isIncrement() ? admitted : 0);
-      }
-      authorised = decided.amount() + (request.isIncrement() ? authorised : 0);
+      amounts.approve(request, decided.amount());
     }
     if (request.step() == 0) {
       status = request.isApproved() ? Status.OPEN : Status.DECLINED;
-    } else if (request.isApproved() && authorised == 0) {
+    } else if (request.isApproved() && authorised() == 0) {
       status = Status.REVERSED;
     }
   }
@@ -192,9 +173,9 @@ public final class RoutedAuthorisation {
       return;
     }
     if (request.isIncrement()) {
-      authorised = Math.max(0, authorised - request.withdrawIncrement());
+      amounts.lowerBy(request.withdrawIncrement());
     } else {
-      authorised = 0;
+      amounts.lowerBy(authorised());
       status = Status.REVERSED;
     }
   }
@@ -204,23 +185,23 @@ public final class RoutedAuthorisation {
       request.markReversed();
     }
     if (request.isIncrement()) {
-      authorised = Math.max(0, authorised - request.lowerTo(total));
+      amounts.lowerBy(request.lowerTo(total));
     } else {
-      long removed = Math.max(0, authorised - total);
+      long removed = Math.max(0, authorised() - total);
       requests.values().forEach(one -> one.lowerWhole(removed));
-      authorised -= removed;
+      amounts.lowerBy(removed);
     }
-    if (status == Status.OPEN && authorised == 0) {
+    if (status == Status.OPEN && authorised() == 0) {
       status = Status.REVERSED;
     }
   }
 
-  /** What has to be on hold: all that is approved or undecided, and not yet presented. */
+  /** The amount to reserve: all that is approved or undecided, and not yet presented. */
   long exposure() {
     if (!takesApproval() || !(message().kind().isDebit() || isReservedCredit())) {
       return 0;
     }
-    return Math.max(0, Math.min(admitted, authorised) - presented)
+    return amounts.admittedUnpresented()
         + undecided().map(one -> one.message().amount()).orElse(0L);
   }
 
@@ -231,9 +212,9 @@ public final class RoutedAuthorisation {
         && (steps.isEmpty() ? !message().type().isAdvice() : steps.get(0).step().reserved() > 0);
   }
 
-  /** What the issuer has paid out for a reserved credit, and its records can still repay. */
+  /** The part of a reserved credit that its issuer has paid out, and has yet to be repaid. */
   public long unpresentedCredit() {
-    return isReservedCredit() && isReversible() ? authorised - presented : 0;
+    return isReservedCredit() && isReversible() ? authorised() - presented() : 0;
   }
 
   /** Whether the operator has ended a credit, and thereby repaid its issuer. */
@@ -335,11 +316,11 @@ public final class RoutedAuthorisation {
   }
 
   public long authorised() {
-    return authorised;
+    return amounts.authorised();
   }
 
   public long presented() {
-    return presented;
+    return amounts.presented();
   }
 
   public long reserved() {
@@ -348,7 +329,7 @@ public final class RoutedAuthorisation {
 
   /** Whether this was the authorised amount at some time. */
   public boolean hadTotal(long amount) {
-    return totals.contains(amount);
+    return amounts.hadTotal(amount);
   }
 
   /**
@@ -357,10 +338,7 @@ public final class RoutedAuthorisation {
    * @param suspendedNs advices from this time on add nothing, since they cannot be declined
    */
   public boolean covers(long amount, long suspendedNs) {
-    Map.Entry<Long, Long> late = beforeAdvices.ceilingEntry(suspendedNs);
-    long approved = late == null ? authorised : Math.min(authorised, late.getValue());
-    return presented + amount
-        <= approved + approved * first().received().tolerancePpm() / HoldTerms.PPM_MAX;
+    return amounts.covers(amount, suspendedNs, first().received().tolerancePpm());
   }
 
   public Instant requested() {

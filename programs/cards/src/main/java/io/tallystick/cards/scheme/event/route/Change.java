@@ -5,8 +5,8 @@ import io.tallystick.cards.scheme.event.cardholder.ResponseCode;
 import java.util.List;
 
 /**
- * What a {@link RouteStep} does to its authorisation. A component {@code request} is the number of
- * the step that received the message concerned. Amounts are in minor units.
+ * The effect of a {@link RouteStep} on its authorisation. A component {@code request} is the number
+ * of the step that received the message concerned. Amounts are in minor units.
  */
 public sealed interface Change {
   /** Its name and components, as they are stored. */
@@ -31,7 +31,7 @@ public sealed interface Change {
       int extraSeconds,
       Details details)
       implements Change {
-    /** What a note without the last three fields means. */
+    /** With the defaults of a note that lacks the last three fields. */
     public Received(RoutedMessage message, String refusal, int holdSeconds, int tolerancePpm) {
       this(message, refusal, holdSeconds, tolerancePpm, Way.REBUILT, 0, Details.NONE);
     }
