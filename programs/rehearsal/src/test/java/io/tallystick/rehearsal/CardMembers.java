@@ -42,6 +42,9 @@ final class CardMembers {
   private boolean hasCheated;
   private boolean isTableWaiting;
 
+  /** Those that the latest import sets to left. It is refused if one has open authorisations. */
+  private List<String> leaving = List.of();
+
   /** Issues a card of each member in each currency. */
   CardMembers(World world, Office office, Scheme scheme, CardKeys keys, Ledger ledger) {
     this.world = world;
@@ -240,24 +243,24 @@ final class CardMembers {
                     !code.isEmpty(), "a false sale has made room for a refund to a real card"));
   }
 
-  /** Members with open authorisations stay, and so do those that would leave with them. */
   void leave(List<String> members) {
-    List<String> leaving = members.stream().filter(member -> !left.contains(member)).toList();
-    if (left.addAll(leaving)) {
+    List<String> staying = members.stream().filter(member -> !left.contains(member)).toList();
+    if (left.addAll(staying)) {
+      leaving = staying;
       scheme.cardMembers("left", left);
-      if (importMembers().output().contains("member_has_holds")) {
-        leaving.forEach(left::remove);
-      }
+      importMembers();
     }
   }
 
-  private Office.Result importMembers() {
+  private void importMembers() {
     Office.Result result = office.run("cards table import tables/left");
     while (result.wasKilled() || result.output().contains("--again")) {
       result = office.run("cards table import tables/left%s", result.wasKilled() ? "" : " --again");
     }
     isTableWaiting = result.asksForRepeat();
-    return result;
+    if (result.output().contains("member_has_holds")) {
+      leaving.forEach(left::remove);
+    }
   }
 
   /** Reads the results that have arrived. */
