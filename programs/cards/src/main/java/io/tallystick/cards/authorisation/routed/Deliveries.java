@@ -239,7 +239,6 @@ final class Deliveries {
     }
   }
 
-  /** Whether the messages of an authorisation go into its issuer's file, as of the last poll. */
   /**
    * Whether an increment may be sent. An owed message states a total, which would undo an increment
    * that had overtaken it.
@@ -264,6 +263,7 @@ final class Deliveries {
                     .allMatch(Optional::isPresent));
   }
 
+  /** Whether the messages of an authorisation go into its issuer's file, as of the last poll. */
   private boolean isSetAside(RouteKey key) {
     return setAside.contains(key);
   }
