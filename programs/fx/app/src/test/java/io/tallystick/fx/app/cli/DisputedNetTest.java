@@ -72,7 +72,7 @@ class DisputedNetTest extends PayingDesk {
     assertThat(tasks())
         .containsExactlyInAnyOrder("change_requested A/T2", "fixing_held B/T2-1 USD");
     assertThat(messages("B"))
-        .containsPattern(":21:T2 :22A:AMND [^}]* :33B:USD500, :57A:/2B BBBBDEFF");
+        .containsPattern(":21:T2 :22A:AMND [^}]* :33B:USD500,00 :57A:/2B BBBBDEFF");
     ours("B", "T3", 404, "amend,T2");
     assertThat(pay()).contains("B/USD/T2-2-B 505");
   }

@@ -86,9 +86,11 @@ public final class PaymentProjection {
 
   private Outcome next(Payment payment) {
     LocalDate valueDate = payment.times().valueDate();
-    long before =
-        sum(dates(due, payment).headMap(valueDate))
-            + dates(projected, payment).getOrDefault(valueDate, 0L);
+    // Later dates leave the cash of every earlier payment, unless it is parked.
+    SortedMap<LocalDate, Long> competing =
+        dates(projected, payment)
+            .subMap(valueDate, payment.isCounted() ? valueDate.plusDays(1) : LocalDate.MAX);
+    long before = sum(dates(due, payment).headMap(valueDate)) + sum(competing);
     Optional<Wait> risk =
         exposures
             .computeIfAbsent(payment.counterparty(), newExposures)
