@@ -118,6 +118,9 @@ public final class EntryClassifier {
     if (reversal.isPresent() && typedBy(report.payer().member(), report).isEmpty()) {
       return offset(Purpose.REVERSAL, key, "reversed by the bank", reversal.get());
     }
+    if (!entry.isReturn() && mayBeFunding(report)) {
+      return Decision.open("");
+    }
     Optional<Decision> sweep = sweeps.decide(entry, report);
     if (sweep.isPresent()) {
       return sweep.get();
@@ -142,7 +145,7 @@ public final class EntryClassifier {
 
   /** A credit of a member, or an unidentified one if the member is empty. */
   Decision payIn(String member, Report report) {
-    if (member.isEmpty()) {
+    if (member.isEmpty() || mayBeFunding(report)) {
       return Decision.open("");
     }
     if (!money.has(member, nostro.currency())) {
@@ -151,6 +154,15 @@ public final class EntryClassifier {
     return typedBy(member, report).isEmpty()
         ? Decision.of(Purpose.PAY_IN, Placement.of(Place.PAID_IN, member))
         : Decision.of(Purpose.PERHAPS_TYPED, Placement.of(Place.SUSPENSE, member));
+  }
+
+  /**
+   * Recorded funding may come from any payer, and is cash already. An equal credit stays in
+   * suspense until the program has told it from a counterparty's payment.
+   */
+  private boolean mayBeFunding(Report report) {
+    return report.amount() > 0
+        && money.ownBank().filter(own -> !typedBy(own, report).isEmpty()).isPresent();
   }
 
   /**

@@ -44,8 +44,9 @@ public final class BankCommands {
   private Noun orders(Path folder) {
     return noun(
         "order",
-        "List payment orders, and end those that the bank leaves in doubt.",
+        "List and recall payment orders, and end those that the bank leaves in doubt.",
         verb("list", OrdersCommand::new).alias("bank orders"),
+        verb("recall", OrderEndCommands.Recall::new),
         verb("withdraw", OrderEndCommands.Withdraw::new).alias("bank withdraw"),
         verb("reject", () -> new OrderEndCommands.Reject(folder)).alias("bank reject"),
         verb("confirm", OrderEndCommands.Confirm::new).alias("bank confirm"),

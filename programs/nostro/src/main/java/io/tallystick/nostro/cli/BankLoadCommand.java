@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     description = {
       "Load files of a settlement bank: camt.052, camt.053, camt.054, MT940, MT942, MT950, MT900, MT910, pacs.002,"
-          + " pacs.004.",
+          + " pacs.004, camt.029.",
       "Pay-ins of members are booked from their value date. The same file again has no effect."
     },
     footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} statement-1.xml"})

@@ -7,6 +7,7 @@ import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.orderbook.OrderBook.Placed;
 import io.tallystick.nostro.orderbook.OrderDecisions;
 import io.tallystick.nostro.orderbook.OrderRequests;
+import io.tallystick.nostro.orderbook.Recalls;
 import io.tallystick.program.cli.ProgramJson;
 import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.cli.UndecidedView;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Commands that end a payment order without a message from the bank. */
+/** Commands that recall a payment order, or end it without a message from the bank. */
 final class OrderEndCommands {
   private OrderEndCommands() {}
 
@@ -153,7 +154,7 @@ final class OrderEndCommands {
 
   @Command(
       description = {
-        "End a debited order as executed, and reverse a refund that the bank will not credit."
+        "End a debited order as executed: close its recall, and reverse a refund that the bank will not credit."
             + " After a recovery, book a pay-out without a nostro account that the bank has made.",
         "A second person approves it."
       },
@@ -170,6 +171,21 @@ final class OrderEndCommands {
       Placed placed = placed(money);
       PaymentOutcome outcome = new OrderDecisions(money).confirm(placed, who());
       return report(placed.payOut(), outcome, "is executed");
+    }
+  }
+
+  @Command(
+      description = {
+        "Ask the settlement bank to cancel or return an order (camt.056). This refunds nothing by itself.",
+        "A second person approves it, and the server then writes the recall into bank/out/."
+      },
+      footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} ORDER"})
+  static final class Recall extends About {
+    @Override
+    int end(Ledger ledger, MemberMoney money) {
+      Placed placed = placed(money);
+      PaymentOutcome outcome = Recalls.approved(money).request(placed, who());
+      return report(placed.payOut(), outcome, "has an open recall");
     }
   }
 }

@@ -1,11 +1,13 @@
 package io.tallystick.nostro.cli;
 
 import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.order.Recall;
 import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.orderbook.OrderLine;
 import io.tallystick.program.cli.Listing;
 import io.tallystick.program.ledger.Ledger;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /** {@code bank order list}. */
@@ -32,7 +34,19 @@ final class OrdersCommand extends BankCommand {
             .field("uetr", line -> line.name().uetr())
             .amountField("refunded", OrderLine::refunded)
             .amountField("charges", OrderLine::charges)
+            .text("recall", OrdersCommand::recall)
+            .field("recall", line -> stated(line.recall().text()))
+            .field("recall_reason", line -> stated(line.recall().reason()))
             .column("remark", OrderLine::remark));
     return DONE;
+  }
+
+  private static String recall(OrderLine line) {
+    Recall recall = line.recall();
+    return recall.text() + stated(recall.reason()).map(reason -> " (" + reason + ')').orElse("");
+  }
+
+  private static Optional<String> stated(String text) {
+    return Optional.of(text).filter(any -> !text.isEmpty());
   }
 }

@@ -233,7 +233,11 @@ final class ItemSteps {
   }
 
   private Action cancelPayIn() {
-    String effect = "Cancels " + subject() + ". What the member has spent of it becomes a debt.";
+    String debt =
+        accounts.terms().ownBank().isPresent()
+            ? ""
+            : " What the member has spent of it becomes a debt.";
+    String effect = "Cancels " + subject() + '.' + debt;
     return decision("Cancel the pay-in", effect, "reopen").drastic();
   }
 

@@ -3,6 +3,7 @@ package io.tallystick.nostro.desk;
 import io.tallystick.base.WholeFile;
 import io.tallystick.nostro.load.BankFolder;
 import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.order.RecallFile;
 import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.program.forgotten.ForgottenPayOuts;
 import io.tallystick.program.inbox.MemberFolders;
@@ -81,7 +82,11 @@ public final class ForgottenFiles {
       return written;
     }
     for (Path file : MemberFolders.visible(folder)) {
-      if (file.toString().endsWith(".xml") && Files.isRegularFile(file)) {
+      String name = file.getFileName().toString();
+      // The recall of a lost order is still wanted.
+      if (name.endsWith(".xml")
+          && !name.startsWith(RecallFile.PREFIX)
+          && Files.isRegularFile(file)) {
         WrittenOrder.read(file)
             .ifPresentOrElse(
                 written::add,

@@ -87,7 +87,9 @@ public enum BankError implements ErrorCode {
   PAY_IN_AMBIGUOUS(UNPROCESSABLE, "Several members have a pay-in with this reference."),
   PAY_IN_NOT_FOUND(NOT_FOUND, "The name fits nothing that the open item could be matched with."),
   PAY_IN_OVERDUE(
-      UNPROCESSABLE, "Alarm: the bank's statements lack a manual pay-in after two business days."),
+      UNPROCESSABLE,
+      "Alarm: the bank's statements lack a manual pay-in after two business days, or recorded"
+          + " funding after its value date."),
   PAY_OUT_REFUSED(
       UNPROCESSABLE,
       "Alarm: an automatic pay-out was refused (\"is not made\"), or the file of a booked pay-out"

@@ -14,6 +14,7 @@ import io.tallystick.nostro.event.order.OrderWithdrawn;
 import io.tallystick.nostro.event.order.PayOutFileBegun;
 import io.tallystick.nostro.event.order.PayOutFileDue;
 import io.tallystick.nostro.event.order.PayOutFileWritten;
+import io.tallystick.nostro.event.order.RecallChanged;
 import io.tallystick.program.event.Event;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.TransferRow;
@@ -28,6 +29,10 @@ public final class BankEvents {
     if (row.note().isEmpty()) {
       return Optional.empty();
     }
+    return RecallChanged.read(row).map(Event.class::cast).or(() -> byCode(row));
+  }
+
+  private static Optional<Event> byCode(TransferRow row) {
     return switch (row.code()) {
       case Codes.BANK_ORDER -> Optional.of(OrderApproved.of(row));
       case Codes.BANK_ORDER_REQUEST -> Optional.of(OrderRequested.of(row));

@@ -6,6 +6,7 @@ import io.tallystick.nostro.message.BankEntry;
 import io.tallystick.nostro.message.BankMessages;
 import io.tallystick.nostro.message.OrderReturn;
 import io.tallystick.nostro.message.OrderStatus;
+import io.tallystick.nostro.message.RecallAnswer;
 import io.tallystick.nostro.message.ReportHead;
 import io.tallystick.nostro.message.ReportKind;
 import io.tallystick.nostro.message.StatementBalances;
@@ -108,5 +109,10 @@ final class FileContent implements BankMessages {
   @Override
   public void returned(OrderReturn money) {
     answers.add(orders -> orders.record(money));
+  }
+
+  @Override
+  public void resolved(RecallAnswer answer) {
+    answers.add(orders -> orders.record(answer));
   }
 }

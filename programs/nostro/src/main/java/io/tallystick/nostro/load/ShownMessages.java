@@ -6,6 +6,7 @@ import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.message.OrderReturn;
 import io.tallystick.nostro.message.OrderStatus;
 import io.tallystick.nostro.message.OriginalOrder;
+import io.tallystick.nostro.message.RecallAnswer;
 import io.tallystick.nostro.message.ReportHead;
 import io.tallystick.nostro.message.StatementBalances;
 import io.tallystick.nostro.money.BankTables;
@@ -87,6 +88,17 @@ final class ShownMessages implements BankMessages {
     rows.add(
         "Return of %s of the order %s."
             .formatted(amount(money.amount(), money.currency()), order(money.original())));
+  }
+
+  @Override
+  public void resolved(RecallAnswer answer) {
+    rows.add(
+        "Status %s from %s of the recall %s of the order %s."
+            .formatted(
+                answer.status(),
+                quoted(Stream.concat(Stream.of(answer.sender()), answer.originators().stream())),
+                quoted(Stream.of(answer.caseId())),
+                order(answer.original())));
   }
 
   private String amount(long minorUnits, String code) {

@@ -92,11 +92,14 @@ public record BankFile(Path file, ToIntFunction<String> scales, Year now) {
           } else if (!element.isLeaf() && PACS.contains(element.name())) {
             found.add(element.name());
             new PacsReader(source).read(element);
+          } else if (!element.isLeaf() && element.name().equals(ResolutionReader.MESSAGE)) {
+            found.add(element.name());
+            new ResolutionReader(source).read(element);
           }
         });
     if (found.isEmpty()) {
       throw unsupported(
-          source, "this XML is not a camt.052, camt.053, camt.054, pacs.002 or pacs.004");
+          source, "this XML is not a camt.029, camt.052, camt.053, camt.054, pacs.002 or pacs.004");
     }
   }
 

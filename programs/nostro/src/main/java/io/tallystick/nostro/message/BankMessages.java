@@ -27,4 +27,7 @@ public interface BankMessages {
 
   /** A returned payment order. */
   default void returned(OrderReturn money) {}
+
+  /** An answer to the recall of a payment order. */
+  default void resolved(RecallAnswer answer) {}
 }

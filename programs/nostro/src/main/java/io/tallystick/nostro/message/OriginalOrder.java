@@ -3,8 +3,8 @@ package io.tallystick.nostro.message;
 import java.util.Optional;
 
 /**
- * How a pacs.002 or pacs.004 names the order that it answers. Parts that the bank does not state
- * are empty.
+ * How a pacs.002, pacs.004 or camt.029 names the order that it answers. Parts that the bank does
+ * not state are empty.
  *
  * @param instruction {@code OrgnlInstrId}
  * @param messageId {@code OrgnlMsgId}

@@ -12,8 +12,10 @@ import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.PublicId;
 import io.tallystick.protocol.Id;
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -47,6 +49,11 @@ public interface MemberMoney {
   /** Whether a member has accounts in a currency. */
   default boolean has(String member, String currency) {
     return currencies(member).contains(currency);
+  }
+
+  /** The member that owns the nostro accounts and funds them; empty if the network owns them. */
+  default Optional<String> ownBank() {
+    return Optional.empty();
   }
 
   /** Identifies who has paid a credit to a nostro account. */
@@ -129,11 +136,24 @@ public interface MemberMoney {
    * @param kind {@link Typed#PAY_IN} or {@link Typed#DRAW}, as notes name it
    * @param id of its transfer in the ledger
    * @param amount minor units, negative for debits of the nostro account
+   * @param valueDate present for {@link Funding}
    */
   record Typed(
-      String kind, PublicId id, String member, long amount, String reference, long timestampNs) {
+      String kind,
+      PublicId id,
+      String member,
+      long amount,
+      String reference,
+      long timestampNs,
+      Optional<LocalDate> valueDate) {
     public static final String PAY_IN = "pay-in";
     public static final String DRAW = "draw";
+
+    /** One that counts at once. */
+    public Typed(
+        String kind, PublicId id, String member, long amount, String reference, long timestampNs) {
+      this(kind, id, member, amount, reference, timestampNs, Optional.empty());
+    }
   }
 
   /** Manual pay-ins through a nostro account within a stretch of time, oldest first. */

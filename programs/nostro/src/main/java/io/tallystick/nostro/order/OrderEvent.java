@@ -29,6 +29,8 @@ public record OrderEvent(Kind kind, long amount) {
     /** A rejection that may answer an order of the same name, which a recovery has lost. */
     AMBIGUOUS_REJECTION,
 
+    /** Our settlement bank's camt.029 that accepts a recall. */
+    CANCELLATION,
     /** A pacs.004. Its amount is 0 if it is in another currency. */
     RETURN,
 

@@ -22,11 +22,11 @@ import javax.xml.stream.XMLStreamException;
  * gets a customer credit transfer (pacs.008.001.08).
  */
 public final class OrderFile {
-  private static final String ENVELOPE = "urn:swift:xsd:envelope";
-  private static final String HEADER = XmlTree.namespace("head.001.001.02");
+  static final String ENVELOPE = "urn:swift:xsd:envelope";
+  static final String HEADER = XmlTree.namespace("head.001.001.02");
 
   /** Cross-border ISO 20022 messages do not allow Z for UTC, so offsets are written in full. */
-  private static final DateTimeFormatter TIME =
+  static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ssxxx").withZone(ZoneOffset.UTC);
 
   /** Beside a town and a country, an address has two lines of 70 characters. */

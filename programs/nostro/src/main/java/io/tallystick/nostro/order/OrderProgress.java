@@ -25,7 +25,9 @@ public record OrderProgress(OrderState state, long refunded, Set<Fact> facts) {
     CREDITED,
 
     /** The bank sent a rejection that may concern only a copy of the order. */
-    IN_DOUBT
+    IN_DOUBT,
+    /** It was refunded on the bank's acceptance of a recall. */
+    CANCELLED
   }
 
   public OrderProgress {
@@ -65,8 +67,16 @@ public record OrderProgress(OrderState state, long refunded, Set<Fact> facts) {
   }
 
   /**
-   * Whether a rejection was refunded although the bank has paid, as releases up to b8628f67 did. No
-   * credit is announced, so the member probably has the money twice.
+   * Whether it is refunded as cancelled. A bank that had paid it before its acceptance of the
+   * recall still reports a debit and the credit of a return.
+   */
+  boolean isCancelled() {
+    return state == OrderState.REJECTED && facts.contains(Fact.CANCELLED);
+  }
+
+  /**
+   * Whether a cancellation was refunded although the bank has paid. Releases up to b8628f67 did so
+   * with rejections too. Unless a credit follows, the member has the money twice.
    */
   public boolean isRefundInDoubt() {
     return state == OrderState.REJECTED && awaitsCredit();

@@ -49,6 +49,7 @@ public final class OrderRules {
       case DUPLICATE -> rules.rejection(Optional.of("rejected as a duplicate"));
       case AMBIGUOUS_REJECTION ->
           rules.rejection(Optional.of("the rejection may be from before the recovery"));
+      case CANCELLATION -> rules.cancellation();
       case RETURN -> rules.returned(event.amount());
       case DEBIT -> rules.debit(event.amount(), /* isMatched= */ false);
       case MATCH -> rules.debit(event.amount(), /* isMatched= */ true);
@@ -88,6 +89,13 @@ public final class OrderRules {
     return routine(now.ended(REJECTED, amount));
   }
 
+  /** Once the bank may have paid, only a return refunds. */
+  private Effect cancellation() {
+    return now.state().isMoneyBack() || now.isSettled() || now.isDebited()
+        ? routine(now)
+        : routine(now.ended(REJECTED, amount).with(Fact.CANCELLED));
+  }
+
   private Effect returned(long back) {
     if (now.refunded() > 0) {
       // The bank's credit decides; a difference to it becomes an open item when it is booked.
@@ -102,7 +110,7 @@ public final class OrderRules {
   }
 
   private Effect debit(long debited, boolean isMatched) {
-    if (!now.awaitsDebit()) {
+    if (now.isDebited() || !(now.awaitsDebit() || now.isCancelled())) {
       String why = now.isDebited() ? "second debit of the order" : "debit of a rejected order";
       return new Effect(now, false, -debited, why, true);
     }
@@ -119,7 +127,7 @@ public final class OrderRules {
     if (now.isCredited()) {
       return new Effect(now, false, credited, "second credit for the order", true);
     }
-    if (now.refunded() > 0 && !now.awaitsCredit()) {
+    if (now.refunded() > 0 && !now.awaitsCredit() && !now.isCancelled()) {
       return new Effect(now, false, credited, "credit for a rejected order", true);
     }
     OrderProgress next = now.refunded() > 0 ? now : now.ended(RETURNED, Math.min(credited, amount));

@@ -404,7 +404,7 @@ public final class OrderBook {
     return entry(find(payOut).orElseThrow(), OrderEvent.of(kind), key);
   }
 
-  /** Records pacs.002 and pacs.004 in this book. */
+  /** Records the bank's answers in this book. */
   public OrderAnswers answers() {
     return new OrderAnswers(money, search);
   }

@@ -32,20 +32,33 @@ public final class OrderDecisions {
   public PaymentOutcome reject(Placed order, String who) {
     return order.state() == OrderState.REJECTED
         ? PaymentOutcome.DONE_BEFORE
-        : decide(order, Kind.REJECT, "rejected by " + who);
+        : decide(order, Kind.REJECT, "rejected by " + who, List.of());
   }
 
-  /** States that a debited order was paid, and takes back a refund that the bank never credited. */
+  /**
+   * States that a debited order was paid for good. That closes its open recall, and takes back a
+   * refund that the bank never credited.
+   */
   public PaymentOutcome confirm(Placed order, String who) {
+    String why = "confirmed by " + who;
+    List<Posting> closing = Recalls.approved(money).closing(order, why);
     PaymentOutcome outcome =
         order.state() == OrderState.EXECUTED
-            ? PaymentOutcome.DONE_BEFORE
-            : decide(order, Kind.CONFIRM, "confirmed by " + who);
+            ? close(order, closing)
+            : decide(order, Kind.CONFIRM, why, closing);
     money.debts().collect(List.of(order.order().payee().member()));
     return outcome;
   }
 
-  private PaymentOutcome decide(Placed order, Kind kind, String why) {
+  private PaymentOutcome close(Placed order, List<Posting> closing) {
+    return closing.isEmpty()
+        ? PaymentOutcome.DONE_BEFORE
+        : Approvals.outcome(
+            money.ledger().submit(Approvals.chain(money, closing, Evidence.NONE)).join(),
+            "the end of the recall of " + order.payOut() + ": see bank order list");
+  }
+
+  private PaymentOutcome decide(Placed order, Kind kind, String why, List<Posting> further) {
     Effect effect =
         OrderRules.decide(order.order().amount(), order.progress(), OrderEvent.of(kind));
     if (!effect.fits()) {
@@ -53,6 +66,7 @@ public final class OrderDecisions {
           "the order " + order.payOut() + " stays as it is: " + effect.remark());
     }
     List<Posting> chain = new ArrayList<>(new OrderRows(money).step(order, effect.next(), why));
+    chain.addAll(further);
     String key = "control/" + kind + '/' + order.payOut() + '/' + order.number();
     chain.add(Posting.of(money.ids().of(key), Codes.BANK_ORDER_STEP, money.approval()));
     Evidence evidence =

@@ -7,6 +7,7 @@ import io.tallystick.nostro.event.order.OrderRequested;
 import io.tallystick.nostro.event.order.OrderTurnTaken;
 import io.tallystick.nostro.event.order.OrderWithdrawn;
 import io.tallystick.nostro.event.order.PayOutFileDue;
+import io.tallystick.nostro.event.order.RecallChanged;
 import io.tallystick.nostro.match.Hashes;
 import io.tallystick.nostro.match.Traces;
 import io.tallystick.nostro.money.BankBooks;
@@ -71,6 +72,11 @@ final class OrderIndex implements Projection.State {
   private final Map<Long, String> byNumber = new HashMap<>();
   private final Map<String, Set<String>> byReference = new HashMap<>();
   private final Map<String, Integer> turns = new TreeMap<>();
+
+  /** Recalls are rare, and may outlast their order's records, so they are never dropped. */
+  private final Map<String, RecallHistory> recalls = new LinkedHashMap<>();
+
+  private final List<Settled> recallRows = new ArrayList<>();
   private Traces dropped = Traces.NONE;
   private boolean needsReplay;
 
@@ -97,8 +103,9 @@ final class OrderIndex implements Projection.State {
 
   private Saved saved() {
     List<Settled> rows =
-        payOuts.values().stream()
-            .flatMap(records -> records.rows.stream())
+        Stream.concat(
+                payOuts.values().stream().flatMap(records -> records.rows.stream()),
+                recallRows.stream())
             .sorted(Comparator.comparingLong(Settled::timestampNs))
             .toList();
     return new Saved(rows, turns, dropped);
@@ -112,6 +119,15 @@ final class OrderIndex implements Projection.State {
 
   @Override
   public void apply(Settled row) {
+    RecallChanged.read(row).ifPresentOrElse(step -> recall(step, row), () -> order(row));
+  }
+
+  private void recall(RecallChanged step, Settled row) {
+    recalls.put(step.payOut(), recalls.getOrDefault(step.payOut(), RecallHistory.NONE).with(step));
+    recallRows.add(row);
+  }
+
+  private void order(Settled row) {
     switch (row.code()) {
       case Codes.BANK_ORDER_STEP -> {
         OrderChanged changed = OrderChanged.of(row);
@@ -257,6 +273,11 @@ final class OrderIndex implements Projection.State {
   /** Whether a dropped order may have this reference. */
   boolean mayLack(String reference) {
     return dropped.mayHave(Hashes.of(key(reference)));
+  }
+
+  /** A copy, by pay-out. */
+  Map<String, RecallHistory> recalls() {
+    return new LinkedHashMap<>(recalls);
   }
 
   boolean hasNoOrders() {

@@ -5,6 +5,7 @@ import io.tallystick.nostro.order.OrderName;
 import io.tallystick.nostro.order.OrderProgress;
 import io.tallystick.nostro.order.OrderState;
 import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.order.Recall;
 import io.tallystick.nostro.orderbook.OrderBook.Placed;
 import io.tallystick.nostro.orderbook.OrderRequests.Stage;
 import io.tallystick.nostro.orderbook.OrderRequests.Unpaid;
@@ -29,14 +30,17 @@ public record OrderLine(
     long timeNs,
     boolean isOpen,
     long refunded,
-    String remark) {
+    String remark,
+    Recall recall) {
 
   /** All orders of some accounts, oldest first, and the open ones before the others. */
   public static List<OrderLine> all(MemberMoney money, OrderBook book, List<Nostro> nostros) {
     List<OrderLine> lines = new ArrayList<>();
     new OrderRequests(money, book).standing().forEach(unpaid -> lines.add(line(unpaid)));
+    Recalls recalls = Recalls.read(money, book);
     for (Nostro nostro : nostros) {
-      book.placed(nostro, 0, Long.MAX_VALUE).forEach(order -> lines.add(line(order)));
+      book.placed(nostro, 0, Long.MAX_VALUE)
+          .forEach(order -> lines.add(line(order, recalls.of(order))));
     }
     lines.sort(
         Comparator.comparing((OrderLine line) -> !line.isOpen()).thenComparing(OrderLine::timeNs));
@@ -63,19 +67,23 @@ public record OrderLine(
     String state = unpaid.stage().text();
     boolean isOpen = unpaid.stage() != Stage.WITHDRAWN;
     return new OrderLine(
-        unpaid.order(), unpaid.name(), state, unpaid.requestedNs(), isOpen, 0, remark);
+        unpaid.order(), unpaid.name(), state, unpaid.requestedNs(), isOpen, 0, remark, Recall.NONE);
   }
 
-  private static OrderLine line(Placed placed) {
+  private static OrderLine line(Placed placed, Recall recall) {
     OrderProgress progress = placed.progress();
     return new OrderLine(
         placed.order(),
         placed.name(),
         progress.state().text(),
         placed.orderedNs(),
-        progress.state() == OrderState.ORDERED || progress.isInDoubt(),
+        progress.state() == OrderState.ORDERED
+            || progress.isInDoubt()
+            || recall.state() == Recall.State.OPEN
+            || recall.state() == Recall.State.AWAITING_APPROVAL,
         progress.refunded(),
-        remark(placed.order(), progress));
+        remark(placed.order(), progress),
+        recall);
   }
 
   private static String remark(PaymentOrder order, OrderProgress progress) {

@@ -5,9 +5,11 @@ import io.tallystick.nostro.message.Amount;
 import io.tallystick.nostro.message.BankEntry;
 import io.tallystick.nostro.message.OrderReturn;
 import io.tallystick.nostro.message.OriginalOrder;
+import io.tallystick.nostro.message.RecallAnswer;
 import io.tallystick.nostro.message.Side;
 import io.tallystick.nostro.order.OrderName;
 import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.order.RecallCase;
 import io.tallystick.nostro.orderbook.OrderBook.Placed;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.error.ProgramError;
@@ -171,6 +173,24 @@ final class OrderSearch {
             one ->
                 stated.contains(new Amount(one.order().amount(), one.order().payee().currency())))
         .toList();
+  }
+
+  /** The orders that fit a camt.029. A name or UETR outranks the case id. */
+  List<Placed> ofRecall(RecallAnswer answer) {
+    List<Placed> fitting = ofAnswer(answer.original(), List.of());
+    if (hasName(answer.original())) {
+      return fitting;
+    }
+    Optional<Placed> ofCase =
+        numbered(answer.caseId().toUpperCase(Locale.ROOT))
+            .flatMap(book::find)
+            .filter(order -> RecallCase.number(order.name(), answer.caseId()).isPresent());
+    if (ofCase.isEmpty()) {
+      return fitting;
+    }
+    return fitting.isEmpty() || fitting.contains(ofCase.get())
+        ? List.of(ofCase.get())
+        : Stream.concat(ofCase.stream(), fitting.stream()).toList();
   }
 
   /** The orders with the reference of an answer that names no order, whatever their amounts. */

@@ -91,14 +91,7 @@ final class PayOutFiles {
   Path writeOrder(Placed placed, boolean isRepeated) throws OrderNotWritten {
     PaymentOrder order = placed.order();
     Instant ordered = Instant.ofEpochSecond(0, placed.orderedNs());
-    Settled first = ledger.find(ids.state(placed.payOut(), 1)).orElseThrow();
-    LocalDate day =
-        OrderStateEntered.of(first)
-            .settlementDate()
-            .orElseGet(
-                () ->
-                    SettlementDate.of(
-                        order.nostro(), ordered, program.calendars(ledger, placed.orderedNs())));
+    LocalDate day = settlementDate(placed);
     Path file = folders.orders().resolve(placed.fileName());
     if (!isRepeated && !unwritten.contains(PayOut.of(order))) {
       // The booker has stalled, and another process has written the order in its place.
@@ -113,6 +106,18 @@ final class PayOutFiles {
     }
     recordWritten(PayOut.of(order));
     return file;
+  }
+
+  LocalDate settlementDate(Placed placed) {
+    Settled first = ledger.find(ids.state(placed.payOut(), 1)).orElseThrow();
+    return OrderStateEntered.of(first)
+        .settlementDate()
+        .orElseGet(
+            () ->
+                SettlementDate.of(
+                    placed.order().nostro(),
+                    Instant.ofEpochSecond(0, placed.orderedNs()),
+                    program.calendars(ledger, placed.orderedNs())));
   }
 
   Path writeAdvice(PayOut payOut) throws IOException {

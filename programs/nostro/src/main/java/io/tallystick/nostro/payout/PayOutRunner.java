@@ -58,6 +58,7 @@ public final class PayOutRunner {
   private final PayOutLog log;
   private final String who;
   private final FileRetry files;
+  private final RecallFiles recalls;
   private final Retries<PayOut> retries;
   private final Map<PayOut, Instant> requested = new HashMap<>();
 
@@ -91,10 +92,11 @@ public final class PayOutRunner {
     this.log = log;
     this.who = who;
     this.files = new FileRetry(program, folders, clock, log);
+    this.recalls = new RecallFiles(program, folders, clock);
     this.retries = new Retries<>(clock);
   }
 
-  /** Finishes manual and automatic pay-outs: writes missing files, and books approved orders. */
+  /** Writes missing files, books approved orders, and writes approved recalls. */
   public void finish() throws IOException {
     finish(order -> true);
   }
@@ -118,6 +120,7 @@ public final class PayOutRunner {
       new BookingMarks(money, folders).requireBookings();
       checkedNs = payApproved(money, tables, isBookedHere) ? newestNs : 0;
     }
+    recalls.run(money, newestNs);
   }
 
   /** Returns whether every refusal will last until the ledger changes. */

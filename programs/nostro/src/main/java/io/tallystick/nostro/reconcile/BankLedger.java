@@ -171,11 +171,8 @@ public final class BankLedger {
   }
 
   private List<Finding> overdue(Register register) {
-    Instant now =
-        Collections.max(
-            List.of(tables.clock().instant(), Instant.ofEpochSecond(0, register.atNs())));
     List<Finding> findings = new ArrayList<>();
-    OverdueStatement.find(money.ids(), tables, nostro, latestClosed(List.of(nostro)), now)
+    OverdueStatement.find(money.ids(), tables, nostro, latestClosed(List.of(nostro)), now(register))
         .ifPresent(findings::add);
     latestClosed(List.of(nostro)).ifPresent(day -> findings.addAll(overdueOrders(register, day)));
     if (answersForAll()) {
@@ -208,9 +205,7 @@ public final class BankLedger {
     // A statement cannot know of days that the ledger, which dates the pay-ins, has not reached.
     LocalDate reported = Collections.min(List.of(latestClosed, nostro.dayAt(atNs)));
     List<Finding> overdue =
-        typedPayIns(atNs).stream()
-            .flatMap(one -> OverduePayIn.find(money.ids(), tables, nostro, one, reported).stream())
-            .toList();
+        typedPayIns(atNs).stream().flatMap(one -> overdue(one, reported).stream()).toList();
     if (overdue.isEmpty()) {
       return overdue;
     }
@@ -222,6 +217,12 @@ public final class BankLedger {
             .map(one -> one.item().amount())
             .collect(Collectors.toSet());
     return overdue.stream().filter(one -> !openAmounts.contains(one.item().amount())).toList();
+  }
+
+  private Optional<Finding> overdue(Typed payIn, LocalDate reported) {
+    return payIn.valueDate().isPresent()
+        ? OverduePayIn.ofFunding(money.ids(), payIn, fundingDates())
+        : OverduePayIn.find(money.ids(), tables, nostro, payIn, reported);
   }
 
   /** Minor units that the pool's accounts hold beyond members' money and all other items. */
@@ -306,11 +307,8 @@ public final class BankLedger {
    */
   public List<Posting> announcePayIn(String member, long amount, String reference) {
     CreditRequest request = CreditRequest.ofPayIn(member, amount, reference);
+    announce(request);
     DuplicateCredits duplicates = duplicates();
-    duplicates.announce(request);
-    // A load that has missed the announcement takes this turn first, or loses it and reads again.
-    Posting turn = new EntryRows(account()).turn(registers.catchUp(nostro).turns() + 1);
-    money.ledger().submit(List.of(turn)).join();
     if (duplicates.isAwaitingDecision(request)) {
       throw reportedByBank(
           "the bank reported this amount, and a request to credit it to %s awaits approval. Approve or decline that request"
@@ -327,6 +325,14 @@ public final class BankLedger {
         .findFirst()
         .ifPresent(this::refuse);
     return rows;
+  }
+
+  /** After this, every load either has settled or sees the request. */
+  public void announce(CreditRequest request) {
+    duplicates().announce(request);
+    // A load that has missed the announcement takes this turn first, or loses it and reads again.
+    Posting turn = new EntryRows(account()).turn(registers.catchUp(nostro).turns() + 1);
+    money.ledger().submit(List.of(turn)).join();
   }
 
   /** A forward-dated credit is recent until some days after its value date. */
@@ -352,6 +358,21 @@ public final class BankLedger {
   /** Manual pay-ins from the first day of the pool until a time, that no entry is matched with. */
   List<Typed> typedPayIns(long atNs) {
     return unmatched(money.typedPayIns(nostro, firstNs(), atNs));
+  }
+
+  /** The manual pay-ins that no entry is matched with, as the register was last read. */
+  public List<Typed> unreportedPayIns() {
+    return typedPayIns(register().atNs());
+  }
+
+  FundingDates fundingDates() {
+    LocalDate today = LocalDate.ofInstant(now(register()), nostro.zone());
+    return new FundingDates(today, latestClosed(List.of(nostro)));
+  }
+
+  private Instant now(Register register) {
+    return Collections.max(
+        List.of(tables.clock().instant(), Instant.ofEpochSecond(0, register.atNs())));
   }
 
   /** The draws of collateral that no entry of this account is matched with. */

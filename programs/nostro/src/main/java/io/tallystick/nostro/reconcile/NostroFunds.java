@@ -132,9 +132,12 @@ public final class NostroFunds {
             .filter(order -> order.progress().awaitsDebit())
             .map(InFlight::amount)
             .toList();
+    BankLedger bank = new BankLedger(money, nostro, tables, registers);
     long typed =
-        new BankLedger(money, nostro, tables, registers)
-            .typedPayIns(atNs).stream().mapToLong(Typed::amount).sum();
+        bank.typedPayIns(atNs).stream()
+            .filter(bank.fundingDates()::isCash)
+            .mapToLong(Typed::amount)
+            .sum();
     long suspense =
         register.books().payments().stream()
             .filter(one -> one.place() == Place.SUSPENSE && !one.placement().isForward())

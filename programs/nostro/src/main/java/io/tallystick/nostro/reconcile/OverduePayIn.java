@@ -44,4 +44,23 @@ public final class OverduePayIn {
         Finding.fault(
             name(ids, payIn), key(payIn), ItemKind.OVERDUE_PAY_IN, day, payIn.amount(), what));
   }
+
+  /** The item of recorded funding that the statement of its value date lacks. */
+  static Optional<Finding> ofFunding(BankIds ids, Typed funding, FundingDates dates) {
+    if (!dates.isMissed(funding)) {
+      return Optional.empty();
+    }
+    LocalDate day = funding.valueDate().orElseThrow();
+    String what =
+        "no statement has the funding %s of %s, so it no longer counts as cash: ask the bank, and cancel it if it will not arrive"
+            .formatted(funding.reference(), day);
+    return Optional.of(
+        Finding.fault(
+            name(ids, funding),
+            key(funding),
+            ItemKind.OVERDUE_PAY_IN,
+            day,
+            funding.amount(),
+            what));
+  }
 }

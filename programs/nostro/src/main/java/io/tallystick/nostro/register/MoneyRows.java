@@ -19,6 +19,9 @@ import java.util.List;
 public final class MoneyRows {
   /** Sees every payment that reaches a member, now or on its value date. */
   public interface Guard {
+    /** For a credit that cannot repeat a manual pay-in. */
+    Guard NONE = (member, amount, row) -> List.of();
+
     /**
      * Returns rows to link with the credit.
      *

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Any bytes give whole reports, or a refusal that names the file and a reason. */
 final class BankFileFuzzTest {
-  private static final int ROUNDS = 6_000;
+  private static final int ROUNDS = 7_000;
   private static final List<String> PIECES =
       List.of(
           "\n",
@@ -38,6 +38,7 @@ final class BankFileFuzzTest {
           "<TxDtls/>",
           "<Bal/>",
           "<TxInf/>",
+          "<CxlDtls/>",
           "@@");
 
   @TempDir Path folder;
@@ -51,6 +52,7 @@ final class BankFileFuzzTest {
             IntradayReaderTest.MT942,
             CamtReaderTest.SAMPLE,
             PacsReaderTest.RETURNS,
+            ResolutionReaderTest.SAMPLE,
             new String(BankArchiveTest.zip("1.sta", BankFileTest.MT), StandardCharsets.ISO_8859_1));
     Random random = new Random(Seeds.or(7));
     int read = 0;

@@ -16,6 +16,7 @@ final class Taken implements BankMessages {
   final List<StatementBalances> balances = new ArrayList<>();
   final List<OrderStatus> statuses = new ArrayList<>();
   final List<OrderReturn> returns = new ArrayList<>();
+  final List<RecallAnswer> resolutions = new ArrayList<>();
 
   static Taken from(Path file) throws IOException {
     Taken taken = new Taken();
@@ -61,5 +62,10 @@ final class Taken implements BankMessages {
   @Override
   public void returned(OrderReturn money) {
     add(returns, money);
+  }
+
+  @Override
+  public void resolved(RecallAnswer answer) {
+    add(resolutions, answer);
   }
 }

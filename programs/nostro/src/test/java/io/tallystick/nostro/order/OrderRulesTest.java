@@ -50,6 +50,16 @@ final class OrderRulesTest {
           DEBIT:400 REJECTION                 | EXECUTED |   0 |       | true  |    0
           DEBIT:400 DUPLICATE                 | EXECUTED |   0 |       | true  |    0
           DEBIT:400 REJECT                    | EXECUTED |   0 |       | false |    0
+          # cancellations
+          CANCELLATION CANCELLATION REJECTION | REJECTED | 400 |       | false |    0
+          DUPLICATE CANCELLATION              | REJECTED | 400 |       | false |    0
+          SETTLEMENT CANCELLATION             | ACCEPTED |   0 |       | false | -400
+          DEBIT:400 CANCELLATION              | EXECUTED |   0 |       | false |    0
+          CANCELLATION DEBIT:400              | REJECTED | 400 |       | false |  400
+          CANCELLATION DEBIT:400 CREDIT:385   | REJECTED | 400 |   -15 | false |    0
+          CANCELLATION DEBIT:400 DEBIT:400    | REJECTED | 400 |  -400 | true  |  400
+          CANCELLATION DEBIT:400 CONFIRM      | EXECUTED |   0 |       | false |    0
+          CANCELLATION CREDIT:400 DEBIT:400   | REJECTED | 400 |       | false |    0
           # returns
           DEBIT:400 RETURN:385                | RETURNED | 385 |       | false |  385
           DEBIT:400 RETURN:385 CREDIT:385     | RETURNED | 385 |       | false |    0

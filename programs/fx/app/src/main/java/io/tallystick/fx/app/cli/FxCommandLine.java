@@ -98,6 +98,7 @@ public final class FxCommandLine {
                     context.verb("show", NetCommand::new)),
                 fixing(),
                 OwnPaymentCommands.create(context),
+                FundingCommand.create(context),
                 receipt()),
             task(
                 "Manage risk",

@@ -8,6 +8,7 @@ import io.tallystick.fx.bilateral.rules.UnappliedEntry;
 import io.tallystick.fx.bilateral.rules.UnappliedEntry.Trait;
 import io.tallystick.nostro.event.entry.EntryNote;
 import io.tallystick.nostro.event.entry.EntryNote.Wording;
+import io.tallystick.nostro.item.FundingMatches;
 import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.Finding;
 import io.tallystick.nostro.match.ItemKind;
@@ -65,6 +66,7 @@ public final class NostroEntries implements BankDoubts {
   private final Map<String, Long> disputed = new HashMap<>();
   private final Map<Amount, List<Located>> unexplainedDebits = new HashMap<>();
   private final Map<Amount, String> heldNotices = new HashMap<>();
+  private final Map<Nostro, FundingMatches> funding = new HashMap<>();
 
   /** By the payment's key, since each name costs a digest. */
   private Map<String, String> names = Map.of();
@@ -104,6 +106,7 @@ public final class NostroEntries implements BankDoubts {
     disputed.clear();
     unexplainedDebits.clear();
     heldNotices.clear();
+    funding.clear();
     long atNs = desk.ledger().newestNs();
     desk.timetable().banks().nostros().forEach(nostro -> read(registers.catchUp(nostro, atNs)));
     names =
@@ -266,6 +269,10 @@ public final class NostroEntries implements BankDoubts {
         traits.add(Trait.SHARED);
       }
     }
+    if (confirmsFunding(at, payer.name(), funding.computeIfAbsent(at.nostro(), this::funding))) {
+      // As on a shared account, it is our own money unless it fits a receivable.
+      traits.add(Trait.SHARED);
+    }
     if (payer.isStranger()) {
       traits.add(Trait.OF_STRANGER);
     }
@@ -291,6 +298,18 @@ public final class NostroEntries implements BankDoubts {
         receipt,
         new UnappliedEntry.Details(at.day(), payer.name(), text, references),
         traits);
+  }
+
+  /** Only people can tell a counterparty's loan from its payment for a trade. */
+  private boolean confirmsFunding(Located at, String payer, FundingMatches matches) {
+    return isUnidentified(at)
+        && (payer.equals(own().subject())
+            || !desk.timetable().tables().members().containsKey(payer))
+        && matches.confirmedBy(at.payment.amount(), at.day()).isPresent();
+  }
+
+  private FundingMatches funding(Nostro nostro) {
+    return new FundingMatches(new BankLedger(money, nostro, desk.timetable().banks(), registers));
   }
 
   private Amount amount(Located entry) {
@@ -322,18 +341,34 @@ public final class NostroEntries implements BankDoubts {
     return Placement.of(Place.ASSIGNED, desk.timetable().ownBank().member());
   }
 
-  /** For each entry that is not booked as other business yet, the rows that do so. */
+  /**
+   * For each entry that is not booked as other business yet, the rows that do so, or that confirm
+   * recorded funding. A credit that only may be funding stays an open item.
+   */
   List<List<Posting>> toOtherBusiness(List<UnappliedEntry> entries, String key) {
     Map<Register, Predicate<BankPayment>> ofOrders = new HashMap<>();
-    return entries.stream()
-        .filter(
-            one -> {
-              Located at = byName.get(one.name());
-              return !isOtherBusiness(at)
-                  && !ofOrders.computeIfAbsent(at.register, this::mayBeOfOrder).test(at.payment);
-            })
-        .map(one -> move(one, own().because(OTHER_BUSINESS), key))
-        .toList();
+    Map<Nostro, FundingMatches> ofStep = new HashMap<>();
+    List<List<Posting>> all = new ArrayList<>();
+    for (UnappliedEntry one : entries) {
+      Located at = byName.get(one.name());
+      if (isOtherBusiness(at)
+          || ofOrders.computeIfAbsent(at.register, this::mayBeOfOrder).test(at.payment)) {
+        continue;
+      }
+      FundingMatches matches = ofStep.computeIfAbsent(at.nostro(), this::funding);
+      if (confirmsFunding(at, one.details().payer(), matches)
+          || (at.nostro().receipts().isShared() && !matches.mayBe(at.payment.amount()))) {
+        all.add(toOwn(one, own().because(OTHER_BUSINESS), matches, key));
+      }
+    }
+    return all;
+  }
+
+  private List<Posting> toOwn(
+      UnappliedEntry entry, Placement place, FundingMatches matches, String key) {
+    Located at = byName.get(entry.name());
+    return matches.book(
+        at.payment.amount(), at.day(), place, (to, guard) -> move(entry, to, guard, key));
   }
 
   /** An entry may belong to an order that is under way, or to one that a recovery has lost. */
@@ -357,11 +392,16 @@ public final class NostroEntries implements BankDoubts {
    * Books a movable entry to a counterparty, or for good to the bank itself. Empty if it is there.
    */
   List<Posting> assign(UnappliedEntry entry, String member, String key) {
-    return move(entry, Placement.of(Place.ASSIGNED, member), key);
+    Located at = byName.get(entry.name());
+    Placement place = Placement.of(Place.ASSIGNED, member);
+    return place.equals(own()) && (isOfCounterparty(at) || !at.payment.place().isOfMember())
+        ? toOwn(entry, place, funding(at.nostro()), key)
+        : move(entry, place, MoneyRows.Guard.NONE, key);
   }
 
   /** The rows fail if the entry has moved, or its receipt has changed, since they were made. */
-  private List<Posting> move(UnappliedEntry entry, Placement place, String key) {
+  private List<Posting> move(
+      UnappliedEntry entry, Placement place, MoneyRows.Guard guard, String key) {
     Located at = byName.get(entry.name());
     BankPayment payment = at.payment;
     Placement from = payment.placement();
@@ -373,8 +413,7 @@ public final class NostroEntries implements BankDoubts {
     int number = at.register.nextMove(payment);
     String stem = "match/%s/%d/%s/%s".formatted(entry.name(), number, to.subject(), key);
     String text = EntryNote.line(entry.details().text(), TEXT_MAX);
-    // A bank's own desk has no manual pay-ins that a credit could repeat.
-    MoneyRows transfers = new MoneyRows(account, money.debts(), (member, amount, row) -> List.of());
+    MoneyRows transfers = new MoneyRows(account, money.debts(), guard);
     Placement open = Placement.SUSPENSE.from(from.valueDate());
     List<Posting> rows =
         new ArrayList<>(List.of(new EntryRows(account).move(payment, number, to, "")));
