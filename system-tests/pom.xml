@@ -41,6 +41,8 @@
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-fx-club</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-fx-formats</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-nostro</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>com.prowidesoftware</groupId><artifactId>pw-iso20022</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.sun.xml.bind</groupId><artifactId>jaxb-impl</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.swagger.parser.v3</groupId><artifactId>swagger-parser-v3</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

@@ -11,8 +11,11 @@ enum Currency {
   USD(2, "US33", 22),
   JPY(0, "JPJT", 5);
 
-  /** The Emperor's Birthday, a Tuesday. */
-  private static final LocalDate TOKYO_HOLIDAY = LocalDate.of(2027, 2, 23);
+  /** Foundation Day, a Thursday. */
+  private static final LocalDate TOKYO_HOLIDAY = LocalDate.of(2027, 2, 11);
+
+  /** Washington's Birthday, a Monday. */
+  private static final LocalDate NEW_YORK_HOLIDAY = LocalDate.of(2027, 2, 15);
 
   final int scale;
   final String nostroBic;
@@ -27,12 +30,20 @@ enum Currency {
   }
 
   boolean isOpen(LocalDate day) {
-    return day.getDayOfWeek().getValue() <= 5 && !(this == JPY && day.equals(TOKYO_HOLIDAY));
+    return day.getDayOfWeek().getValue() <= 5
+        && !(this == JPY && day.equals(TOKYO_HOLIDAY))
+        && !(this == USD && day.equals(NEW_YORK_HOLIDAY));
   }
 
   LocalDate dayAfter(LocalDate day) {
     LocalDate next = day.plusDays(1);
     return isOpen(next) ? next : dayAfter(next);
+  }
+
+  /** The next day on which both this currency and the dollar settle. */
+  LocalDate valueDateAfter(LocalDate day) {
+    LocalDate next = dayAfter(day);
+    return USD.isOpen(next) ? next : valueDateAfter(next);
   }
 
   String account(String bank) {

@@ -28,8 +28,8 @@ record Deal(
         List.of(Currency.EUR, Currency.EUR, Currency.GBP, Currency.JPY).get(random.nextInt(4));
     long bought = (1 + random.nextInt(20)) * (random.nextBoolean() ? 25_000_000L : -25_000_000L);
     int pips = random.nextInt(40);
-    LocalDate tomorrow = other.dayAfter(day);
-    LocalDate spot = other.dayAfter(tomorrow);
+    LocalDate tomorrow = other.valueDateAfter(day);
+    LocalDate spot = other.valueDateAfter(tomorrow);
     if (other == Currency.JPY) {
       return new Deal(
           number,
@@ -56,6 +56,11 @@ record Deal(
   /** Equal for identical deals. */
   Deal terms() {
     return new Deal(0, bank, base, quote, bought, rate, traded, valueDate);
+  }
+
+  /** The same deal under a new id, at a rate that is a pip higher. */
+  Deal rebooked(int newNumber) {
+    return new Deal(newNumber, bank, base, quote, bought, rate.add(rate.ulp()), traded, valueDate);
   }
 
   String ourId() {

@@ -1,9 +1,6 @@
 package io.tallystick.fx.week;
 
-/**
- * A real exception. Each has its own counterparty, and entitles the desk to one command and one
- * approval.
- */
+/** A real exception. Each entitles the desk to one command and one approval. */
 enum Incident {
   /** Its MT300 never arrives. */
   NO_CONFIRMATION("F", "trade affirm"),
@@ -15,8 +12,14 @@ enum Incident {
   LUMP_SUM("I", "receipt apply"),
   /** One payment comes a day late. */
   LATE_PAYMENT("J", "fixing release"),
-  /** Its MT370 has a wrong amount. It agrees ours by telephone. */
-  WRONG_ADVICE("C", "fixing agree");
+  /** Its book lacks a deal, so its MT370 differ. It agrees our net by telephone. */
+  WRONG_ADVICE("C", "fixing agree"),
+  /** A paid deal is booked again, and the nostro bank can still cancel the order. */
+  RECALLED_DEAL("N", "bank order"),
+  /** The same, but the counterparty keeps the money for the new deal. */
+  SET_OFF_DEAL("N", "fixing set-off"),
+  /** Its agent returns an order, less USD 15.00. */
+  RETURN("O", "fixing pay");
 
   final String bank;
   final String command;

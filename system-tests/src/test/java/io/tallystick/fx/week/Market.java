@@ -1,5 +1,7 @@
 package io.tallystick.fx.week;
 
+import java.util.Collection;
+import java.util.Optional;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -16,9 +18,11 @@ import java.util.regex.Pattern;
 
 /** Our dealers and the counterparties. A counterparty knows only its deals and our messages. */
 final class Market {
-  private static final long CHARGE_CENTS = 1_500;
-  private static final long MISCOUNT_CENTS = 100_000;
+  static final long CHARGE_CENTS = 1_500;
   private static final String CANCELLING_BANK = "K";
+
+  /** Added to the number of a deal that is booked again. */
+  private static final int FIRST_REBOOKED = 100_000;
 
   /** One element for each occurrence. */
   final List<Incident> incidents = new ArrayList<>();
@@ -38,6 +42,12 @@ final class Market {
   /** Our reference of each net, by the counterparty's. */
   private final Map<String, String> ourNettings = new HashMap<>();
 
+  /** By new deal: our payment for the cancelled one, which the counterparty keeps. */
+  private final Map<Deal, Payment> kept = new HashMap<>();
+
+  /** The deals that the book of a netting bank lacks, although it has confirmed them. */
+  private final Set<Deal> unbooked = new HashSet<>();
+
   private int dealt;
 
   Market(BackOffice office, Random random) {
@@ -54,6 +64,20 @@ final class Market {
       Deal deal = Deal.random(random, dealt, Tables.BANKS.get(dealt % Tables.BANKS.size()), day);
       deals.add(deal);
       ours.append(deal.row());
+      if (deal.bank().equals(Incident.WRONG_ADVICE.bank)
+          && deal.base() == Currency.EUR
+          && unbooked.stream().noneMatch(one -> one.valueDate().equals(deal.valueDate()))
+          && deals.stream()
+                  .filter(
+                      one ->
+                          one.bank().equals(deal.bank())
+                              && one.base() == Currency.EUR
+                              && one.valueDate().equals(deal.valueDate()))
+                  .count()
+              > 1) {
+        unbooked.add(deal);
+        incidents.add(Incident.WRONG_ADVICE);
+      }
       String text = deal.confirmation();
       if (n < Tables.BANKS.size() && strikes(Incident.NO_CONFIRMATION, deal.bank())) {
         unconfirmed.add(deal.terms());
@@ -102,15 +126,62 @@ final class Market {
     cancelled.clear();
   }
 
+  /**
+   * Both banks cancel a deal whose dollars have left today, and book it again at a corrected rate.
+   */
+  void rebook(LocalDate day, Collection<Payment> paid) throws IOException {
+    boolean isKept = Collections.frequency(incidents, Incident.RECALLED_DEAL) > kept.size();
+    Incident incident = isKept ? Incident.SET_OFF_DEAL : Incident.RECALLED_DEAL;
+    Optional<Deal> found =
+        deals.stream()
+            .filter(
+                one ->
+                    one.bank().equals(incident.bank)
+                        && one.quote() == Currency.USD
+                        && one.bought() > 0
+                        && one.valueDate().equals(day))
+            .filter(one -> paid.contains(one.legs().get(0)))
+            .findFirst();
+    if (found.isPresent()) {
+      Deal old = found.get();
+      Deal corrected = old.rebooked(FIRST_REBOOKED + old.number());
+      deals.set(deals.indexOf(old), corrected);
+      incidents.add(incident);
+      if (isKept) {
+        kept.put(corrected, old.legs().get(0));
+      }
+      office.deliver("in/A", "csv", Deal.COLUMNS + old.cancellingRow() + corrected.row());
+      office.deliver("in/" + old.bank(), "fin", old.cancellation() + corrected.confirmation());
+    }
+  }
+
+  /**
+   * Whether a counterparty says on the telephone that it keeps our payment for a cancelled deal.
+   */
+  boolean keepsPaymentFor(String ourId) {
+    return isSetOff("T" + (FIRST_REBOOKED + Integer.parseInt(ourId.substring(1))));
+  }
+
+  /** Whether such a payment is for this new deal. */
+  boolean isSetOff(String ourId) {
+    return kept.keySet().stream().anyMatch(one -> one.ourId().equals(ourId));
+  }
+
   /** All payments that the deals require, in both directions. */
   List<Payment> obligations() {
+    return obligations(deals);
+  }
+
+  private List<Payment> obligations(List<Deal> book) {
     List<Payment> all = new ArrayList<>();
     Map<String, Payment> nets = new TreeMap<>();
-    for (Deal deal : deals) {
+    for (Deal deal : book) {
       for (Payment leg : deal.legs()) {
         if (Tables.NETTING.contains(deal.bank())) {
           String reference = Swift.netting(leg.bank(), leg.currency(), leg.date());
           nets.merge(reference, leg.quoting(reference), (sum, more) -> sum.plus(more.amount()));
+        } else if (leg.amount() < 0 && kept.containsKey(deal)) {
+          all.addAll(List.of(kept.get(deal), leg.plus(-kept.get(deal).amount())));
         } else {
           all.add(leg);
         }
@@ -126,13 +197,15 @@ final class Market {
         .toList();
   }
 
+  /** Each netting bank adds up its own book. */
   void advise(Currency currency, LocalDate valueDate) throws IOException {
-    for (Payment net : due(currency, valueDate)) {
-      if (Tables.NETTING.contains(net.bank())) {
-        boolean isWrong = currency == Currency.USD && strikes(Incident.WRONG_ADVICE, net.bank());
-        long advised = net.amount() + (isWrong ? MISCOUNT_CENTS : 0);
+    for (Payment net :
+        obligations(deals.stream().filter(one -> !unbooked.contains(one)).toList())) {
+      if (Tables.NETTING.contains(net.bank())
+          && net.currency() == currency
+          && net.date().equals(valueDate)) {
         office.deliver(
-            "in/" + net.bank(), "fin", Swift.advice(net.bank(), currency, valueDate, advised));
+            "in/" + net.bank(), "fin", Swift.advice(net.bank(), currency, valueDate, net.amount()));
       }
     }
   }
@@ -189,10 +262,13 @@ final class Market {
   }
 
   /**
-   * Tokyo closes before the office opens, so nobody can release yen to a bank that fell overdue in
-   * the night.
+   * Tokyo closes before the office opens, so yen are late if their bank fell overdue in the night,
+   * or if the staff would not release them.
    */
   LocalDate lastDayToPay(Payment ours) {
+    if (ours.currency() == Currency.JPY && ours.bank().equals(Staff.DISTRUSTED)) {
+      return Currency.JPY.dayAfter(ours.date());
+    }
     return isHeldByTheirDelay(ours)
         ? lastDayToPay(ours.on(ours.currency().dayAfter(ours.date())))
         : ours.date();

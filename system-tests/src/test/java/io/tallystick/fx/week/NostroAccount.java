@@ -25,17 +25,33 @@ final class NostroAccount {
     unreported.add(payment);
   }
 
+  /** Removes an order that is not reported yet, and returns whether it was there. */
+  boolean cancel(String instruction) {
+    return unreported.removeIf(one -> one.reference().equals(instruction));
+  }
+
+  /** With all that is booked for a day or earlier. */
+  long balanceOn(LocalDate day) {
+    return balance
+        + unreported.stream()
+            .filter(one -> !one.date().isAfter(day))
+            .mapToLong(Payment::amount)
+            .sum();
+  }
+
   /** Our treasury's transfer, which the bank reports at once in an MT910. */
-  void fund(LocalDate day, BackOffice office) throws IOException {
-    book(new Payment("A", currency, day, Tables.AMPLE_CASH, "FUNDING"));
+  void fund(LocalDate day, long amount, BackOffice office) throws IOException {
+    String reference = "FUNDING" + entries;
+    book(new Payment("A", currency, day, amount, reference));
     String fields =
-        ":20:BK%d\n:21:FUNDING\n:25:%s\n:32A:%s%s%s\n:52A:%s\n"
+        ":20:BK%d\n:21:%s\n:25:%s\n:32A:%s%s%s\n:52A:%s\n"
             .formatted(
                 ++entries,
+                reference,
                 currency.account("A"),
                 Swift.date(day).substring(2),
                 currency,
-                currency.swift(Tables.AMPLE_CASH),
+                currency.swift(amount),
                 Swift.bic("A"));
     office.deliver("bank/in", "fin", Swift.message(910, currency.nostroBic, day, fields));
   }

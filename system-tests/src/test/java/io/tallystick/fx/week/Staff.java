@@ -1,5 +1,9 @@
 package io.tallystick.fx.week;
 
+import java.util.EnumMap;
+import java.time.temporal.ChronoUnit;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
@@ -8,7 +12,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +22,15 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Anna and Ben. They act on the desk's tasks, and every command and approval is counted. A step is
- * routine work unless an {@link Incident} accounts for it.
+ * Anna and Ben, who leave at 18:00. They act on the desk's tasks, and every command and approval is
+ * counted. A step is routine work unless an {@link Incident} or a tight limit accounts for it.
  */
 final class Staff {
+  /** Anna releases nothing to this bank before the day of its cut-off. */
+  static final String DISTRUSTED = "M";
+
+  private static final Duration UNTIL_MORNING = Duration.ofHours(10);
+
   /** Remedies that Anna runs once for all tasks of a counterparty. */
   private static final Set<String> FOR_MANY = Set.of("fixing release", "receipt confirm");
 
@@ -33,12 +41,12 @@ final class Staff {
 
   final List<String> diary = new ArrayList<>();
 
-  /** The currencies that have lacked cash for a payment of that day. */
-  final Set<Currency> shortOfCash = EnumSet.noneOf(Currency.class);
-
   private final BackOffice office;
   private final Market market;
   private final List<Incident> handled = new ArrayList<>();
+
+  /** The tasks at the end of the latest session. */
+  private List<JsonNode> left = List.of();
 
   private record Step(String bank, String command, List<String> arguments) {}
 
@@ -50,17 +58,62 @@ final class Staff {
   void work(LocalDate day) throws IOException {
     approve(day);
     List<JsonNode> tasks = office.list("fixing run", "/tasks");
-    for (JsonNode task : tasks) {
-      if (task.path("code").asText().equals("nostro_short")
-          && task.path("deadline").asText().startsWith(day.toString())) {
-        shortOfCash.add(Currency.valueOf(task.path("subject").asText().split(" ", 2)[1]));
-      }
-    }
     for (Step step : steps(tasks)) {
       perform(step, day);
     }
     office.serve();
     approve(day);
+    left = office.list("fixing run", "/tasks");
+    left.stream()
+        .filter(
+            task -> task.path("code").asText().equals("exposure_limit") && remedy(task).isPresent())
+        .forEach(task -> excess.add("one release has not ended " + task));
+  }
+
+  boolean sawTaskFor(String payable) {
+    return left.stream()
+        .anyMatch(
+            task ->
+                task.path("subject").asText().equals(payable)
+                    || task.path("payables").toString().contains('"' + payable + '"'));
+  }
+
+  /** Treasury pays in exactly what a task asks for, on the day of its cut-off. In minor units. */
+  Map<Currency, Long> fundingNeeded() {
+    Map<Currency, Long> needs = new EnumMap<>(Currency.class);
+    for (JsonNode task : left) {
+      if (task.path("code").asText().equals("nostro_short")
+          && !deadline(task).isAfter(endOfDay())) {
+        String amount = Swift.find(task.path("text").asText(), "lacks ... ([0-9,.]*[0-9])");
+        needs.put(
+            Currency.valueOf(task.path("subject").asText().substring(0, 3)),
+            Long.valueOf(amount.replaceAll("[,.]", "")));
+      }
+    }
+    return needs;
+  }
+
+  /** One step ends the claims of all returns. */
+  void writeOffCharges() throws IOException {
+    List<String> words = new ArrayList<>(List.of("receipt", "write-off"));
+    office.list("fixing run", "/tasks").stream()
+        .filter(Staff::isChargeOfReturn)
+        .forEach(task -> words.add(task.path("subject").asText()));
+    office.run(words);
+    assertThat(office.approveAll()).isOne();
+  }
+
+  private static boolean isChargeOfReturn(JsonNode task) {
+    return task.path("code").asText().equals("claim_open")
+        && task.path("counterparty").asText().equals(Incident.RETURN.bank);
+  }
+
+  private static Instant deadline(JsonNode task) {
+    return Instant.parse(task.path("deadline").asText());
+  }
+
+  private Instant endOfDay() {
+    return office.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(1));
   }
 
   private void approve(LocalDate day) {
@@ -98,11 +151,19 @@ final class Staff {
   private Optional<Step> remedy(JsonNode task) {
     String bank = task.path("counterparty").asText();
     String code = task.path("code").asText();
-    // She takes the risk of paying an overdue bank only for what cannot wait until tomorrow.
-    if (code.equals("counterparty_overdue")
-        && Instant.parse(task.path("deadline").asText())
-            .isAfter(office.now().plus(Duration.ofDays(1)))) {
+    if (code.matches("counterparty_overdue|exposure_limit")) {
+      // She takes the risk only for what cannot wait until tomorrow morning.
+      return release(task, bank.equals(DISTRUSTED) ? endOfDay() : endOfDay().plus(UNTIL_MORNING));
+    }
+    if (isChargeOfReturn(task)) {
       return Optional.empty();
+    }
+    if (code.equals("recall_needed")
+        && market.keepsPaymentFor(Swift.find(task.path("subject").asText(), "/(T[0-9]+)-"))) {
+      return Optional.empty();
+    }
+    if (code.equals("possibly_rebooked")) {
+      return ofRebooking(task);
     }
     if (code.equals("receipt_unapplied") && bank.equals(Incident.LUMP_SUM.bank)) {
       String text = task.path("text").asText().replace(",", "");
@@ -117,13 +178,39 @@ final class Staff {
         }
       }
     }
-    List<String> words = new ArrayList<>();
-    task.at("/remedies/0/words").forEach(word -> words.add(word.asText()));
     // Every counterparty pays in the end, so she writes off no overdue receivable.
-    return words.isEmpty() || code.equals("receipt_overdue")
+    return task.path("remedies").isEmpty() || code.equals("receipt_overdue")
         ? Optional.empty()
-        : Optional.of(
-            new Step(bank, words.get(1) + ' ' + words.get(2), words.subList(3, words.size())));
+        : Optional.of(step(bank, task.at("/remedies/0")));
+  }
+
+  /** The widest release whose payments all close by a time. */
+  private static Optional<Step> release(JsonNode task, Instant until) {
+    Optional<Step> widest = Optional.empty();
+    for (JsonNode remedy : task.path("remedies")) {
+      String[] when = remedy.path("when").asText().split(" closes by ", 2);
+      if (remedy.at("/words/2").asText().equals("release")
+          && !(when.length == 2 ? Instant.parse(when[1]) : deadline(task)).isAfter(until)) {
+        widest = Optional.of(step(task.path("counterparty").asText(), remedy));
+      }
+    }
+    return widest;
+  }
+
+  /** A deal that only resembles the cancelled one waits until that is recalled or set off. */
+  private Optional<Step> ofRebooking(JsonNode task) {
+    Step first = step(task.path("counterparty").asText(), task.at("/remedies/0"));
+    return Optional.of(first)
+        .filter(
+            one ->
+                one.command.equals("fixing set-off")
+                    && market.isSetOff(Swift.find(one.arguments.get(0), "/(T[0-9]+)-")));
+  }
+
+  private static Step step(String bank, JsonNode remedy) {
+    List<String> words = new ArrayList<>();
+    remedy.path("words").forEach(word -> words.add(word.asText()));
+    return new Step(bank, words.get(1) + ' ' + words.get(2), words.subList(3, words.size()));
   }
 
   private void perform(Step step, LocalDate day) {
@@ -133,6 +220,11 @@ final class Staff {
         "%s fx %s %s, approvals: %d"
             .formatted(office.now(), step.command, step.arguments, approvals);
     diary.add(line);
+    if (Tables.TIGHT.contains(step.bank)
+        && step.command.equals("fixing release")
+        && approvals == 1) {
+      return;
+    }
     Optional<Incident> cause =
         Stream.of(Incident.values())
             .filter(one -> one.bank.equals(step.bank) && one.command.equals(step.command))

@@ -21,6 +21,18 @@ final class Swift {
         .formatted(type, date(day).substring(2), senderBic, fields);
   }
 
+  /** The pacs.004 that returns cents of a dollar order. */
+  static String returnOf(String instruction, long cents, LocalDate day) {
+    return """
+        <Document xmlns="urn:iso:std:iso:20022:tech:xsd:pacs.004.001.09"><PmtRtr>
+        <GrpHdr><MsgId>R%1$s</MsgId><CreDtTm>%2$sT11:00:00Z</CreDtTm><NbOfTxs>1</NbOfTxs>
+        <SttlmInf><SttlmMtd>INDA</SttlmMtd></SttlmInf></GrpHdr><TxInf><OrgnlInstrId>%1$s</OrgnlInstrId>
+        <RtrdIntrBkSttlmAmt Ccy="USD">%3$s</RtrdIntrBkSttlmAmt><RtrRsnInf><Rsn><Cd>MS03</Cd></Rsn></RtrRsnInf>
+        </TxInf></PmtRtr></Document>
+        """
+        .formatted(instruction, day, Currency.USD.decimal(cents));
+  }
+
   /** A counterparty's MT370. The amount is positive if it pays. */
   static String advice(String bank, Currency currency, LocalDate day, long amount) {
     String direction = amount > 0 ? "PAYO" : "RECE";

@@ -4,21 +4,26 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 
-/** Bank A's reference data. Its limits suffice for every payment. */
+/**
+ * Bank A's reference data. Three counterparties have tight limits, and two accounts start empty.
+ */
 final class Tables {
-  static final LocalDate START = LocalDate.of(2027, 2, 18);
+  static final LocalDate START = LocalDate.of(2027, 2, 10);
   static final List<String> BANKS =
-      List.of("B", "C", "D", "E", "F", "G", "H", "I", "J", "K", "L", "M");
+      List.of("B", "C", "D", "E", "F", "G", "H", "I", "J", "K", "L", "M", "N", "O");
   static final List<String> NETTING = BANKS.subList(0, 4);
+
+  /** Their limit is below the smallest deal. */
+  static final List<String> TIGHT = List.of("D", "L", "M");
 
   /** Minor units that cover the week in any currency. */
   static final long AMPLE_CASH = 5_000_000_000_000L;
 
   private Tables() {}
 
-  /** Treasury funds the euro account only once the desk reports that it is short. */
+  /** Treasury funds euros and pounds only with what the desk asks for. */
   static long openingBalance(Currency currency) {
-    return currency == Currency.EUR ? 0 : AMPLE_CASH;
+    return currency == Currency.EUR || currency == Currency.GBP ? 0 : AMPLE_CASH;
   }
 
   static Map<String, String> all() {
@@ -30,7 +35,11 @@ final class Tables {
         new StringBuilder(
             "nostro,currency,use,bic,account,own_bic,service,from,opening_balance,shared,claim_tolerance\n");
     BANKS.forEach(
-        bank -> members.append("%s,Bank %1$s,9000000000,%s\n".formatted(bank, Swift.bic(bank))));
+        bank ->
+            members.append(
+                "%s,Bank %1$s,%d,%s\n"
+                    .formatted(
+                        bank, TIGHT.contains(bank) ? 200_000 : 9_000_000_000L, Swift.bic(bank))));
     for (Currency one : Currency.values()) {
       nostros.append(
           "%s-1,%1$s,fx,%s,%s,AAAADEFF,swift.cbprplus.03,%s,%s,%s\n"

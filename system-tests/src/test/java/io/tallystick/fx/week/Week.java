@@ -1,7 +1,7 @@
 package io.tallystick.fx.week;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.TreeSet;
 import io.tallystick.api.http.Listener;
 import io.tallystick.node.launch.TemporaryNode;
 import io.tallystick.system.FreePorts;
@@ -19,13 +19,11 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 
 /** Five days of dealing, and the days on which the last deals settle. All times are UTC. */
@@ -37,18 +35,20 @@ final class Week {
   private final Market market;
   private final Staff staff;
   private final Random random;
-  private final Map<Currency, NostroAccount> accounts = new EnumMap<>(Currency.class);
+  private final NostroBanks banks;
   private final Set<Currency> funded = EnumSet.noneOf(Currency.class);
 
-  /** Our orders, with the dates on which the nostro banks have paid them. */
-  private final List<Payment> paid = new ArrayList<>();
+  /** The payables that have missed Tokyo's cut-off although no later message caused that. */
+  private final Set<String> stoppedAtNight = new TreeSet<>();
 
-  private Week(BackOffice office, long seed) {
+  private final Set<String> unwarned = new TreeSet<>();
+
+  private Week(BackOffice office, long seed, Path folder) {
     this.office = office;
     random = new Random(seed);
     market = new Market(office, random);
     staff = new Staff(office, market);
-    Stream.of(Currency.values()).forEach(one -> accounts.put(one, new NostroAccount(one)));
+    banks = new NostroBanks(office, folder);
   }
 
   /** Leaves the staff's diary and the server's log in {@code target/desk-week}. */
@@ -69,9 +69,9 @@ final class Week {
                 later -> advance(node, later))) {
       node.requireSignatures();
       office.setUp(node.operatorKey(), Tables.all());
-      Week week = new Week(office, seed);
+      Week week = new Week(office, seed, folder);
       LocalDate day = Tables.START;
-      for (int number = 0; number < 9; number++, day = Currency.USD.dayAfter(day)) {
+      for (int number = 0; number < 9; number++, day = Currency.EUR.dayAfter(day)) {
         try {
           week.play(day, number < 5 ? tradesPerDay : 0);
         } finally {
@@ -80,6 +80,7 @@ final class Week {
           Files.writeString(logs.resolve(tradesPerDay + "-server.txt"), office.serverLog());
         }
       }
+      week.staff.writeOffCharges();
       week.check();
     }
   }
@@ -94,6 +95,7 @@ final class Week {
 
   private void play(LocalDate day, int trades) throws IOException {
     serveAt(day, "00:05");
+    noteStoppedYen(day);
     close(Currency.JPY, day);
     serveAt(day, "08:05");
     market.cancelOurSide();
@@ -101,10 +103,15 @@ final class Week {
       market.advise(currency, day);
     }
     workAt(day, "10:05", trades / 2);
+    market.rebook(day, banks.paid.values());
+    if (banks.returnOne(Incident.RETURN.bank, day, Market.CHARGE_CENTS)) {
+      market.incidents.add(Incident.RETURN);
+    }
     if (Currency.JPY.isOpen(day)) {
       market.advise(Currency.JPY, Currency.JPY.dayAfter(day));
     }
     workAt(day, "14:35", trades / 2);
+    workAt(day, "17:55", 0);
     market.cancelTheirSide(day);
     bookOtherBusiness(day);
     for (Currency currency : DAYTIME) {
@@ -120,33 +127,37 @@ final class Week {
     }
     serveAt(day, time);
     staff.work(day);
-    for (Currency currency : staff.shortOfCash) {
-      if (funded.add(currency)) {
-        accounts.get(currency).fund(day, office);
-        office.serve();
-      }
+    for (Map.Entry<Currency, Long> need : staff.fundingNeeded().entrySet()) {
+      funded.add(need.getKey());
+      banks.account(need.getKey()).fund(day, need.getValue(), office);
+      office.serve();
     }
-    executeOrders(day);
+    if (banks.collect(day)) {
+      office.serve();
+    }
   }
 
   private void serveAt(LocalDate day, String time) throws IOException {
     office.advanceTo(day.atTime(LocalTime.parse(time)).toInstant(ZoneOffset.UTC));
     office.serve();
-    executeOrders(day);
+    banks.collect(day);
   }
 
-  private void executeOrders(LocalDate day) throws IOException {
-    for (String xml : office.collect("bank/out", "xml")) {
-      Payment order = Payment.ofOrder(xml);
-      Currency currency = order.currency();
-      assertThat(xml).contains(currency.account(order.bank()), currency.agentBic);
-      boolean isOpen =
-          currency.isOpen(day)
-              && LocalTime.ofInstant(office.now(), ZoneOffset.UTC).isBefore(currency.cutOff);
-      LocalDate earliest = isOpen ? day : currency.dayAfter(day);
-      Payment payment = order.date().isBefore(earliest) ? order.on(earliest) : order;
-      paid.add(payment);
-      accounts.get(currency).book(payment.quoting(Swift.find(xml, "<InstrId>([^<]+)")));
+  /**
+   * Today's yen have had their time. A bank falls overdue, or changes a deal, only by a later
+   * message.
+   */
+  private void noteStoppedYen(LocalDate day) throws IOException {
+    for (JsonNode leg : office.list("fixing list --value-date " + day, "")) {
+      String payable = leg.path("fixing").asText() + ' ' + leg.path("currency").asText();
+      if (payable.endsWith("JPY")
+          && leg.path("open").asLong() < 0
+          && !leg.path("state").asText().matches("counterparty_overdue|fixing_held")) {
+        stoppedAtNight.add(payable);
+        if (!staff.sawTaskFor(payable)) {
+          unwarned.add(payable);
+        }
+      }
     }
   }
 
@@ -154,19 +165,19 @@ final class Week {
   private void bookOtherBusiness(LocalDate day) {
     for (int n = 0; n < 30; n++) {
       long amount = (1L + random.nextInt(300_000_000)) * (n % 2 == 0 ? 1 : -1);
-      accounts
-          .get(Currency.USD)
+      banks
+          .account(Currency.USD)
           .book(new Payment("Z", Currency.USD, day, amount, "INV" + random.nextInt(1_000_000)));
     }
   }
 
   private void close(Currency currency, LocalDate day) throws IOException {
-    market.pay(currency, day).forEach(accounts.get(currency)::book);
-    accounts.get(currency).report(day, office);
+    market.pay(currency, day).forEach(banks.account(currency)::book);
+    banks.account(currency).report(day, office);
   }
 
   private void check() throws IOException {
-    List<Payment> unowed = new ArrayList<>(paid);
+    List<Payment> unowed = new ArrayList<>(banks.paid.values());
     List<Payment> missed = new ArrayList<>();
     for (Payment owed : market.obligations()) {
       if (owed.amount() < 0 && !unowed.remove(owed)) {
@@ -184,7 +195,12 @@ final class Week {
         .as("routine steps %s", staff.routineSteps)
         .isLessThanOrEqualTo(ROUTINE_STEPS_MAX);
     all.assertThat(staff.excess).as("further steps for one exception").isEmpty();
-    all.assertThat(funded).as("short of cash").containsExactly(Currency.EUR);
+    all.assertThat(funded).as("short of cash").containsExactly(Currency.EUR, Currency.GBP);
+    all.assertThat(stoppedAtNight).as("stopped at night").isNotEmpty();
+    all.assertThat(unwarned).as("stopped at night without a task before 18:00").isEmpty();
+    all.assertThat(market.incidents)
+        .as("the week's exceptions")
+        .contains(Incident.RECALLED_DEAL, Incident.SET_OFF_DEAL, Incident.RETURN);
     all.assertThat(staff.diary).as("a net differs").anyMatch(one -> one.contains("net_differs"));
     all.assertThat(missed).as("not paid on the value date, with the payee's reference").isEmpty();
     all.assertThat(unowed).as("paid, but not owed").isEmpty();

@@ -46,9 +46,4 @@ public record PrefundedTerms(String program) implements ProgramTerms {
   public boolean explainsUnbookedOrders() {
     return false;
   }
-
-  @Override
-  public boolean takesManualPayIns() {
-    return true;
-  }
 }

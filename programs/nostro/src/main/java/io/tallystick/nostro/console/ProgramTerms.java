@@ -27,8 +27,6 @@ public interface ProgramTerms {
   /** Whether the program has its own tasks for members' orders that are not booked. */
   boolean explainsUnbookedOrders();
 
-  boolean takesManualPayIns();
-
   /** The member that owns the nostro accounts; empty if the network does. */
   default Optional<String> ownBank() {
     return Optional.empty();

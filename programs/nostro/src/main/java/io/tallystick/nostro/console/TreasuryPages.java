@@ -89,9 +89,7 @@ public final class TreasuryPages implements ConsolePages.Section {
             .number("In the books", one -> amount(one, Reconciliation::ours))
             .number("Difference", one -> amount(one, books -> books.closing() - books.ours()))
             .number("Not yet available", one -> amount(one, TreasuryPages::forwardSum));
-    if (accounts.terms().takesManualPayIns()) {
-      nostros.number("Manual pay-ins", this::manualPayIns);
-    }
+    nostros.number("Manual pay-ins", this::manualPayIns);
     return page.row(
             nostros
                 .number("Open items", one -> Cell.count(one.items().size()))
@@ -138,9 +136,7 @@ public final class TreasuryPages implements ConsolePages.Section {
             .add("In the books", amount(account, Reconciliation::ours))
             .add("Difference", amount(account, books -> books.closing() - books.ours()))
             .add("Unexplained", amount(account, Reconciliation::unexplained));
-    if (accounts.terms().takesManualPayIns()) {
-      tiles.add("Manual pay-ins", manualPayIns(account).over("Not yet on a statement"));
-    }
+    tiles.add("Manual pay-ins", manualPayIns(account).over("Not yet on a statement"));
     return new PageContent("Nostro " + name, clock)
         .subtitle(
             "Account " + nostro.account() + " at " + nostro.bic() + ", in " + nostro.currency())

@@ -1,5 +1,8 @@
 package io.tallystick.nostro.reconcile;
 
+import java.util.SortedMap;
+import java.time.LocalDate;
+import java.util.TreeMap;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
 import io.tallystick.nostro.error.BankError;
@@ -52,6 +55,40 @@ public final class NostroFunds {
   public long cash(Nostro nostro, BankTables tables) {
     Funds funds = read(nostro, tables);
     return funds.held - funds.suspense;
+  }
+
+  /**
+   * Minor units of the own bank's funding that become {@link #cash} on later days, by value date.
+   */
+  public SortedMap<LocalDate, Long> announced(Nostro nostro, BankTables tables) {
+    return Registers.query(
+        money,
+        registers -> {
+          Register register = registers.catchUp(nostro);
+          BankLedger bank = new BankLedger(money, nostro, tables, registers);
+          LocalDate today = bank.fundingDates().today();
+          SortedMap<LocalDate, Long> byDate = new TreeMap<>();
+          for (Typed recorded : bank.unreportedPayIns()) {
+            recorded
+                .valueDate()
+                .filter(today::isBefore)
+                .ifPresent(day -> byDate.merge(day, recorded.amount(), Long::sum));
+          }
+          for (BankPayment credit : register.books().payments()) {
+            credit
+                .placement()
+                .valueDate()
+                .filter(
+                    any ->
+                        credit.place() == Place.TYPED
+                            || (credit.place().isOfMember()
+                                && money
+                                    .ownBank()
+                                    .equals(Optional.of(credit.placement().subject()))))
+                .ifPresent(day -> byDate.merge(day, credit.amount(), Long::sum));
+          }
+          return byDate;
+        });
   }
 
   /** Minor units that the {@link #cash} lacks until the bank's corrections are decided. */

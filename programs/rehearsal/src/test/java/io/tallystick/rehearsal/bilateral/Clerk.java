@@ -109,7 +109,7 @@ final class Clerk {
       case "trade affirm" -> isRight(side(words.get(3))) && !isInCls(words.get(3));
       case "trade accept" -> !isInCls(words.get(3));
       case "trade route" -> words.get(4).equals(isInCls(words.get(3)) ? "cls" : "here");
-      case "fixing set-off" -> false; // No counterparty of the rehearsal agrees to one.
+      case "fixing set-off", "bank order" -> false; // Its banks answer neither.
       case "receipt confirm" -> isOwner(task.counterparty(), task);
       case "receipt dismiss" -> isOwner(site.name, task);
       case "receipt apply" -> isOwner(FixingName.parse(words.get(4)).counterparty(), task);

@@ -220,6 +220,24 @@ class BilateralPagesTest extends OwnDesk {
   }
 
   @Test
+  void buttonsRecallAnOrderOrSetItOff() throws IOException {
+    confirmed("C", "T1", 1000);
+    ok("fixing run");
+    approved("fixing release C/T1-1");
+    pay();
+    confirmed("C", "T2", 1000, "cancel,T1");
+    confirmed("C", "T3", 1000);
+    ok("fixing run");
+
+    press("Recall C/USD/T1-1-C");
+    assertThat(page("now")).contains("Recall needed|Awaits approval");
+    ledger.declineAll();
+    pressAndApprove("Set off C/T3-1", "1,250.00");
+
+    assertThat(tasks()).isEmpty();
+  }
+
+  @Test
   void thePageStatesTheNextRunAndRequestsItEarlier() throws IOException {
     table(
         "currencies",

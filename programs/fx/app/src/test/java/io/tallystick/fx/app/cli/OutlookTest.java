@@ -48,6 +48,37 @@ class OutlookTest extends PayingDesk {
   }
 
   @Test
+  void fundingForTomorrowEndsTonightsTask() throws IOException {
+    nostros(0);
+    approveNightOrders();
+
+    approved("funding record USD 1500 " + TOMORROW + " --reference F1");
+
+    assertThat(tasks()).isEmpty();
+    assertThat(ok("schedule show --csv"))
+        .contains("USD-1,USD,2027-01-14,0.00,1500.00,1500.00,0.00,0.00,0.00");
+    at(TOMORROW, "01:00");
+    assertThat(round()).hasSize(3);
+  }
+
+  @Test
+  void anOrderWaitsWithoutATaskForTheValueDateOfItsFunding() throws IOException {
+    nostros(0);
+    importTables();
+    grossTrades(1, TOMORROW);
+    ok(
+        "bank import "
+            + file(
+                "{1:F01AAAADEFFAXXX0000000000}{2:I910NOSTDEFFXXXXN}{4:\n:20:N1\n:21:NONREF\n:25:222222\n:32A:270114USD500,\n:52A:AAAADEFF\n-}"));
+
+    assertThat(pay()).isEmpty();
+    assertThat(tasks()).isEmpty();
+
+    at(TOMORROW, "00:01");
+    assertThat(round()).hasSize(1);
+  }
+
+  @Test
   void aNetHasItsTaskBeforeItsCutOff() throws IOException {
     limits("1000");
     confirmed("B", "T1", 1000);

@@ -93,12 +93,16 @@ public final class Outlook {
                                 timetable.paymentDate(currency, one.valueDate(), now),
                                 total,
                                 MinorUnits::add)));
+    NostroFunds account = new NostroFunds(money);
     Amount cash =
-        new Amount(
-            currency,
-            new NostroFunds(money).cash(nostro, timetable.banks()),
-            desk.scales().of(currency));
-    return new Funds(nostro.name(), cash, nostro.creditLine(), first, ahead);
+        new Amount(currency, account.cash(nostro, timetable.banks()), desk.scales().of(currency));
+    return new Funds(
+        nostro.name(),
+        cash,
+        nostro.creditLine(),
+        first,
+        ahead,
+        account.announced(nostro, timetable.banks()));
   }
 
   private Payment payment(Payable payable) {

@@ -1,5 +1,6 @@
 package io.tallystick.fx.bilateral.desk;
 
+import io.tallystick.fx.trades.error.DeskError;
 import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.book.Leg;
 import io.tallystick.fx.bilateral.event.Amount;
@@ -44,6 +45,14 @@ public final class SetOffs {
 
   private PaymentOutcome request(Fixing paying, Leg payable, Fixing receiving, Leg receivable) {
     desk.decisions().requireRouted(paying);
+    for (UnowedOrders.Sent order :
+        new UnowedOrders(desk, desk.entries().money()).of(receiving, receivable.currency())) {
+      if (order.isBeingRecalled()) {
+        throw DeskError.RECALL_OPEN.error(
+            "the order %s is being recalled: wait for the bank's answer, or close the recall with fx bank order confirm"
+                .formatted(order.reference()));
+      }
+    }
     Amount amount =
         receivable.open().sized(Math.min(payable.open().size(), receivable.open().size()));
     Evidence evidence =

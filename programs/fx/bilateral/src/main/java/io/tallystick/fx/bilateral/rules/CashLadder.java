@@ -30,7 +30,8 @@ public final class CashLadder {
   /**
    * One day. Only the opening cash has a sign.
    *
-   * @param opening the cash now, or as it will be after all flows of the earlier days
+   * @param opening the cash now, or as it will be after all flows of the earlier days, with the
+   *     funding that is announced for this one
    * @param payables including the orders that have left ahead of this day
    * @param needed the funding that the account lacks by this day, beyond its credit line. The day's
    *     own receipts do not count, since they may come after its orders
@@ -55,7 +56,10 @@ public final class CashLadder {
   public static List<Rung> of(Funds funds, List<LocalDate> days, Flows flows) {
     List<Rung> rungs = new ArrayList<>();
     long cash = MinorUnits.add(funds.cash().minor(), funds.totalAhead());
+    long funded = 0;
     for (LocalDate day : days) {
+      cash = MinorUnits.add(cash, funds.announcedBy(day) - funded);
+      funded = funds.announcedBy(day);
       long payables = flows.payables.getOrDefault(day, 0L) + funds.ahead().getOrDefault(day, 0L);
       long unconfirmed = flows.unconfirmed.getOrDefault(day, 0L);
       long receipts = flows.receipts.getOrDefault(day, 0L);

@@ -61,6 +61,11 @@ public final class PaymentProjection {
     public boolean leavesNow() {
       return payment.status() == Status.READY && cash.isEmpty() && risk.isEmpty();
     }
+
+    /** False if it only waits for the value date of announced funding. */
+    public boolean lacksFunding() {
+      return cash.filter(wait -> wait.reason() == Wait.Reason.NOSTRO_SHORT).isPresent();
+    }
   }
 
   /**
@@ -106,18 +111,21 @@ public final class PaymentProjection {
               payment.currency()),
           risk);
     }
-    long needed = Math.max(0, before + payment.amount().size() - account.available());
-    return new Outcome(
-        payment,
-        needed,
-        needed > borrowable(payment)
-            ? Wait.of(
-                Wait.Reason.NOSTRO_SHORT,
-                "the nostro account %s lacks %s",
-                account.nostro(),
-                payment.amount().with(needed).text())
-            : Optional.empty(),
-        risk);
+    long lacking = before + payment.amount().size() - account.available();
+    long needed = Math.max(0, lacking - account.announcedBy(payment.times().date()));
+    Optional<Wait> cash = Optional.empty();
+    if (needed > borrowable(payment)) {
+      cash =
+          Wait.of(
+              Wait.Reason.NOSTRO_SHORT,
+              "the nostro account %s lacks %s",
+              account.nostro(),
+              payment.amount().with(needed).text());
+    } else if (lacking > borrowable(payment)) {
+      cash =
+          Wait.of(Wait.Reason.ORDER_SCHEDULED, "the order leaves on the value date of its funding");
+    }
+    return new Outcome(payment, needed, cash, risk);
   }
 
   private void count(Outcome outcome) {

@@ -46,6 +46,7 @@ public final class BilateralTasks {
     BilateralTasks all = new BilateralTasks(desk, waits.outlook().rules());
     all.tasks.addAll(TradeTasks.of(desk));
     all.tasks.addAll(TermsTasks.of(desk));
+    all.tasks.addAll(RecallTasks.of(desk, waits.money()));
     all.tasks.addAll(StopTasks.of(desk, waits.outlook()));
     desk.settlements().fixings().forEach(all::ofFixing);
     desk.orders()

@@ -60,19 +60,19 @@ final class StopTasks {
     List<Outcome> near = outlook.projection().outcomes().stream().filter(all::isNear).toList();
     by(near.stream().filter(all::exceedsRisk), Payment::counterparty).forEach(all::ofRisk);
     Map<String, List<Outcome>> lacking =
-        by(
-            near.stream().filter(one -> one.needed() > 0 || one.cash().isPresent()),
-            Payment::currency);
+        by(near.stream().filter(one -> one.needed() > 0 || one.lacksFunding()), Payment::currency);
     lacking.forEach(all::ofCash);
     outlook
         .projection()
         .funds()
         .forEach(
             (currency, funds) -> {
-              if (!lacking.containsKey(currency)
-                  && funds.available() < 0
-                  && !funds.ahead().isEmpty()) {
-                all.ofOrdersAhead(funds, -funds.available());
+              long needed =
+                  funds.ahead().isEmpty()
+                      ? 0
+                      : -funds.available() - funds.announcedBy(funds.ahead().firstKey());
+              if (!lacking.containsKey(currency) && needed > 0) {
+                all.ofOrdersAhead(funds, needed);
               }
             });
     return all.tasks;
@@ -207,7 +207,7 @@ final class StopTasks {
 
   private void ofCash(String currency, List<Outcome> lacking) {
     Funds funds = outlook.projection().funds().get(currency);
-    List<Outcome> stopped = lacking.stream().filter(one -> one.cash().isPresent()).toList();
+    List<Outcome> stopped = lacking.stream().filter(Outcome::lacksFunding).toList();
     long needed = lacking.stream().mapToLong(Outcome::needed).max().orElseThrow();
     if (stopped.isEmpty()) {
       ofOrdersAhead(funds, needed);

@@ -43,7 +43,8 @@ class CashLadderTest {
             Amount.dollars(cash),
             line,
             DAYS.get(0),
-            new TreeMap<>(Map.of(DAYS.get(1), ahead)));
+            new TreeMap<>(Map.of(DAYS.get(1), ahead)),
+            new TreeMap<>());
 
     List<CashLadder.Rung> rungs =
         CashLadder.of(

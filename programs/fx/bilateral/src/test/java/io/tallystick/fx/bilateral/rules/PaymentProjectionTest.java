@@ -109,7 +109,8 @@ class PaymentProjectionTest {
             Amount.dollars(cash * 100),
             0,
             BookScript.DAY,
-            new TreeMap<>(Map.of(BookScript.DAY.plusDays(2), ahead * 100)));
+            new TreeMap<>(Map.of(BookScript.DAY.plusDays(2), ahead * 100)),
+            new TreeMap<>());
     return new PaymentProjection(
         IntStream.range(0, all.size())
             .mapToObj(at -> payment(fixing("T" + (at + 1) + "-1"), all.get(at)))

@@ -122,6 +122,10 @@ public enum DeskError implements ErrorCode {
   RATE_JUMPS(UNPROCESSABLE, "A new rate differs sharply from the previous one."),
   RATE_MISSING(UNPROCESSABLE, "The table `rates` has no valid rate for a currency."),
   RATE_UNUSUAL(UNPROCESSABLE, "A rate is far from its expected value, and must be confirmed."),
+  RECALL_NEEDED(
+      UNPROCESSABLE,
+      "Task: an order has left for a gross trade that is cancelled. [Recall it](../fx/desk/changed-trades.md#recall-the-order)."),
+  RECALL_OPEN(UNPROCESSABLE, "A payment cannot be set off while its recall is open."),
   RECEIPT_DOES_NOT_FIT(
       UNPROCESSABLE,
       "The entry has another counterparty, currency or direction than the open amount."),

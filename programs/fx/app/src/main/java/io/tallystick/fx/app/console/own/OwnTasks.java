@@ -1,5 +1,6 @@
 package io.tallystick.fx.app.console.own;
 
+import io.tallystick.fx.bilateral.rules.Wait;
 import io.tallystick.fx.app.console.DeskActions;
 import io.tallystick.fx.app.console.FixSessionTasks;
 import io.tallystick.fx.app.console.Links;
@@ -165,9 +166,20 @@ final class OwnTasks {
     }
     for (BilateralTask.Remedy remedy : one.remedies()) {
       // Each rests on a fact that only the operator knows, so none is the usual step.
+      Action action = RemedyActions.of(one, remedy, own.clock());
+      // The commands below bank have no option for the desk's folder.
       task.or(
           "If " + own.clock().localised(remedy.when()),
-          actions.atDesk(RemedyActions.of(one, remedy, own.clock())));
+          remedy.words().get(1).equals("bank") ? action : actions.atDesk(action));
+    }
+    if (one.code().equals(Wait.Reason.NOSTRO_SHORT.code())) {
+      own.waits().outlook().projection().funds().values().stream()
+          .filter(funds -> funds.nostro().equals(one.subject()))
+          .forEach(
+              funds ->
+                  task.or(
+                      "If no notice will report the funding",
+                      actions.atDesk(RemedyActions.recordFunding(funds))));
     }
     return task;
   }

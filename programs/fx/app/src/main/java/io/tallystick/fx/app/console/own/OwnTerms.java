@@ -36,9 +36,4 @@ public record OwnTerms(String bank, List<String> folderOption) implements Progra
   public boolean explainsUnbookedOrders() {
     return true;
   }
-
-  @Override
-  public boolean takesManualPayIns() {
-    return false;
-  }
 }

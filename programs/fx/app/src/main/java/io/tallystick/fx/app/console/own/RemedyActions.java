@@ -1,5 +1,8 @@
 package io.tallystick.fx.app.console.own;
 
+import io.tallystick.fx.app.console.DeskActions;
+import io.tallystick.fx.bilateral.rules.Funds;
+import io.tallystick.program.console.action.Field;
 import io.tallystick.fx.bilateral.tasks.BilateralTask;
 import io.tallystick.fx.trades.book.SettlementSystem;
 import io.tallystick.fx.trades.error.DeskError;
@@ -27,7 +30,7 @@ final class RemedyActions {
         || command.endsWith("write-off")) {
       action.drastic();
     }
-    return action.concerns(words.get(3)).previewed();
+    return action.concerns(words.get(words.get(1).equals("bank") ? 4 : 3)).previewed();
   }
 
   /** The steps that each of several tasks offers, and whose commands take many subjects. */
@@ -187,6 +190,11 @@ final class RemedyActions {
                       .formatted(bank, words.get(4), subject)
                   + cause,
               words);
+      case "bank order" ->
+          new Action(
+              "Recall " + words.get(4),
+              "Asks the nostro bank to cancel or return the order." + cause,
+              words);
       case "payment request" -> requestRun(words);
       case "payment resume" ->
           new Action(
@@ -210,6 +218,19 @@ final class RemedyActions {
               words);
       default -> ofReceipt(words, cause);
     };
+  }
+
+  static Action recordFunding(Funds funds) {
+    String currency = funds.cash().currency();
+    return new Action(
+            "Record funding of " + funds.nostro(),
+            "Counts our own transfer as cash from its value date, before the bank reports it.",
+            DeskActions.fx("funding", "record", currency))
+        .asks(Field.amount("Amount in " + currency, 0, funds.cash().scale()))
+        .asks(Field.text("date", "Value date", funds.firstDate().toString()))
+        .asks(Field.reference(""))
+        .asks(Field.flag("--further", "It is a further transfer of a recent amount", false))
+        .previewed();
   }
 
   static Action requestRun(List<String> words) {
