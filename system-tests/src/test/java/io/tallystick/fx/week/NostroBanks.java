@@ -1,19 +1,19 @@
 package io.tallystick.fx.week;
 
-import java.time.LocalTime;
-import java.util.Optional;
-import java.time.ZoneOffset;
-import java.time.LocalDate;
-import java.util.EnumMap;
-import java.util.Map;
-import java.nio.file.Path;
-import java.io.IOException;
-import java.util.stream.Stream;
-import java.util.LinkedHashMap;
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.nostro.simulator.ResolutionFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Execute, cancel and return our orders. They know only our files. */
 final class NostroBanks {

@@ -1,7 +1,5 @@
 package io.tallystick.fx.week;
 
-import java.util.EnumMap;
-import java.time.temporal.ChronoUnit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,9 +7,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,6 @@ import java.util.stream.Stream;
 final class Staff {
   /** Anna releases nothing to this bank before the day of its cut-off. */
   static final String DISTRUSTED = "M";
-
-  private static final Duration UNTIL_MORNING = Duration.ofHours(10);
 
   /** Remedies that Anna runs once for all tasks of a counterparty. */
   private static final Set<String> FOR_MANY = Set.of("fixing release", "receipt confirm");
@@ -152,8 +151,7 @@ final class Staff {
     String bank = task.path("counterparty").asText();
     String code = task.path("code").asText();
     if (code.matches("counterparty_overdue|exposure_limit")) {
-      // She takes the risk only for what cannot wait until tomorrow morning.
-      return release(task, bank.equals(DISTRUSTED) ? endOfDay() : endOfDay().plus(UNTIL_MORNING));
+      return release(task);
     }
     if (isChargeOfReturn(task)) {
       return Optional.empty();
@@ -184,17 +182,21 @@ final class Staff {
         : Optional.of(step(bank, task.at("/remedies/0")));
   }
 
-  /** The widest release whose payments all close by a time. */
-  private static Optional<Step> release(JsonNode task, Instant until) {
+  /** Anna takes the risk only once a payment cannot wait until she is back. */
+  private Optional<Step> release(JsonNode task) {
+    String bank = task.path("counterparty").asText();
+    LocalDate today = LocalDate.ofInstant(office.now(), ZoneOffset.UTC);
+    LocalDate last = bank.equals(DISTRUSTED) ? today : Currency.EUR.dayAfter(today);
+    Instant back =
+        bank.equals(DISTRUSTED) ? endOfDay() : last.atTime(10, 0).toInstant(ZoneOffset.UTC);
     Optional<Step> widest = Optional.empty();
     for (JsonNode remedy : task.path("remedies")) {
-      String[] when = remedy.path("when").asText().split(" closes by ", 2);
-      if (remedy.at("/words/2").asText().equals("release")
-          && !(when.length == 2 ? Instant.parse(when[1]) : deadline(task)).isAfter(until)) {
-        widest = Optional.of(step(task.path("counterparty").asText(), remedy));
+      String[] when = remedy.path("when").asText().split(" up to the value date ", 2);
+      if (when.length == 2 && !LocalDate.parse(when[1]).isAfter(last)) {
+        widest = Optional.of(step(bank, remedy));
       }
     }
-    return widest;
+    return widest.filter(any -> deadline(task).isBefore(back));
   }
 
   /** A deal that only resembles the cancelled one waits until that is recalled or set off. */

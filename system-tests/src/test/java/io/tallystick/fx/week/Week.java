@@ -1,7 +1,6 @@
 package io.tallystick.fx.week;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.TreeSet;
 import io.tallystick.api.http.Listener;
 import io.tallystick.node.launch.TemporaryNode;
 import io.tallystick.system.FreePorts;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeSet;
 import org.assertj.core.api.SoftAssertions;
 
 /** Five days of dealing, and the days on which the last deals settle. All times are UTC. */

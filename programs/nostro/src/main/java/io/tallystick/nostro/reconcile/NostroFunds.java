@@ -1,8 +1,5 @@
 package io.tallystick.nostro.reconcile;
 
-import java.util.SortedMap;
-import java.time.LocalDate;
-import java.util.TreeMap;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Balances;
 import io.tallystick.nostro.error.BankError;
@@ -20,9 +17,12 @@ import io.tallystick.nostro.register.Registers;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.currency.MinorUnits;
 import io.tallystick.program.ledger.Ledger;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
 
 /**

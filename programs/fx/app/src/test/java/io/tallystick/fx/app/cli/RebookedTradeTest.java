@@ -1,9 +1,10 @@
 package io.tallystick.fx.app.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import java.io.IOException;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** A has paid C 1,250 dollars for the trade T1. Its rebooking, T3, costs 1,260. */
 class RebookedTradeTest extends PayingDesk {

@@ -1,11 +1,11 @@
 package io.tallystick.fx.bilateral.desk;
 
-import io.tallystick.fx.trades.error.DeskError;
 import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.book.Leg;
 import io.tallystick.fx.bilateral.event.Amount;
 import io.tallystick.fx.bilateral.event.FixingName;
 import io.tallystick.fx.bilateral.event.PaymentEvent;
+import io.tallystick.fx.trades.error.DeskError;
 import io.tallystick.program.event.Evidence;
 import io.tallystick.program.ledger.PaymentOutcome;
 import java.util.List;

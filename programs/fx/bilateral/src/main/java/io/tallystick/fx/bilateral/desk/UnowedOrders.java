@@ -1,15 +1,15 @@
 package io.tallystick.fx.bilateral.desk;
 
-import io.tallystick.fx.bilateral.event.OrderReference;
 import io.tallystick.base.Lazy;
-import io.tallystick.nostro.orderbook.OrderBook;
-import io.tallystick.nostro.money.MemberMoney;
-import io.tallystick.fx.bilateral.event.Amount;
-import java.util.ArrayList;
 import io.tallystick.fx.bilateral.book.Fixing;
+import io.tallystick.fx.bilateral.event.Amount;
+import io.tallystick.fx.bilateral.event.OrderReference;
+import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PayOut;
-import io.tallystick.nostro.orderbook.Recalls;
 import io.tallystick.nostro.order.Recall;
+import io.tallystick.nostro.orderbook.OrderBook;
+import io.tallystick.nostro.orderbook.Recalls;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The booked orders of changed gross trades, with their recalls. It reads those once. */

@@ -1,17 +1,17 @@
 package io.tallystick.fx.bilateral.tasks;
 
-import io.tallystick.fx.bilateral.desk.UnowedOrders;
-import io.tallystick.fx.trades.error.DeskError;
-import java.util.ArrayList;
 import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.book.Leg;
-import java.util.Optional;
-import java.time.Instant;
 import io.tallystick.fx.bilateral.desk.BilateralDesk;
-import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.fx.bilateral.desk.UnowedOrders;
 import io.tallystick.fx.bilateral.desk.UnowedOrders.Sent;
+import io.tallystick.fx.trades.error.DeskError;
+import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.Recall;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The orders that a counterparty owes back in full, unless their recall is on its way. */
 final class RecallTasks {

@@ -39,7 +39,7 @@ final class StopTasks {
           Wait.Reason.COUNTERPARTY_OVERDUE,
           Wait.Reason.EXPOSURE_LIMIT);
 
-  /** Of the payables in a text, and of the remedies of one kind. */
+  /** Of the payables in a text, and of the write-offs that a task offers. */
   private static final int SHOWN_MAX = 3;
 
   /** One approval covers this many. */
@@ -179,29 +179,24 @@ final class StopTasks {
         remedies);
   }
 
-  /** The receipts may still come before a later cut-off, so the earlier ones are offered alone. */
+  /** Receipts may still free a later value date, so the earlier ones are offered alone too. */
   private static List<Remedy> releases(List<Payment> fixed) {
-    List<Instant> cutOffs =
-        fixed.stream().map(one -> one.times().cutOff()).distinct().sorted().toList();
-    return cutOffs.stream()
-        .filter(
-            cutOff ->
-                cutOffs.indexOf(cutOff) < SHOWN_MAX
-                    || cutOffs.indexOf(cutOff) == cutOffs.size() - 1)
+    return fixed.stream()
+        .map(one -> one.times().valueDate())
+        .distinct()
+        .sorted()
         .map(
-            cutOff ->
+            date ->
                 Remedy.of(
-                        "we accept the risk of paying first"
-                            + (cutOffs.size() == 1 ? "" : " what closes by " + cutOff),
+                        "we accept the risk of paying first up to the value date " + date,
                         "fixing",
                         "release")
                     .then(
                         fixed.stream()
-                            .filter(one -> !one.times().cutOff().isAfter(cutOff))
+                            .filter(one -> !one.times().valueDate().isAfter(date))
                             .map(StopTasks::name)
                             .distinct()
                             .limit(RELEASED_MAX)))
-        .distinct()
         .toList();
   }
 

@@ -1,9 +1,9 @@
 package io.tallystick.fx.app.console.own;
 
-import io.tallystick.fx.bilateral.rules.Wait;
 import io.tallystick.fx.app.console.DeskActions;
 import io.tallystick.fx.app.console.FixSessionTasks;
 import io.tallystick.fx.app.console.Links;
+import io.tallystick.fx.bilateral.rules.Wait;
 import io.tallystick.fx.bilateral.tasks.BilateralTask;
 import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.error.DeskError;

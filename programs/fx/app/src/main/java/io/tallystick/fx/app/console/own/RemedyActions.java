@@ -2,13 +2,13 @@ package io.tallystick.fx.app.console.own;
 
 import io.tallystick.fx.app.console.DeskActions;
 import io.tallystick.fx.bilateral.rules.Funds;
-import io.tallystick.program.console.action.Field;
 import io.tallystick.fx.bilateral.tasks.BilateralTask;
 import io.tallystick.fx.trades.book.SettlementSystem;
 import io.tallystick.fx.trades.error.DeskError;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.PageClock;
 import io.tallystick.program.console.action.Action;
+import io.tallystick.program.console.action.Field;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
