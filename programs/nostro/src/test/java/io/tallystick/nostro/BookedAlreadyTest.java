@@ -16,7 +16,8 @@ final class BookedAlreadyTest {
       throws IOException {
     TestBank bank = new TestBank(folder);
     bank.load(statement("0", 100, 190, "0 C90 NORTH B1"));
-    new PayingBank(bank, folder).payApproved(new PayOut("NORTH", "EUR", 40_00, "out"));
+    new PayingBank(bank, folder.resolve("bank"))
+        .payApproved(new PayOut("NORTH", "EUR", 40_00, "out"));
     bank.load(statement("1", 190, 150, "1 D40 - B2"));
     String debit = bank.item(-40_00).name();
 

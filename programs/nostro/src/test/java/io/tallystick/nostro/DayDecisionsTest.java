@@ -145,7 +145,8 @@ final class DayDecisionsTest {
   @Test
   void reversingSpentMoneyMakesADebt() throws IOException {
     bank.load(numbered(41, statement("0", 100, 800, "0 C700 NORTH a")));
-    new PayingBank(bank, folder).payApproved(new PayOut("NORTH", "EUR", 600_00, "out"));
+    new PayingBank(bank, folder.resolve("bank"))
+        .payApproved(new PayOut("NORTH", "EUR", 600_00, "out"));
     bank.load(numbered(41, statement("0", 100, 170, "0 C70 NORTH a")));
     approve(bank.decisions().accept(day()));
 

@@ -139,7 +139,7 @@ final class DisputedCreditsTest {
     load("C90 NORTH B1");
     load("C9 NORTH B1");
     bank.approve(bank.decisions().accept(day()));
-    new PayingBank(bank, folder).reserveDisputed(bank.ledger);
+    new PayingBank(bank, folder.resolve("bank")).reserveDisputed(bank.ledger);
     assertThat(List.of(reserved("NORTH"), cash())).containsExactly(81L, 9L);
 
     bank.bookDue();
@@ -149,7 +149,7 @@ final class DisputedCreditsTest {
 
   @Test
   void spentMoneyStopsOnlyItsMemberAndIsNoDebt() throws IOException {
-    PayingBank program = new PayingBank(bank, folder);
+    PayingBank program = new PayingBank(bank, folder.resolve("bank"));
     load("C90 NORTH B1, C20 SOUTH B2");
     program.payApproved(new PayOut("NORTH", "EUR", 50_00, "first"));
     load("C9 NORTH B1, C20 SOUTH B2");
@@ -206,7 +206,11 @@ final class DisputedCreditsTest {
     load("C9 - B1");
 
     Counterparty payer = new Counterparty("AT-OTHER", "OTHRATWW", "Other", "OTHRATWW");
-    assertThatThrownBy(() -> new PayingBank(bank, folder).returns().giveBack(credit, payer, "anna"))
+    assertThatThrownBy(
+            () ->
+                new PayingBank(bank, folder.resolve("bank"))
+                    .returns()
+                    .giveBack(credit, payer, "anna"))
         .hasMessageContaining("the bank disputes the credit " + credit);
   }
 

@@ -244,7 +244,7 @@ final class EqualAmountsTest {
 
   /** Each member pays in 50.00, and has an order of 40.00. */
   private PayingBank payEachMember(TestBank bank) throws IOException {
-    PayingBank program = new PayingBank(bank, folder);
+    PayingBank program = new PayingBank(bank, folder.resolve("bank"));
     bank.load(statement("0", 100, 200, "0 C50 NORTH", "0 C50 SOUTH"));
     program.payApproved(TO_NORTH);
     program.payApproved(TO_SOUTH);

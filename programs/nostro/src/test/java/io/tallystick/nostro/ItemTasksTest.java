@@ -31,7 +31,8 @@ final class ItemTasksTest {
 
   private List<String> buttons() {
     NostroAccounts accounts =
-        new NostroAccounts(bank.money, bank.tables, currency -> 2, PayOutFolders.ofBank(folder));
+        new NostroAccounts(
+            bank.money, bank.tables, currency -> 2, PayOutFolders.ofBank(folder.resolve("bank")));
     JsonNode page =
         new TreasuryPages(accounts, new PageClock(bank.now(), ZoneOffset.UTC), "members")
             .one("EUR1")

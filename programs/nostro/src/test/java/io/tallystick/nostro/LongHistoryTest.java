@@ -129,7 +129,7 @@ final class LongHistoryTest {
   private TestBank bankAfter(int days) throws IOException {
     Path own = Files.createDirectory(folder.resolve("days-" + days));
     TestBank bank = TestBank.droppingOrders(own);
-    PayingBank program = new PayingBank(bank, own);
+    PayingBank program = new PayingBank(bank, own.resolve("bank"));
     bank.load(
         TestBank.numbered(
             1, TestBank.statement("0", 100, 1_007, "0 C900 NORTH FIRST", "0 C7 - STRAY")));

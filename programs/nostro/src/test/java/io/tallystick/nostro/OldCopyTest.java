@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -109,6 +110,18 @@ class OldCopyTest {
     program.folders = PayOutFolders.ofBank(folder.resolve("elsewhere/bank"));
 
     assertStopped(SECOND);
+  }
+
+  @Test
+  void aServerFindsTheMarkOfACommandThatNamedOnlyItsFolderOfOrders() throws IOException {
+    Path bankFiles = folder.resolve("cards/bank");
+    program.folders =
+        PayOutFolders.ofCommand(folder.resolve("none"), Optional.of(bankFiles.resolve("out")));
+    program.payWithApproval(FIRST);
+    bank.ledger.startOldCopy(copiedNs);
+    bank.restart();
+
+    assertThatThrownBy(new PayingBank(bank, bankFiles)::serve).hasMessageContaining("old copy");
   }
 
   @Test

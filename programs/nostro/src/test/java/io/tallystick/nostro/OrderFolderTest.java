@@ -166,18 +166,17 @@ class OrderFolderTest {
   @CsvSource(
       textBlock =
           """
-          # --out,       default folder, marks in
-          live/bank/out, none,           live/bank
-          live/payments, none,           live/bank
-          swift,         live,           live/bank
-          swift,         none,           swift
+          # --out,       --folder, marks in
+          live/bank/out, none,     live/bank/out
+          swift,         live,     live/bank
+          swift,         none,     swift
           """)
   void aFolderThatAnOperatorNamesGetsTheFile(String out, String usual, String marks)
       throws IOException {
     lease(Kind.RELEASED, "live");
     PayingBank program = in(usual);
     program.folders =
-        PayOutFolders.ofCommand(Optional.of(folder.resolve(out)), folder.resolve(usual + "/bank"));
+        PayOutFolders.ofCommand(folder.resolve(usual), Optional.of(folder.resolve(out)));
 
     assertThat(program.payWithApproval(FIRST).file().orElseThrow()).hasParent(folder.resolve(out));
     assertThat(folder.resolve(marks).resolve(".tallystick-booked")).isNotEmptyDirectory();

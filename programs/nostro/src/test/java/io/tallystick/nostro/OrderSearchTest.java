@@ -31,7 +31,7 @@ final class OrderSearchTest {
   void payOut() {
     bank = new TestBank(folder);
     TestBank.MEMBERS.forEach(member -> bank.money.type(member, 100_00, "EUR", "in-1"));
-    program = new PayingBank(bank, folder);
+    program = new PayingBank(bank, folder.resolve("bank"));
     PAY_OUTS.forEach(program::payApproved);
   }
 

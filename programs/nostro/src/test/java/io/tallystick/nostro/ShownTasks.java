@@ -16,7 +16,8 @@ final class ShownTasks {
 
   static String of(TestBank bank, Path folder) {
     NostroAccounts accounts =
-        new NostroAccounts(bank.money, bank.tables, currency -> 2, PayOutFolders.ofBank(folder));
+        new NostroAccounts(
+            bank.money, bank.tables, currency -> 2, PayOutFolders.ofBank(folder.resolve("bank")));
     return new PageContent("Now", new PageClock(bank.now(), ZoneOffset.UTC))
         .tasks(new BankTasks(accounts).all("members", (task, debt) -> {}))
         .toJson(Address.parse("now"), List.of())

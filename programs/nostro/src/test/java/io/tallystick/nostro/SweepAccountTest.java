@@ -151,7 +151,7 @@ final class SweepAccountTest {
 
   @Test
   void anApprovedOrderThatLacksSweptCashHasATaskAndFollowsTheCash() throws IOException {
-    PayingBank program = new PayingBank(bank, folder);
+    PayingBank program = new PayingBank(bank, folder.resolve("bank"));
     PayOut payOut = new PayOut("NORTH", "EUR", 50_00, "out");
     day("C50 AT-NORTH");
     program.payOuts().pay(payOut, "anna");

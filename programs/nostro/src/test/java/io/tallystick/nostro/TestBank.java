@@ -255,7 +255,7 @@ final class TestBank {
         member,
         amount,
         reference,
-        new PayingBank(this, folder)
+        new PayingBank(this, folder.resolve("bank"))
             .announcePayIn(ledger, member, "EUR", amount, reference, any -> true));
   }
 

@@ -43,8 +43,7 @@ final class Defaults {
   String run(String line) {
     text.getBuffer().setLength(0);
     PrintWriter out = new PrintWriter(text, true);
-    String folder =
-        line.startsWith("member pay-out") ? " --out " + scheme.folder.resolve("payments") : "";
+    String folder = line.startsWith("member pay-out") ? " --folder " + scheme.folder : "";
     CardsCommandLine.create(
             new ProgramContext(out, out, options -> ledger, scheme.clock, Map.of("USER", "anna")))
         .execute((line + folder).split(" "));

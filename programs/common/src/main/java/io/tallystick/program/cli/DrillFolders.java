@@ -1,5 +1,6 @@
 package io.tallystick.program.cli;
 
+import io.tallystick.options.Invocation;
 import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.inbox.FolderId;
 import io.tallystick.program.ledger.Ledger;
@@ -7,7 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -35,7 +38,10 @@ final class DrillFolders {
     for (OptionSpec option : options) {
       Path folder = option.<Path>getValue().toAbsolutePath().normalize();
       if (isDrill) {
-        claim(folder, option.longestName());
+        claim(
+            folder,
+            option.longestName(),
+            Invocation.of(command).folder().toAbsolutePath().normalize());
       } else if (Files.exists(folder.resolve(MARK))) {
         throw ProgramError.FOLDER_OF_DRILL.error(
             "%s has the files of a drill, but this node is not a drill: check --url, or delete the folder"
@@ -44,12 +50,14 @@ final class DrillFolders {
     }
   }
 
-  private static void claim(Path folder, String option) throws IOException {
-    Path owner = folder;
-    while (owner != null && !Files.exists(owner.resolve(MARK)) && !FolderId.exists(owner)) {
-      owner = owner.getParent();
-    }
-    if (owner == null ? Files.exists(folder) : !Files.exists(owner.resolve(MARK))) {
+  /** Folders above the working directory do not count, so that an empty one always serves. */
+  private static void claim(Path folder, String option, Path workingDirectory) throws IOException {
+    Path top = folder.startsWith(workingDirectory) ? workingDirectory : folder.getRoot();
+    Optional<Path> owner =
+        Stream.iterate(folder, path -> path != null && path.startsWith(top), Path::getParent)
+            .filter(path -> Files.exists(path.resolve(MARK)) || FolderId.exists(path))
+            .findFirst();
+    if (owner.map(path -> !Files.exists(path.resolve(MARK))).orElse(Files.exists(folder))) {
       throw ProgramError.FOLDER_OF_DRILL.error(
           ("this node is a drill, and %s may be in use by the live program. Run the command in an"
                   + " empty directory, or give %s a folder that does not exist yet")

@@ -38,7 +38,7 @@ public final class BankCommands {
             "List the statements that are stored for each booking day.",
             verb("list", StatementsCommand::new)),
         orders(folder),
-        items());
+        items(folder));
   }
 
   private Noun orders(Path folder) {
@@ -53,14 +53,14 @@ public final class BankCommands {
         verb("release", ReleaseCommand::new).alias("bank release"));
   }
 
-  private Noun items() {
+  private Noun items(Path folder) {
     return noun(
         "item",
         "List and resolve open items: statement entries that could not be matched.",
         verb("list", ItemsCommand::new).alias("bank items"),
         verb("assign", OpenItemCommands.Assign::new).alias("bank assign"),
         verb("match", OpenItemCommands.Match::new).alias("bank match"),
-        verb("return", ReturnCommand::new)
+        verb("return", () -> new ReturnCommand(folder))
             .alias("bank return")
             .optionAlias("--account", "--payer-account")
             .optionAlias("--bic", "--payer-bic")

@@ -63,9 +63,15 @@ final class ReturnCommand extends BankCommand {
   String country = "";
 
   @Option(
+      names = "--folder",
+      paramLabel = "DIR",
+      description = "The program's folder (default: ${DEFAULT-VALUE}).")
+  Path folder;
+
+  @Option(
       names = "--out",
       paramLabel = "DIR",
-      description = "Folder for the order (default: data/cards/bank/out or data/fx/bank/out).")
+      description = "Folder for the order (default: bank/out in the program's folder).")
   Path payments;
 
   @Option(
@@ -77,11 +83,13 @@ final class ReturnCommand extends BankCommand {
 
   private record Answer(String outcome, Optional<String> state, Optional<Path> file) {}
 
+  ReturnCommand(Path folder) {
+    this.folder = folder;
+  }
+
   @Override
   protected int run(Ledger ledger) throws IOException {
-    Path bank = context.invocation().path("data/" + program.money(ledger).program() + "/bank");
-    PayOutFolders folders = PayOutFolders.ofCommand(Optional.ofNullable(payments), bank);
-
+    PayOutFolders folders = PayOutFolders.ofCommand(folder, Optional.ofNullable(payments));
     PostalAddress address = new PostalAddress(street, postCode, town, country);
     Counterparty payer = new Counterparty(account, "", name, bic, address, /* isCompany= */ false);
     Returns returns =

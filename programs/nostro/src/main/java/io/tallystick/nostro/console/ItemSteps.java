@@ -257,7 +257,7 @@ final class ItemSteps {
         .asks(Field.text("post_code", "Post code", "").as("--payer-post-code").optional())
         .asks(Field.text("town", "Town", "").as("--payer-town").optional())
         .asks(Field.text("country", "Country, such as GB", "").as("--payer-country").optional())
-        .then(List.of("--out", accounts.folders().orders().toAbsolutePath().normalize().toString()))
+        .then(accounts.folderOption())
         .drastic();
   }
 }

@@ -37,7 +37,6 @@ import io.tallystick.program.event.Event;
 import io.tallystick.program.event.EventReader;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.WaitingRow;
-import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -132,10 +131,6 @@ public final class NostroAccounts {
     return BookingMarks.missed(money);
   }
 
-  PayOutFolders folders() {
-    return folders;
-  }
-
   /** The members with an account in a currency, in alphabetical order. */
   List<String> members(String currency) {
     return tables.members().stream()
@@ -177,9 +172,9 @@ public final class NostroAccounts {
             .collect(Collectors.toSet());
   }
 
-  /** The folder of a new pay-out's file. */
-  public Path folder(String currency, Nostro.Use use) {
-    return tables.payingFrom(currency, use).isPresent() ? folders.orders() : folders.advices();
+  /** Makes a command use the server's folder. */
+  public List<String> folderOption() {
+    return folders.program().map(one -> "--folder=" + one.normalize()).stream().toList();
   }
 
   public List<PayOut> withdrawnAfter(long timestampNs) {

@@ -14,9 +14,9 @@ import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.Task;
 import io.tallystick.program.console.Tone;
 import io.tallystick.program.console.action.Action;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Ends payment orders that the bank's messages leave open. */
 final class OrderSteps {
@@ -96,7 +96,7 @@ final class OrderSteps {
                     "Write the advice",
                     "Writes the advice again. No money moves.",
                     repeat(payOut, amount))
-                .then(options(accounts.use(payOut), accounts.folders().advices()))
+                .then(options(accounts.use(payOut)))
                 .concerns(payOut.key()));
   }
 
@@ -132,7 +132,7 @@ final class OrderSteps {
   }
 
   private Action requestAgain(PaymentOrder order) {
-    Nostro.Use use = order.nostro().use();
+
     String effect = "Asks the approvers again for the order " + name(order) + '.';
     Action again = new Action("Request again", effect, repeat(PayOut.of(order), amount(order)));
     if (accounts.terms() instanceof PrefundedTerms) {
@@ -140,17 +140,17 @@ final class OrderSteps {
     }
     return again
         .then(List.of("--again"))
-        .then(options(use, accounts.folder(order.payee().currency(), use)))
+        .then(options(order.nostro().use()))
         .concerns(order.payOut())
         .previewed();
   }
 
   /** Makes the command write its file into the server's folder. */
-  private static List<String> options(Nostro.Use use, Path folder) {
-    String out = "--out=" + folder.toAbsolutePath().normalize();
+  private List<String> options(Nostro.Use use) {
+    List<String> folder = accounts.folderOption();
     return switch (use) {
-      case SETTLEMENT -> List.of(out);
-      case COLLATERAL -> List.of("--collateral", out);
+      case SETTLEMENT -> folder;
+      case COLLATERAL -> Stream.concat(Stream.of("--collateral"), folder.stream()).toList();
       case FX -> List.of();
     };
   }
@@ -181,9 +181,8 @@ final class OrderSteps {
   private Action reject(PaymentOrder order) {
     String effect =
         "Ends the order %s as rejected, and refunds it. If the bank pays it after all, the money has left twice.";
-    List<String> folder =
-        accounts.folders().program().map(one -> "--folder=" + one.normalize()).stream().toList();
-    return decision("Reject and refund", effect, "reject", order).then(folder);
+
+    return decision("Reject and refund", effect, "reject", order).then(accounts.folderOption());
   }
 
   private Action confirm(PaymentOrder order) {

@@ -44,6 +44,7 @@ public final class BookingMarks {
   private final MemberMoney money;
   private final Ledger ledger;
   private final Path home;
+  private final List<Path> others;
 
   /**
    * @param series the program and the ledger
@@ -73,6 +74,8 @@ public final class BookingMarks {
     this.money = money;
     this.ledger = money.ledger();
     this.home = folders.marks().toAbsolutePath();
+    // A command with --out and without --folder leaves its mark there.
+    this.others = List.of(folders.orders(), folders.advices());
   }
 
   /** What a process has found to be missing since the last recovery. */
@@ -113,6 +116,9 @@ public final class BookingMarks {
     List<Mark> marks = new ArrayList<>();
     for (Path folder : folders()) {
       marks.addAll(read(folder));
+    }
+    for (Path other : others) {
+      marks.addAll(read(other.resolve(FOLDER)));
     }
     String series = marks.isEmpty() ? "" : series();
     return marks.stream()

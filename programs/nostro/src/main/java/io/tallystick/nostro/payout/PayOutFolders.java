@@ -1,5 +1,6 @@
 package io.tallystick.nostro.payout;
 
+import io.tallystick.base.Checks;
 import io.tallystick.nostro.load.BankFolder;
 import io.tallystick.program.inbox.FolderId;
 import java.nio.file.Path;
@@ -15,41 +16,30 @@ import java.util.Optional;
  *     if an operator has named the folder of the file
  */
 public record PayOutFolders(Path orders, Path advices, Path marks, Optional<Path> program) {
-  /** The folders of a program whose banks' files are in {@code bank}. */
+  private static final String BANK = "bank";
+
+  /**
+   * The folders of a program whose banks' files are in {@code bank}.
+   *
+   * @param bank the subfolder {@code bank}. Its parent gets the program's id and the advices
+   */
   public static PayOutFolders ofBank(Path bank) {
+    Checks.that(bank.endsWith(BANK), "banks' files are in the subfolder bank");
     return new PayOutFolders(
         BankFolder.orders(bank),
         bank.resolveSibling("payments"),
         bank,
-        Optional.of(programOf(bank)));
+        Optional.of(bank.toAbsolutePath().getParent()));
   }
 
-  /**
-   * The folders of a command with the option {@code --out}.
-   *
-   * @param out its value; empty without the option
-   * @param bank that of the program's default folder
-   */
-  public static PayOutFolders ofCommand(Optional<Path> out, Path bank) {
+  /** The folders of a command with the options {@code --folder} and {@code --out}. */
+  public static PayOutFolders ofCommand(Path program, Optional<Path> out) {
+    Path bank = program.resolve(BANK);
     if (out.isEmpty()) {
       return ofBank(bank);
     }
-    Path folder = out.get();
-    Path marks = bankOf(folder).orElse(FolderId.exists(programOf(bank)) ? bank : folder);
-    return new PayOutFolders(folder, folder, marks, Optional.empty());
-  }
-
-  /** Recognises the two folders of a program, which its console passes as {@code --out}. */
-  private static Optional<Path> bankOf(Path out) {
-    Path folder = out.toAbsolutePath().normalize();
-    if (folder.endsWith("bank/out")) {
-      return Optional.of(folder.getParent());
-    }
-    return Optional.of(folder.resolveSibling("bank"))
-        .filter(bank -> folder.endsWith("payments") && FolderId.exists(folder.getParent()));
-  }
-
-  private static Path programOf(Path bank) {
-    return bank.toAbsolutePath().getParent();
+    Path named = out.get();
+    return new PayOutFolders(
+        named, named, FolderId.exists(program) ? bank : named, Optional.empty());
   }
 }

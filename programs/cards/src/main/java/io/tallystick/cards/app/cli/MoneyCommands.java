@@ -97,15 +97,19 @@ final class MoneyCommands {
       },
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} A EUR 400 --reference out-1"})
   static final class PayOut extends Move {
-    private static final Path BANK = Path.of("data/cards/bank");
+    @Option(
+        names = "--folder",
+        paramLabel = "DIR",
+        defaultValue = "data/cards",
+        description = "The program's folder (default: ${DEFAULT-VALUE}).")
+    Path folder;
 
     @Option(
         names = "--out",
         paramLabel = "DIR",
-        description = {
-          "Folder for the order (default: data/cards/payments; data/cards/bank/out if the table"
-              + " nostros has the currency)."
-        })
+        description =
+            "Folder for the order (default: payments in the program's folder, or bank/out if the"
+                + " table nostros has the currency).")
     Path payments;
 
     @Option(
@@ -137,9 +141,7 @@ final class MoneyCommands {
           && requestReturn(ledger, bank, payment).isWaiting()) {
         return PaymentReport.of(PaymentOutcome.WAITING);
       }
-      PayOutFolders folders =
-          PayOutFolders.ofCommand(
-              Optional.ofNullable(payments), context.invocation().folder().resolve(BANK));
+      PayOutFolders folders = PayOutFolders.ofCommand(folder, Optional.ofNullable(payments));
       PaymentReport report =
           new PayOuts(ledger, bank, tables, folders, Booker.OPERATOR)
               .pay(payment.asPayOut(), who())

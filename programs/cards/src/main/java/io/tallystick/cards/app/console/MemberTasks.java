@@ -27,7 +27,6 @@ import io.tallystick.program.console.action.Action;
 import io.tallystick.program.console.action.Field;
 import io.tallystick.program.currency.Money;
 import io.tallystick.program.ledger.Ledger;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -172,7 +171,7 @@ final class MemberTasks {
   }
 
   private Action giveBack(String member, String currency, long free) {
-    Path folder = day.nostros().folder(currency, Nostro.Use.COLLATERAL);
+
     String effect =
         CollateralReturned.effect(member)
             + " The approver sees the sales that can still be charged back.";
@@ -180,7 +179,8 @@ final class MemberTasks {
     CollateralReturns returns = new CollateralReturns(day.ledger());
     return withAmount(action, free, currency, returns.unusedReference(member, currency))
         .asks(PrefundedTerms.FURTHER)
-        .then(List.of("--collateral", "--out", folder.toString()))
+        .then(List.of("--collateral"))
+        .then(day.nostros().folderOption())
         .concerns(Accounts.collateral(member, currency))
         .drastic();
   }

@@ -7,7 +7,6 @@ import io.tallystick.cards.settlement.payment.CardPayments.Payment;
 import io.tallystick.cards.settlement.payment.PayOutGate;
 import io.tallystick.nostro.console.PrefundedTerms;
 import io.tallystick.nostro.order.PayOut;
-import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.PayInTasks;
 import io.tallystick.program.console.Task;
@@ -98,7 +97,7 @@ final class UnmadePayOuts {
             "Pay out " + currency + " to " + member,
             "Pays " + member + " under a new reference.",
             List.of("cards", "member", "pay-out", member));
-    String folder = day.nostros().folder(currency, Nostro.Use.SETTLEMENT).toString();
+
     return new Task(
             Tone.WARN,
             Money.named(amount, currency) + " is not paid out to " + member,
@@ -108,7 +107,7 @@ final class UnmadePayOuts {
             "Once the cause is corrected",
             PayInTasks.withAmount(pay, Cell.money(amount, currency), reference)
                 .asks(PrefundedTerms.FURTHER)
-                .then(List.of("--out", folder))
+                .then(day.nostros().folderOption())
                 .concerns(account)
                 .previewed());
   }

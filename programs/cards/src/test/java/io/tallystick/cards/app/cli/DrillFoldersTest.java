@@ -56,6 +56,8 @@ class DrillFoldersTest {
   @ValueSource(
       strings = {
         "serve",
+        "member pay-out A EUR 1 --reference out-1",
+        "bank item return 1",
         "bank reconcile",
         "bank import a.sta",
         "file import a.tcf",
@@ -72,6 +74,8 @@ class DrillFoldersTest {
 
   @Test
   void aNewFolderServesAllCommandsOfTheDrillAndNoneOfTheLiveLedger() {
+    // The folders above the working directory do not count.
+    FolderId.of(folder);
     assertThat(run("new", "window report 1")).doesNotContain(REFUSAL);
     assertThat(run("new", "bank reconcile")).doesNotContain(REFUSAL);
     assertThat(run("new", "window report 1")).doesNotContain(REFUSAL);
