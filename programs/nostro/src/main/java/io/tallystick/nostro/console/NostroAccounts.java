@@ -172,6 +172,11 @@ public final class NostroAccounts {
             .collect(Collectors.toSet());
   }
 
+  /** The unbooked pay-outs that wait for approval, or that the server is to book. */
+  public List<PayOut> underWay() {
+    return unpaid().stream().filter(Unpaid::isLive).map(one -> PayOut.of(one.order())).toList();
+  }
+
   /** Makes a command use the server's folder. */
   public List<String> folderOption() {
     return folders.program().map(one -> "--folder=" + one.normalize()).stream().toList();

@@ -402,6 +402,8 @@ class DaysInBrowserTest {
       anna.sign("Payment order of", WAITS);
       ben.approve(currency + " to A");
     }
+    // The server pauses between two rounds of pay-outs, by the desk's clock.
+    deskTime = deskTime.plusSeconds(60);
     String tasks = "return document.querySelector('.task:not(.request)')?.innerText ?? ''";
     await().atMost(WAIT).untilAsserted(() -> assertThat(browser.run(tasks).asText()).isEmpty());
 

@@ -17,6 +17,7 @@ import io.tallystick.fx.trades.ledger.Code;
 import io.tallystick.fx.trades.load.DeskRules;
 import io.tallystick.fx.trades.report.Amounts;
 import io.tallystick.nostro.payout.PayOutRunner;
+import io.tallystick.program.cli.ManualScheduler;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.ServerLog;
 import io.tallystick.program.console.ConsolePage;
@@ -68,7 +69,8 @@ class DefaultCommandsTest {
     StringWriter written = new StringWriter();
     PrintWriter out = new PrintWriter(written);
     ProgramContext context =
-        new ProgramContext(out, out, options -> withWarnings(), () -> now, Map.of());
+        ManualScheduler.in(
+            new ProgramContext(out, out, options -> withWarnings(), () -> now, Map.of()));
     int exitCode =
         FxCommandLine.create(context, context)
             .execute((line + " --folder " + folder.resolve("fx")).split(" "));
@@ -285,6 +287,23 @@ class DefaultCommandsTest {
     press(button("Pay out EUR to B"));
     assertThat(ledger.net("ext:B:EUR")).isEqualTo(100_00);
     assertThat(page("now")).doesNotContain("pay-out B EUR");
+  }
+
+  @Test
+  void anApprovedAdviceIsNotOfferedAgainAndTheServerBooksIt() throws IOException {
+    approved("pay-in D USD 90 --reference rest");
+    assertThat(run("value-date close 2026-11-12")).as(text).isZero();
+    ledger.guardImports();
+    press(button("Pay out USD to A"));
+    press(button("Pay out EUR to D"));
+    ledger.approveAll();
+    assertThat(page("now")).contains("is approved, but not paid").doesNotContain("can be paid out");
+
+    assertThat(run("serve")).as(text).isZero();
+
+    assertThat(MemberFolders.visible(folder.resolve("fx/payments"))).hasSize(2);
+    assertThat(ledger.net("ext:A:USD")).isEqualTo(110_00);
+    assertThat(page("now")).doesNotContain("is approved, but not paid", "can be paid out");
   }
 
   @Test

@@ -8,7 +8,7 @@ import io.tallystick.fx.club.funding.Payment;
 import io.tallystick.fx.trades.book.MatchedTrade;
 import io.tallystick.fx.trades.ledger.Accounts;
 import io.tallystick.nostro.console.PrefundedTerms;
-import io.tallystick.nostro.event.order.OrderApproved;
+import io.tallystick.nostro.order.PayOut;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.PayInTasks;
 import io.tallystick.program.console.Task;
@@ -89,9 +89,11 @@ final class ManualDay {
   }
 
   private List<Task> payOuts() {
+    List<PayOut> underWay = day.nostros().underWay();
     List<Payable> payable =
         day.desk().defaults().payOuts().payable().stream()
-            .filter(one -> one.amount() > 0 && !isOrdered(one))
+            .filter(
+                one -> one.amount() > 0 && underWay.stream().noneMatch(other -> pays(other, one)))
             .toList();
     if (payable.isEmpty()) {
       return List.of();
@@ -104,12 +106,8 @@ final class ManualDay {
     return List.of(task);
   }
 
-  private boolean isOrdered(Payable one) {
-    return actions.requested().stream()
-        .flatMap(row -> OrderApproved.read(row).stream())
-        .map(approved -> approved.order().payee())
-        .anyMatch(
-            payee -> payee.member().equals(one.bank()) && payee.currency().equals(one.currency()));
+  private static boolean pays(PayOut payOut, Payable balance) {
+    return payOut.member().equals(balance.bank()) && payOut.currency().equals(balance.currency());
   }
 
   /** Always of the whole payable amount, so a repeat finds nothing left to pay. */
