@@ -2,6 +2,7 @@ package io.tallystick.cli.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.account.chain.Chain;
+import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
 import io.tallystick.client.AccountNames;
 import io.tallystick.client.ApiClient;
@@ -13,16 +14,18 @@ import io.tallystick.protocol.Escrows;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
-import io.tallystick.protocol.hash.Sha256;
 import io.tallystick.tables.TextTable;
 import java.io.PrintWriter;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Shows requests that wait for approvals, with all that an approver must know. */
 public final class ApprovalView {
+  /** Each costs a request. Only loads of files have more rows, and those have no rivals. */
+  private static final int RIVAL_ROWS_MAX = 12;
+
   private final ApiClient api;
   private final AccountNames names;
   private final Ledgers ledgers;
@@ -73,7 +76,7 @@ public final class ApprovalView {
                   + ' '
                   + result)
               .strip());
-      request(one, out);
+      content(one, out);
       out.println("requested at: " + Json.text(one, "opened_at"));
       for (JsonNode vote : one.path("approved")) {
         out.println(
@@ -100,14 +103,39 @@ public final class ApprovalView {
     return name + "key " + Json.text(node, keyField);
   }
 
+  /** Prints a waiting request. */
+  public void request(JsonNode waiting, PrintWriter out) {
+    if (waiting.has("legs") && isOvertaken(ApprovalStatement.of(waiting).subject())) {
+      out.println("It is out of date: another step has taken its place. Decline it.");
+    }
+    content(waiting, out);
+  }
+
+  /** Rival chains share the id of one transfer, so the ledger takes only one of them. */
+  private boolean isOvertaken(byte[] rows) {
+    return IntStream.range(0, Math.min(RIVAL_ROWS_MAX, rows.length / TransferRequest.BYTES))
+        .map(row -> row * TransferRequest.BYTES)
+        .mapToObj(at -> new Id(TransferRequest.idHigh(rows, at), TransferRequest.idLow(rows, at)))
+        .anyMatch(this::isTaken);
+  }
+
+  private boolean isTaken(Id transfer) {
+    try {
+      api.get("/v1/transfers/" + transfer.toHex());
+      return true;
+    } catch (TallystickException notSeen) {
+      return false;
+    }
+  }
+
   /**
    * Prints a program's evidence, then what an approval covers, followed by names and notes. These
    * are not signed, unless the transfer's {@code user_data_128} is the digest of its note.
    */
-  public void request(JsonNode waiting, PrintWriter out) {
+  private void content(JsonNode waiting, PrintWriter out) {
     ApprovalStatement statement = ApprovalStatement.of(waiting);
     byte[] rows = statement.isOfTransfers() ? statement.subject() : new byte[0];
-    printEvidence(waiting, rows, out);
+    printEvidence(RequestNotes.evidence(waiting), out);
     subject(waiting).print(out);
     for (int at = 0; at < rows.length; at += TransferRequest.BYTES) {
       printTerms(rows, at, out);
@@ -122,7 +150,7 @@ public final class ApprovalView {
     printAnnotations(waiting, rows, 0, out);
     int at = 0;
     for (JsonNode leg : waiting.path("legs")) {
-      if (!isEvidence(leg, rows, at)) {
+      if (!RequestNotes.isEvidence(leg, rows, at)) {
         printAnnotations(leg, rows, at, out);
       }
       at += TransferRequest.BYTES;
@@ -156,40 +184,17 @@ public final class ApprovalView {
     if (transfer.has("note")) {
       String note = Json.text(transfer, "note");
       out.println(
-          (isSigned(note, rows, at) ? "note, signed by its digest: " : "note: ")
+          (RequestNotes.isSigned(note, rows, at) ? "note, signed by its digest: " : "note: ")
               + RequestNotes.text(note));
     }
   }
 
   /** The indent keeps a line from posing as a field. */
-  private static void printEvidence(JsonNode waiting, byte[] rows, PrintWriter out) {
-    StringBuilder notes = new StringBuilder();
-    int at = 0;
-    for (JsonNode leg : waiting.path("legs")) {
-      if (isEvidence(leg, rows, at)) {
-        notes.append(Json.text(leg, "note"));
-      }
-      at += TransferRequest.BYTES;
-    }
-    if (!notes.isEmpty()) {
+  private static void printEvidence(List<String> lines, PrintWriter out) {
+    if (!lines.isEmpty()) {
       out.println("for the approver, signed by its digest:");
-      RequestNotes.lines(notes.toString()).forEach(line -> out.println("  " + line));
+      lines.forEach(line -> out.println("  " + line));
     }
-  }
-
-  private static boolean isEvidence(JsonNode leg, byte[] rows, int at) {
-    return isSigned(Json.text(leg, "note"), rows, at)
-        && TransferRequest.code(rows, at) == RequestNotes.EVIDENCE;
-  }
-
-  private static boolean isSigned(String note, byte[] rows, int at) {
-    if (at + TransferRequest.BYTES > rows.length) {
-      return false;
-    }
-    byte[] text = note.getBytes(StandardCharsets.UTF_8);
-    ByteBuffer digest = ByteBuffer.wrap(Sha256.of(text, 0, text.length).toBytes());
-    return digest.getLong() == TransferRequest.userData128High(rows, at)
-        && digest.getLong() == TransferRequest.userData128Low(rows, at);
   }
 
   /** The scope of an approval, decoded from the bytes to be signed. */

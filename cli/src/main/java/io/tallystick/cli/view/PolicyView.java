@@ -95,13 +95,21 @@ public final class PolicyView {
 
   /** Waiting requests, one per line. */
   public TextTable list(JsonNode waiting) {
-    return new Columns()
-        .text("waits", "id")
-        .text("kind", "kind")
-        .add(">amount", one -> one.has("legs") ? one.get("legs").size() + " legs" : amount(one))
-        .add(">approved", PolicyView::approved)
-        .text("expires", "expires_at")
-        .of(waiting);
+    Columns columns =
+        new Columns()
+            .text("waits", "id")
+            .text("kind", "kind")
+            .add(">amount", one -> RequestNotes.title(one).isPresent() ? "" : size(one))
+            .add(">approved", PolicyView::approved)
+            .text("expires", "expires_at");
+    if (waiting.valueStream().anyMatch(one -> RequestNotes.title(one).isPresent())) {
+      columns.add("request", one -> RequestNotes.title(one).orElse(""));
+    }
+    return columns.of(waiting);
+  }
+
+  private String size(JsonNode one) {
+    return one.has("legs") ? one.get("legs").size() + " legs" : amount(one);
   }
 
   /** The amount of a waiting transfer, in the ledger that is signed; empty for other requests. */

@@ -30,6 +30,20 @@ const EACH_MAX = 100;
 const SHOWN_MAX = 200;
 const REASON_CHARS_MAX = 200;
 
+/** Each costs a request at every refresh. Only loads of files have more rows, and those have no rivals. */
+const RIVAL_ROWS_MAX = 12;
+export const OVERTAKEN = 'It is out of date: another step has taken its place. Decline it.';
+
+/**
+ * Rival chains share the id of one transfer, so the ledger takes only one of them.
+ *
+ * @param {{id: string}[]} rows
+ */
+export async function isOvertaken(rows) {
+  const taken = await Promise.all(rows.slice(0, RIVAL_ROWS_MAX).map((row) => ifAllowed(find(`/v1/transfers/${row.id}`))));
+  return taken.some(Boolean);
+}
+
 /**
  * The waiting requests, each with its `account`.
  *
@@ -83,6 +97,7 @@ export function show(page) {
     for (const one of found.waiting) {
       if (!decoded.has(one.statement)) decoded.set(one.statement, await decode(one));
       Object.assign(one, decoded.get(one.statement));
+      one.isOvertaken = one.rows?.length > 1 && await isOvertaken(one.rows);
     }
     return found;
   }, (found) => draw({ found, cards: cards(state, found), isBusy: false }));
@@ -162,6 +177,7 @@ function card(request, state, actions) {
   const progress = hasEnded ? badge('No longer waiting') : badge(`${request.approvals_counted} of ${request.approvals_needed} approvals`, 'warn');
   const result = state.results.get(statement);
   return todo({ key: statement, title: [subject(request), ' at ', link('accounts', signed.account, request.guarded), ' ', progress] },
+    request.isOvertaken && !result && notice('warn', OVERTAKEN),
     rows?.length > 1 && evidenceNotice(rows, `${subject(request)}.`),
     facts(...(signed.policy ? policyTerms(request) : rows.length === 1 ? transferTerms(rows[0]) : []),
       ['Requested by', key ? [request.requester_name && `${request.requester_name} of `, request.requester ?? 'the operator', ', key ', h('code', null, key)] : 'Unknown: the request was not signed'],

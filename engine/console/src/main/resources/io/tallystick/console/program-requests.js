@@ -1,7 +1,7 @@
 // The requests that wait for a second person, in words, on the page of their tasks.
 import { Dialog, allTerms, button, tickBox, transferList } from './action-view.js';
 import { find, ifAllowed } from './api.js';
-import { reasonInput, submit, typedReason } from './approvals.js';
+import { OVERTAKEN, isOvertaken, reasonInput, submit, typedReason } from './approvals.js';
 import { evidenceNotice, isEvidence } from './evidence.js';
 import { fromNow, time } from './format.js';
 import { keyInput } from './keyring.js';
@@ -12,11 +12,7 @@ import { withEvents } from './program-events.js';
 import { badge, h, notice } from './view.js';
 
 const RECENT_MAX = 20;
-
-/** Each costs a request at every refresh. Only loads of files have more rows, and those have no rivals. */
-const RIVAL_ROWS_MAX = 12;
 const TONES = { EFFECT: 'info', STALE: 'warn' };
-const OVERTAKEN = { kind: 'STALE', text: 'It is out of date: another step has taken its place. Decline it.' };
 
 /** Statements never change, so each is decoded once. */
 let decoded = new Map();
@@ -50,10 +46,8 @@ function programOf({ code }) {
   return code >= 800 && code < 900 ? 'fx' : undefined;
 }
 
-/** Rival steps share the id of one transfer, so the ledger takes only one of them. */
 async function remarksOn(transfers, remarks) {
-  const taken = await Promise.all(transfers.slice(0, RIVAL_ROWS_MAX).map((row) => ifAllowed(find(`/v1/transfers/${row.id}`))));
-  if (taken.some(Boolean)) return [OVERTAKEN];
+  if (await isOvertaken(transfers)) return [{ kind: 'STALE', text: OVERTAKEN }];
   return remarks.filter(({ code, note, credit }) =>
     transfers.some((row) => row.code === code && row.note === note && (row.amount === '0' || row.credit_account_id === credit)));
 }

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.orderbook.OrderDecisions;
 import io.tallystick.nostro.orderbook.OrderRequests;
 import io.tallystick.nostro.payout.EqualPayOuts;
+import io.tallystick.program.error.ProgramError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,7 +47,7 @@ class EqualPayOutsTest {
       check(payOut, /* isFurther= */ false);
       return false;
     } catch (TallystickException e) {
-      assertThat(e.code()).isEqualTo(BankError.POSSIBLE_DUPLICATE.code());
+      assertThat(e.code()).isEqualTo(ProgramError.POSSIBLE_DUPLICATE.code());
       return true;
     }
   }

@@ -3,10 +3,10 @@ package io.tallystick.nostro;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.money.BankTables;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.payout.PayOutFolders;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.PaymentOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,7 +69,7 @@ class OldCopyTest {
   private void assertStopped(PayOut payOut) {
     assertThatThrownBy(() -> program.payWithApproval(payOut))
         .hasMessageContaining("./tallystick recover")
-        .hasFieldOrPropertyWithValue("code", BankError.LEDGER_OUTDATED.code());
+        .hasFieldOrPropertyWithValue("code", ProgramError.LEDGER_OUTDATED.code());
     assertThat(bank.has("NORTH")).isEqualTo(100_00);
     assertThat(folder.resolve("data/cards/bank/out")).doesNotExist();
   }

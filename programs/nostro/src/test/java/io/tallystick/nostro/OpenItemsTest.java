@@ -330,11 +330,14 @@ final class OpenItemsTest {
             + notice("910", "N-2", "20,", ":52A:SOUTATWW"));
     bank.load(statement("0", 100, 150, "0 C50 -"));
 
-    bank.approve(
+    PaymentOutcome outcome =
         bank.decisions()
             .match(
-                bank.item(50_00).name(),
-                List.of(bank.item(30_00).name(), bank.item(20_00).name())));
+                bank.item(50_00).name(), List.of(bank.item(30_00).name(), bank.item(20_00).name()));
+    assertThat(bank.ledger.awaitingApproval())
+        .anySatisfy(
+            row -> assertThat(row.note()).startsWith("Summary: Match 3 items, total 100.00 EUR."));
+    bank.approve(outcome);
 
     bank.assertReconciled(30_00, 20_00);
   }

@@ -89,6 +89,25 @@ class ApprovedExchangeTest {
   }
 
   @Test
+  void theListMarksAChainWhoseIdARivalHasTaken() throws Exception {
+    try (TestNode node = node()) {
+      setUp(node);
+      pair(node, "fx-1");
+      assertThat(node.client("approval", "list").out())
+          .contains("2 legs")
+          .doesNotContain("out of date");
+
+      node.create(
+          "/v1/transfers",
+          """
+          {"id":"fx-1:d","debit_account_id":"bank-a:usd","credit_account_id":"bank-b:usd","amount":"1",
+           "ledger":"USD","code":7}""");
+
+      assertThat(node.client("approval", "list").out()).contains("It is out of date");
+    }
+  }
+
+  @Test
   void bothLegsSettleWhenTheLastOfFourApprovalsIsThereAlsoAfterARestart() throws Exception {
     String id;
     try (TestNode node = node()) {

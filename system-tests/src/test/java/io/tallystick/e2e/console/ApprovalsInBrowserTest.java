@@ -161,6 +161,19 @@ class ApprovalsInBrowserTest extends BrowserCase {
   }
 
   @Test
+  void a_chain_whose_rival_has_settled_is_out_of_date() throws Exception {
+    String guarded = with(transfer("step", "vault", "17"), "\"flags\":[\"linked\"]");
+    post("/v1/transfers", "[%s,%s]".formatted(guarded, transfer("matter", "17", UUID)), 202);
+    signIn(reader, "#/approvals");
+    browser.await("2 linked transfers");
+    assertThat(card(1)).doesNotContain("out of date");
+
+    post("/v1/transfers", transfer("matter", UUID, "17"), 200);
+
+    browser.await("It is out of date");
+  }
+
+  @Test
   void a_result_stays_on_its_card_and_in_the_past_requests() throws Exception {
     for (String id : new String[] {"first", "second", "third"}) {
       post("/v1/transfers", transfer(id, "vault", "main"), 202);

@@ -103,6 +103,9 @@ class CoveredDebtTest {
     day.serve();
 
     assertThat(ShownPage.json(day.pages(), "requests").findValuesAsText("kind")).contains("STALE");
+    long debt = day.ledger.net("cards-owes:B:EUR");
+    assertThat(day.ledger.approveAll()).doesNotContain("created").hasSize(1);
+    assertThat(day.ledger.net("cards-owes:B:EUR")).isEqualTo(debt).isNegative();
   }
 
   @Test

@@ -33,8 +33,9 @@ public final class ApprovedImports {
    * An approved import that needs a person.
    *
    * @param refusal why the server dropped it; empty if no server has tried it
+   * @param arguments as the request has stored them; empty for a file
    */
-  public record Undone(ImportRequested request, Optional<String> refusal) {}
+  public record Undone(ImportRequested request, Optional<String> refusal, List<String> arguments) {}
 
   public ApprovedImports(Ledger ledger) {
     this.ledger = ledger;
@@ -70,15 +71,30 @@ public final class ApprovedImports {
       if (dropped.isPresent()) {
         if (!isRenewed(request, dropped.get(), approvals)) {
           undone.add(
-              new Undone(request, ImportDropped.read(dropped.get()).map(ImportDropped::reason)));
+              new Undone(
+                  request,
+                  ImportDropped.read(dropped.get()).map(ImportDropped::reason),
+                  arguments(request)));
         }
       } else if (hasReminder(request)
           && resumed.stream().noneMatch(request::isEndedBy)
           && (now.isAfter(approval.time().plus(SERVERS_TIME)) || arguments(request).isEmpty())) {
-        undone.add(new Undone(request, Optional.empty()));
+        undone.add(new Undone(request, Optional.empty(), arguments(request)));
       }
     }
     return undone;
+  }
+
+  /** The requests that wait for approval, and the approved ones that a server has yet to end. */
+  public List<ImportRequested> underWay(Subject subject) {
+    // Read first, so that one which is approved meanwhile is not missed.
+    List<ImportRequested> all = new ArrayList<>();
+    ledger.awaitingApproval().stream()
+        .filter(row -> row.code() == Codes.IMPORT_REQUEST)
+        .forEach(row -> all.add(ImportRequested.of(row)));
+    approvals(Math.max(0, ledger.newestNs() - VALID.toNanos()))
+        .forEach(row -> all.add(ImportRequested.of(row)));
+    return all.stream().filter(one -> one.subject() == subject && !hasEnded(one)).toList();
   }
 
   private static boolean isRenewed(

@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Makes imports wait for the approvers of {@code control}, if it has any.
@@ -80,7 +79,7 @@ public final class ImportApprovals {
       return true;
     }
     ShownRows shown = rows.get();
-    return resumes(requestOf(subject, shown, shown.sentences()), shown.sentences());
+    return resumes(subject, shown, shown.sentences());
   }
 
   /**
@@ -100,7 +99,7 @@ public final class ImportApprovals {
       ShownRows shown = show.read(copy.path());
       List<String> lines = new ArrayList<>(shown.sentences());
       lines.add("The file has the SHA-256 " + sha256 + '.');
-      return resumes(requestOf(subject, shown, lines), lines)
+      return resumes(subject, shown, lines)
           ? Optional.of(importer.read(copy.path()))
           : Optional.empty();
     }
@@ -118,8 +117,8 @@ public final class ImportApprovals {
       return Optional.of(change.get());
     }
     ShownRows shown = rows.get();
-    return carryOut(
-        requestOf(subject, shown, shown.sentences()), shown.sentences(), arguments, change);
+    ImportRequested request = requestOf(subject, shown, shown.sentences());
+    return carryOut(request, headed(request, shown, shown.sentences()), arguments, change);
   }
 
   /**
@@ -144,6 +143,7 @@ public final class ImportApprovals {
     changes.forEach(change -> numbers.put(change.table(), change.number()));
     // The sentences contain each table's digest and the number of its change.
     ImportRequested request = ImportRequested.ofTables(subject, digest("", sentences), numbers);
+    sentences.add(0, Evidence.summary(request.text()));
     return carryOut(request, sentences, arguments, load);
   }
 
@@ -151,14 +151,26 @@ public final class ImportApprovals {
     return new ImportRequested(subject, digest(rows.digest(), lines), rows.summary());
   }
 
+  /** The request's id covers only {@code lines}, so an approval that 0.8 requested still fits. */
+  private static List<String> headed(ImportRequested request, ShownRows rows, List<String> lines) {
+    ImportRequested counted =
+        new ImportRequested(request.subject(), request.digest(), rows.countedSummary());
+    List<String> all = new ArrayList<>(List.of(Evidence.summary(counted.text())));
+    all.addAll(rows.warnings());
+    all.addAll(lines);
+    return all;
+  }
+
   private static String digest(String contentDigest, List<String> lines) {
     return KeyedIds.hex(new KeyedIds("").digest(contentDigest + '\n' + String.join("\n", lines)));
   }
 
   /** Requests the import of a file. If it is approved, ends its reminder and returns true. */
-  private boolean resumes(ImportRequested request, List<String> lines) {
-    boolean isApproved =
-        isApproved(request, Stream.concat(lines.stream(), Stream.of(REPEAT)).toList(), List.of());
+  private boolean resumes(Subject subject, ShownRows rows, List<String> lines) {
+    ImportRequested request = requestOf(subject, rows, lines);
+    List<String> shown = headed(request, rows, lines);
+    shown.add(REPEAT);
+    boolean isApproved = isApproved(request, shown, List.of());
     if (isApproved) {
       settles(List.of(new ImportResumed(request).posting()));
     }

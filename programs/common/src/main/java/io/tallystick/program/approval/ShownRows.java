@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 
 /**
  * The rows of an import as the approver reads them: totals, and as many rows as fit into a request.
@@ -32,6 +34,8 @@ public final class ShownRows {
   private final MessageDigest sha256 = KeyedIds.sha256();
   private final List<String> shown = new ArrayList<>();
   private final Map<String, BigDecimal> totals = new TreeMap<>();
+  private final Map<String, Integer> counts = new HashMap<>();
+  private final List<String> warnings = new ArrayList<>();
   private byte[] digest = new byte[0];
   private int roomChars;
   private long omitted;
@@ -71,7 +75,19 @@ public final class ShownRows {
    * @param scale decimal places of the currency
    */
   public void count(String what, String currency, long minorUnits, int scale) {
-    totals.merge(what + ": " + currency, BigDecimal.valueOf(minorUnits, scale), BigDecimal::add);
+    String name = what + ": " + currency;
+    totals.merge(name, BigDecimal.valueOf(minorUnits, scale), BigDecimal::add);
+    counts.merge(name, 1, Integer::sum);
+  }
+
+  /** Adds a doubt that may have changed when the request is repeated, so no digest covers it. */
+  public ShownRows warn(String sentence) {
+    warnings.add(sentence);
+    return this;
+  }
+
+  List<String> warnings() {
+    return warnings;
   }
 
   /** Names a sender, or what else identifies the import, in the request's title. */
@@ -84,8 +100,19 @@ public final class ShownRows {
 
   /** The names and totals. A part that does not fit is omitted whole, so no amount is cut. */
   String summary() {
+    return summary(ShownRows::total);
+  }
+
+  /** Like {@link #summary()}, which is stored, but with the number of rows in each total. */
+  String countedSummary() {
+    return summary(
+        (name, sum) ->
+            total(name, sum) + (counts.get(name) > 1 ? " in " + counts.get(name) + " rows" : ""));
+  }
+
+  private String summary(BiFunction<String, BigDecimal, String> total) {
     List<String> parts = new ArrayList<>(names);
-    totals.forEach((name, sum) -> parts.add(total(name, sum)));
+    totals.forEach((name, sum) -> parts.add(total.apply(name, sum)));
     StringJoiner summary = new StringJoiner("; ");
     for (String part : parts) {
       if (summary.length() + part.length() > SUMMARY_CHARS_MAX) {

@@ -97,6 +97,10 @@ public enum ProgramError implements ErrorCode {
       CONFLICT,
       "A command against [a drill](../operate/backup.md#rehearse-a-restore) names a live folder, or"
           + " one against the live ledger names a drill's folder."),
+  FOLDER_WITHIN_NODE(
+      CONFLICT,
+      "The program's folder is within a node's data folder, and its user cannot [record"
+          + " pay-outs](../banks/payment-orders.md#an-old-copy-of-the-ledger) beside that folder."),
   FUNDS_MISSING(UNPROCESSABLE, "The pay-out is more than the member may take out."),
   HOST_REFUSED(FORBIDDEN, "The console was opened under a host name that it does not serve."),
   INTERNAL_ERROR(
@@ -107,6 +111,10 @@ public enum ProgramError implements ErrorCode {
       UNAVAILABLE,
       "A [standby](../operate/standby.md) has taken over, and repeats the work. No action is"
           + " required."),
+  LEDGER_OUTDATED(
+      CONFLICT,
+      "Pay-outs have stopped, because the node runs on [an old"
+          + " copy](../banks/payment-orders.md#an-old-copy-of-the-ledger) that lacks a pay-out."),
   LEDGER_RESTORED(
       CONFLICT,
       "The ledger was [recovered](../banks/payment-orders.md#after-a-recovery) while the program"
@@ -145,6 +153,10 @@ public enum ProgramError implements ErrorCode {
       CONFLICT,
       "Pay-outs are stopped since [a recovery](../banks/payment-orders.md#after-a-recovery) of"
           + " the ledger."),
+  POSSIBLE_DUPLICATE(
+      UNPROCESSABLE,
+      "The bank's entry may be booked already, as a manual pay-in, an order, a draw or a notice. Or"
+          + " a manual pay-out [equals another](../banks/payment-orders.md#equal-pay-outs)."),
   READ_TIMED_OUT(UNAVAILABLE, "A console page could not be read from the ledger in time."),
   REFERENCE_USED(CONFLICT, "The reference already belongs to a payment with other values."),
   REFUSED_TOO_OFTEN(UNPROCESSABLE, "The step has used up all its attempts."),

@@ -23,6 +23,7 @@ public final class ProgramEvents {
       case Codes.IMPORT_REQUEST -> Optional.of(ImportRequested.of(row));
       case Codes.CARD_LEASE, Codes.FX_LEASE -> none.or(() -> LeaseRecorded.read(row));
       case Codes.EVIDENCE -> Optional.of(EvidenceStated.of(row));
+      case Codes.PAY_OUT_FILE -> none.or(() -> BookingMissed.read(row));
       case Codes.QUARANTINE -> Optional.of(MoneyQuarantined.of(row));
       case Codes.QUARANTINE_DEBT -> Optional.of(new ForeignMoneySpent());
       case Codes.QUARANTINE_CONTROL -> Optional.of(QuarantineRequested.of(row));

@@ -111,7 +111,7 @@ class ImportApprovalsTest {
   void aCellCannotForgeALine() {
     loads("fees", "\"a\nNew line 3: \\n\"");
     assertThat(ProgramEvents.read(ledger.awaitingApproval().get(1)).orElseThrow().text())
-        .hasLineCount(3);
+        .hasLineCount(4);
   }
 
   /** The file is replaced while it is imported. */
@@ -148,7 +148,8 @@ class ImportApprovalsTest {
     assertThat(approvals.admits(Subject.PAYMENTS, () -> manyRowsAnd("a"))).isFalse();
     assertThat(ledger.awaitingApproval().get(1).note())
         .startsWith(
-            "Total of payments: EUR 10,000.00.\\nWarning: 9761 of 10001 rows are not shown");
+            "Summary: Queue payments in the payers' names: payments: EUR 10,000.00 in 10000 rows."
+                + "\\nTotal of payments: EUR 10,000.00.\\nWarning: 9761 of 10001 rows are not shown");
     ledger.approveAll();
     assertThat(approvals.admits(Subject.PAYMENTS, () -> manyRowsAnd("a"))).isTrue();
     assertThat(approvals.admits(Subject.PAYMENTS, () -> manyRowsAnd("b"))).isFalse();

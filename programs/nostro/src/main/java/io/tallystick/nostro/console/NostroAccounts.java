@@ -4,7 +4,6 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.event.BankEvents;
 import io.tallystick.nostro.event.entry.ItemDecided;
-import io.tallystick.nostro.event.order.BookingMissed;
 import io.tallystick.nostro.event.order.OrderApproved;
 import io.tallystick.nostro.item.OpenItems;
 import io.tallystick.nostro.match.BookingDay;
@@ -21,7 +20,6 @@ import io.tallystick.nostro.orderbook.OrderLine;
 import io.tallystick.nostro.orderbook.OrderRequests;
 import io.tallystick.nostro.orderbook.OrderRequests.Stage;
 import io.tallystick.nostro.orderbook.OrderRequests.Unpaid;
-import io.tallystick.nostro.payout.BookingMarks;
 import io.tallystick.nostro.payout.PayOutFolders;
 import io.tallystick.nostro.payout.UnwrittenFiles;
 import io.tallystick.nostro.reconcile.Backlog;
@@ -33,10 +31,12 @@ import io.tallystick.nostro.table.Nostro;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.PageClock;
 import io.tallystick.program.console.RequestRemark;
+import io.tallystick.program.event.BookingMissed;
 import io.tallystick.program.event.Event;
 import io.tallystick.program.event.EventReader;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.WaitingRow;
+import io.tallystick.program.treasury.BookingMarks;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -128,7 +128,7 @@ public final class NostroAccounts {
   }
 
   Optional<BookingMissed> missedBooking() {
-    return BookingMarks.missed(money);
+    return BookingMarks.missed(ledger, money.program());
   }
 
   /** The members with an account in a currency, in alphabetical order. */

@@ -1,6 +1,5 @@
 package io.tallystick.nostro.console;
 
-import io.tallystick.nostro.event.order.BookingMissed;
 import io.tallystick.nostro.order.OrderState;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.nostro.order.PaymentOrder;
@@ -14,6 +13,7 @@ import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.Task;
 import io.tallystick.program.console.Tone;
 import io.tallystick.program.console.action.Action;
+import io.tallystick.program.event.BookingMissed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -38,10 +38,6 @@ public enum BankError implements ErrorCode {
       UNPROCESSABLE, "The ledger refused to book a bank entry, even to the suspense account."),
   ENTRY_UNREADABLE(INTERNAL, "The ledger holds a bank entry whose note this release cannot read."),
   FILE_NOT_LOADED(UNPROCESSABLE, "Loading a bank's file failed part of the way."),
-  FOLDER_WITHIN_NODE(
-      CONFLICT,
-      "The program's folder is within a node's data folder, and its user cannot [record"
-          + " pay-outs](../banks/payment-orders.md#an-old-copy-of-the-ledger) beside that folder."),
   ID_ALREADY_FAILED(
       UNPROCESSABLE,
       "The ledger refused this decision on an open item before, which used up its id."),
@@ -53,10 +49,6 @@ public enum BankError implements ErrorCode {
   ITEM_ON_STATEMENT(
       UNPROCESSABLE, "The open item cannot be dropped, because a statement confirms it."),
   ITEMS_DO_NOT_MATCH(UNPROCESSABLE, "The named open items do not offset each other."),
-  LEDGER_OUTDATED(
-      CONFLICT,
-      "Pay-outs have stopped, because the node runs on [an old"
-          + " copy](../banks/payment-orders.md#an-old-copy-of-the-ledger) that lacks an order."),
   MESSAGE_MALFORMED(INVALID, "A bank's file or a SWIFT message is damaged or incomplete."),
   MESSAGE_TYPE_MISSING(
       INVALID, "An MT900 or MT910 lacks the header that says whether it is a debit or a credit."),
@@ -97,10 +89,6 @@ public enum BankError implements ErrorCode {
   PAYER_UNKNOWN(
       UNPROCESSABLE,
       "A credit cannot be returned, because the bank's report lacks a detail of its payer."),
-  POSSIBLE_DUPLICATE(
-      UNPROCESSABLE,
-      "The bank's entry may be booked already, as a manual pay-in, an order, a draw or a notice. Or"
-          + " a manual pay-out [equals another](../banks/payment-orders.md#equal-pay-outs)."),
   REPORTED_BY_BANK(
       CONFLICT,
       "The bank has already reported this payment, so a manual pay-in would credit it twice."),

@@ -1,7 +1,6 @@
 package io.tallystick.nostro.event;
 
 import io.tallystick.nostro.event.entry.EntryEvents;
-import io.tallystick.nostro.event.order.BookingMissed;
 import io.tallystick.nostro.event.order.FolderClaimed;
 import io.tallystick.nostro.event.order.FurtherPayOutStated;
 import io.tallystick.nostro.event.order.OrderApproved;
@@ -51,7 +50,6 @@ public final class BankEvents {
               .or(() -> PayOutFileBegun.read(row))
               .or(() -> PayOutFileWritten.read(row))
               .or(() -> FolderClaimed.read(row))
-              .or(() -> BookingMissed.read(row))
               .or(() -> FurtherPayOutStated.read(row));
       case Codes.BANK_DEBT -> DebtRepaid.read(row).map(repaid -> repaid);
       default -> EntryEvents.read(row, payer -> payer);

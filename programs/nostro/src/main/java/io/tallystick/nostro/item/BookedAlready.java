@@ -1,11 +1,11 @@
 package io.tallystick.nostro.item;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.reconcile.BankLedger;
+import io.tallystick.program.error.ProgramError;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -64,7 +64,7 @@ final class BookedAlready {
   }
 
   private static TallystickException duplicate(OpenItem item, String what) {
-    return BankError.POSSIBLE_DUPLICATE.error(
+    return ProgramError.POSSIBLE_DUPLICATE.error(
         "%s may be %s. If it is another payment, add --further".formatted(item.name(), what));
   }
 }

@@ -204,11 +204,12 @@ public final class ItemDecisions {
   public PaymentOutcome match(String name, List<String> others) {
     Standing standing = items.standingWith(others);
     Finding item = item(standing, name, UNIDENTIFIED, HELD_LINE, HELD_NOTICE, UNCONFIRMED, GAP);
-    Consumer<ItemRows> decision =
-        new ItemMatch(items, standing, item, () -> owner(NETWORK)).with(others);
+    ItemMatch match = new ItemMatch(items, standing, item, () -> owner(NETWORK));
+    Consumer<ItemRows> decision = match.with(others);
+    Evidence original = original(items.worded(item));
     return requests.submit(
         decided(Kind.MATCH, item.item().name(), String.join(" ", others)),
-        original(items.worded(item)),
+        match.title(others).map(title -> original.below(List.of(title))).orElse(original),
         decision);
   }
 

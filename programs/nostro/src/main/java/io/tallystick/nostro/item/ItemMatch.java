@@ -11,12 +11,14 @@ import io.tallystick.nostro.money.MemberMoney.Typed;
 import io.tallystick.nostro.orderbook.OrderBook;
 import io.tallystick.nostro.reconcile.Standing;
 import io.tallystick.nostro.register.ManualPayIn;
+import io.tallystick.program.event.Evidence;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Works out what {@code bank item match} means for an item and whatever else it names. */
 final class ItemMatch {
@@ -49,6 +51,20 @@ final class ItemMatch {
       throw misfit("an item is named twice");
     }
     return withEntries(all);
+  }
+
+  /** The title of a match with several other items. Their amounts are added without signs. */
+  Optional<String> title(List<String> names) {
+    if (names.size() < 2) {
+      return Optional.empty();
+    }
+    long total =
+        Stream.concat(Stream.of(item), names.stream().flatMap(name -> entry(name).stream()))
+            .mapToLong(one -> Math.abs(amount(one)))
+            .sum();
+    String text = items.bank().account().money().text(total, items.nostro().currency());
+    return Optional.of(
+        Evidence.summary("Match %d items, total %s.".formatted(names.size() + 1, text)));
   }
 
   /** An open item with an amount, or a payment that is not open, such as a notice of today. */

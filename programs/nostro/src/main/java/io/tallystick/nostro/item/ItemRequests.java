@@ -11,6 +11,7 @@ import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.reconcile.BankLedger;
 import io.tallystick.nostro.register.DuplicateCredits;
 import io.tallystick.nostro.register.ManualPayIn;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.Evidence;
 import io.tallystick.program.event.EvidenceStated;
 import io.tallystick.program.ledger.ChainAttempts;
@@ -134,7 +135,7 @@ final class ItemRequests {
   }
 
   private static TallystickException booked(ManualPayIn twin) {
-    return BankError.POSSIBLE_DUPLICATE.error(
+    return ProgramError.POSSIBLE_DUPLICATE.error(
         "%s was credited with this amount by the manual pay-in %s. If that is the same payment, match the item with %s. If it is a further payment, add --further"
             .formatted(twin.member(), twin.reference(), twin.name()));
   }

@@ -20,6 +20,7 @@ import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.WaitingRow;
+import io.tallystick.program.treasury.PossibleDuplicate;
 import io.tallystick.protocol.Id;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -127,11 +128,12 @@ public final class OrderRequests {
     return false;
   }
 
+  /** The doubt is read from the ledger, so every repeat of the request has the same. */
   private Evidence withDoubt(Evidence evidence, PaymentOrder order) {
     return ledger
         .find(FurtherPayOutStated.id(money.ids(), PayOut.of(order)))
         .flatMap(FurtherPayOutStated::read)
-        .map(further -> evidence.and(further.warning()))
+        .map(further -> evidence.and(new PossibleDuplicate(further.equal()).warning()))
         .orElse(evidence);
   }
 

@@ -2,7 +2,6 @@ package io.tallystick.nostro.payout;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.desk.BankProgram;
-import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.event.order.FurtherPayOutStated;
 import io.tallystick.nostro.event.order.PayOutFileDue;
 import io.tallystick.nostro.money.Approvals;
@@ -15,19 +14,18 @@ import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.treasury.EqualPayIns;
+import io.tallystick.program.treasury.PossibleDuplicate;
 import io.tallystick.protocol.Id;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Questions a manual pay-out that may repeat another under a new reference: one with the same
  * member, currency and amount that was booked in the last four days, is requested, or is due.
  */
 public final class EqualPayOuts {
-  private static final int NAMED_MAX = 3;
 
   private final Ledger ledger;
   private final BankProgram program;
@@ -68,15 +66,11 @@ public final class EqualPayOuts {
     if (equal.isEmpty()) {
       return;
     }
-    String named =
-        equal.stream().limit(NAMED_MAX).map(PayOut::reference).collect(Collectors.joining(", "));
+    PossibleDuplicate doubt = PossibleDuplicate.of(equal.stream().map(PayOut::reference));
     if (!isFurther) {
-      throw BankError.POSSIBLE_DUPLICATE.error(
-          ("a pay-out of %s to %s was made in the last four days, or is under"
-                  + " way (%s). If this is a further payment, repeat the command with --further")
-              .formatted(money.text(payOut.amount(), payOut.currency()), payOut.member(), named));
+      throw doubt.refusal(money.text(payOut.amount(), payOut.currency()), payOut.member());
     }
-    record(payOut, new FurtherPayOutStated(named));
+    record(payOut, new FurtherPayOutStated(doubt.equal()));
   }
 
   private static boolean isEqual(PayOut other, PayOut payOut) {

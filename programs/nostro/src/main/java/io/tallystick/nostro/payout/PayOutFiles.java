@@ -16,6 +16,7 @@ import io.tallystick.program.file.OrderNotWritten;
 import io.tallystick.program.file.Pacs009;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.treasury.BookingMarks;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -41,7 +42,7 @@ final class PayOutFiles {
     this.folders = folders;
     this.unwritten = new UnwrittenFiles(money);
     this.folder = new FolderCheck(money, folders);
-    this.marks = new BookingMarks(money, folders);
+    this.marks = folders.bookingMarks(money);
   }
 
   /** See {@link BookingMarks#requireBookings}. */
@@ -131,7 +132,8 @@ final class PayOutFiles {
 
   private void mark(PayOut payOut) throws OrderNotWritten {
     try {
-      marks.mark(payOut);
+      // Releases up to 0.6 booked advices without this row.
+      marks.mark(ids.state(payOut.key(), 1));
     } catch (IOException e) {
       throw new OrderNotWritten(e);
     }

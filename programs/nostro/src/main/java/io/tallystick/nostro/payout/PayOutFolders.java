@@ -2,8 +2,11 @@ package io.tallystick.nostro.payout;
 
 import io.tallystick.base.Checks;
 import io.tallystick.nostro.load.BankFolder;
+import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.program.inbox.FolderId;
+import io.tallystick.program.treasury.BookingMarks;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -30,6 +33,12 @@ public record PayOutFolders(Path orders, Path advices, Path marks, Optional<Path
         bank.resolveSibling("payments"),
         bank,
         Optional.of(bank.toAbsolutePath().getParent()));
+  }
+
+  BookingMarks bookingMarks(MemberMoney money) {
+    // A command with --out and without --folder leaves its mark beside its file.
+    return new BookingMarks(
+        money.ledger(), money.program(), money.none(), marks, List.of(orders, advices));
   }
 
   /** The folders of a command with the options {@code --folder} and {@code --out}. */

@@ -117,7 +117,7 @@ public final class PayOutRunner {
     files.requireWritable();
     long newestNs = ledger.newestNs();
     if (newestNs != checkedNs) {
-      new BookingMarks(money, folders).requireBookings();
+      folders.bookingMarks(money).requireBookings();
       checkedNs = payApproved(money, tables, isBookedHere) ? newestNs : 0;
     }
     recalls.run(money, newestNs);

@@ -20,6 +20,7 @@ import io.tallystick.nostro.orderbook.OrderRequests;
 import io.tallystick.nostro.payout.PayOuts.Paid;
 import io.tallystick.nostro.reconcile.BankLedger;
 import io.tallystick.nostro.register.ManualPayIn;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.Evidence;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
@@ -92,7 +93,7 @@ public final class Returns {
     OpenItems items = OpenItems.holding(money, tables, name);
     List<ManualPayIn> equal = items.bank().manualPayIns(credit(items, name).amount());
     if (!equal.isEmpty()) {
-      throw BankError.POSSIBLE_DUPLICATE.error(
+      throw ProgramError.POSSIBLE_DUPLICATE.error(
           ("this credit may be the money of the manual pay-in %s. If it is, match the two. If it is"
                   + " another payment, repeat the command with --further")
               .formatted(equal.get(0).name()));

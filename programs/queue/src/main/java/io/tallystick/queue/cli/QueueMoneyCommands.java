@@ -1,6 +1,5 @@
 package io.tallystick.queue.cli;
 
-import io.tallystick.program.approval.ImportApprovals;
 import io.tallystick.program.cli.PaymentCommand;
 import io.tallystick.program.cli.PaymentReport;
 import io.tallystick.program.cli.RequestOptions;
@@ -9,9 +8,11 @@ import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.queue.settle.QueueFunding;
 import io.tallystick.queue.settle.payment.PaymentName;
+import java.io.IOException;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code queue pay-in} and {@code queue pay-out}. */
@@ -24,10 +25,10 @@ final class QueueMoneyCommands {
 
     @Mixin final RequestOptions waiting = new RequestOptions();
 
-    abstract PaymentOutcome move(Ledger ledger, QueueFunding.Money money);
+    abstract PaymentOutcome move(Ledger ledger, QueueFunding.Money money) throws IOException;
 
     @Override
-    protected final int run(Ledger ledger) {
+    protected final int run(Ledger ledger) throws IOException {
       String code = currency(currency);
       long minorUnits = amount(amount, code);
       PaymentName name =
@@ -54,10 +55,17 @@ final class QueueMoneyCommands {
           "Pay out a bank's balance in the queue. If control has approvers, serve books it after their approval.",
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} A EUR 50 --reference out-1"})
   static final class PayOut extends Move {
+    @Mixin final QueueFolder place = new QueueFolder();
+
+    @Option(
+        names = "--further",
+        description =
+            "It is a further payment, besides an equal pay-out that is recent or under way.")
+    boolean isFurther;
+
     @Override
-    PaymentOutcome move(Ledger ledger, QueueFunding.Money money) {
-      return new QueueSteps(ledger, context.clock())
-          .payOut(money, who(), new ImportApprovals(ledger));
+    PaymentOutcome move(Ledger ledger, QueueFunding.Money money) throws IOException {
+      return new QueuePayOuts(ledger, place.folder).request(money, who(), isFurther);
     }
   }
 }

@@ -10,6 +10,7 @@ import io.tallystick.program.cli.PolicyWatch;
 import io.tallystick.program.cli.Scheduler;
 import io.tallystick.program.cli.ServerLog;
 import io.tallystick.program.currency.Money;
+import io.tallystick.program.event.ImportRequested.Subject;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.queue.settle.QueueRounds;
 import io.tallystick.queue.settle.QueueRounds.When;
@@ -19,6 +20,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import picocli.CommandLine.Command;
@@ -34,6 +36,7 @@ import picocli.CommandLine.Option;
     footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} --every 10"})
 final class QueueServeCommand extends LedgerCommand {
   private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(5);
 
   /** Decimal places of the option {@code --rise}, whatever the currency has. */
   private static final int RISE_PLACES = 2;
@@ -51,6 +54,7 @@ final class QueueServeCommand extends LedgerCommand {
       description = "Also run when a bank's balance has risen by this amount, such as 5000.00.")
   String rise;
 
+  @Mixin final QueueFolder place = new QueueFolder();
   @Mixin final SolverOptions solver = new SolverOptions();
 
   @Override
@@ -64,11 +68,20 @@ final class QueueServeCommand extends LedgerCommand {
     if (!isJson()) {
       log.log("a run every " + everySeconds + " s", log.event("started"));
     }
-    try (Scheduler tasks = context.schedulers().create(3, log::failure)) {
+    try (Scheduler tasks = context.schedulers().create(4, log::failure)) {
       tasks.every(PAUSE, new Attempts(() -> rounds.turn(run -> log(run, log)), log::failure));
+      QueuePayOuts payOuts = new QueuePayOuts(ledger, place.folder);
+      // Its finding also stops the commands of other folders.
+      tasks.every(BETWEEN_CHECKS, new Attempts(payOuts::requireBookings, log::failure));
       ApprovedChanges approved =
           new ApprovedChanges(
-              ledger, new QueueSteps(ledger, context.clock()).approved(), new ChangeLog(log));
+              ledger,
+              Map.of(
+                  Subject.PAYMENTS,
+                  new QueueSteps(ledger, context.clock())::submitApproved,
+                  Subject.QUEUE_PAY_OUT,
+                  payOuts::payApproved),
+              new ChangeLog(log));
       tasks.every(ApprovedChanges.PAUSE, new Attempts(approved::run, log::failure));
       PolicyWatch.start(tasks, ledger, log);
       return tasks.await();

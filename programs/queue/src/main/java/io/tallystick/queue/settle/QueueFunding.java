@@ -1,6 +1,7 @@
 package io.tallystick.queue.settle;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.client.Attempts;
 import io.tallystick.client.ChainResult;
 import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.event.PayInEntered;
@@ -16,9 +17,12 @@ import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
+import io.tallystick.program.ledger.Query;
 import io.tallystick.program.ledger.Settled;
+import io.tallystick.program.treasury.EqualPayIns;
 import io.tallystick.program.treasury.Treasury;
 import io.tallystick.program.treasury.Treasury.Booking;
+import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferResult;
 import io.tallystick.queue.settle.chain.QueueAccounts;
 import io.tallystick.queue.settle.chain.QueueCode;
@@ -117,6 +121,24 @@ public final class QueueFunding {
   /** Throws {@code reference_used} if a different pay-out has its reference. */
   public boolean isPaidOut(Money money) {
     return treasury.isBooked(payOutBooking(money, ""));
+  }
+
+  /** The id under which a pay-out is booked, or would be. */
+  public Id payOutId(Money money) {
+    Booking booking = payOutBooking(money, "");
+    return Attempts.first(
+        attempt ->
+            Optional.of(booking.row().apply(attempt).id()).filter(id -> !ledger.isRefused(id)));
+  }
+
+  /** The recent pay-outs with the same bank, currency and amount, oldest first. */
+  public List<PaymentName> recentlyPaidOut(Money money) {
+    long fromNs = Math.max(0, ledger.newestNs() - EqualPayIns.RECENT.toNanos());
+    return ledger.find(Query.of(QueueCode.PAY_OUT).between(fromNs, Long.MAX_VALUE)).stream()
+        .filter(row -> row.movement().equals(movement(money)))
+        .flatMap(row -> PayOutBooked.read(row).stream())
+        .map(booked -> PaymentName.parse(booked.reference()))
+        .toList();
   }
 
   private Booking payOutBooking(Money money, String who) {

@@ -2,7 +2,9 @@ package io.tallystick.queue.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.options.Invocation;
 import io.tallystick.options.grammar.CommandRunner;
+import io.tallystick.program.cli.ManualScheduler;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.memory.InMemoryLedger;
 import io.tallystick.queue.settle.chain.QueueCode;
@@ -11,6 +13,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -29,7 +32,10 @@ class QueueCommandTest {
     PrintWriter out = new PrintWriter(text, true);
     CommandRunner queue =
         QueueCommandLine.create(
-            new ProgramContext(out, out, any -> ledger, () -> NOW, Map.of("USER", "anna")));
+            ManualScheduler.in(
+                new ProgramContext(
+                    new Invocation(out, out, Map.of("USER", "anna"), folder, () -> NOW),
+                    any -> ledger)));
     return queue.execute(line.split(" "));
   }
 
@@ -41,6 +47,79 @@ class QueueCommandTest {
   private void refuses(String line, int exitCode, String answer) {
     assertThat(run(line)).as(line).isEqualTo(exitCode);
     assertThat(text.toString()).contains(answer);
+  }
+
+  private void fund() {
+    run("pay-in B EUR 10 --reference 1");
+    ledger.approveAll();
+  }
+
+  @Test
+  void aPayOutThatEqualsOneOfTheLastFourDaysNeedsFurther() {
+    fund();
+    tells("pay-out B EUR 2 --reference first", "done");
+
+    refuses("pay-out B EUR 2 --reference second", 1, "possible_duplicate");
+    assertThat(text.toString()).contains("(first)", "--further");
+    tells("pay-out B EUR 1 --reference smaller", "done");
+    tells("pay-out B EUR 2 --reference second --further", "done");
+    tells("pay-out B EUR 2 --reference first", "was done before");
+    ledger.pass(Duration.ofDays(5));
+    tells("pay-in B EUR 1 --reference 2", "waits");
+    tells("pay-out B EUR 2 --reference later", "done");
+    assertThat(ledger.net("pay:B:EUR")).isEqualTo(3_00);
+  }
+
+  @Test
+  void bothPeopleSeeAnEqualPayOutThatIsUnderWay() {
+    fund();
+    ledger.guardImports();
+    tells("pay-out B EUR 2 --reference first", "waits");
+    refuses("pay-out B EUR 2 --reference second", 1, "possible_duplicate");
+    ledger.approveAll();
+    refuses("pay-out B EUR 2 --reference second", 1, "possible_duplicate");
+
+    tells("pay-out B EUR 2 --reference second --further", "waits");
+    tells("pay-out B EUR 2 --reference second", "waits");
+
+    assertThat(ledger.awaitingApproval())
+        .anySatisfy(row -> assertThat(row.note()).contains("Possible duplicate", "(first)"));
+    assertThat(ledger.approveAll()).containsExactly("created");
+    tells("serve", "approved and carried out");
+    assertThat(ledger.net("pay:B:EUR")).isEqualTo(6_00);
+  }
+
+  @Test
+  void anOldCopyOfTheLedgerPaysNothingUntilItIsRecovered() {
+    fund();
+    long copiedNs = ledger.newestNs();
+    tells("pay-out B EUR 10 --reference first", "done");
+    ledger.startOldCopy(copiedNs);
+
+    run("serve");
+    assertThat(text.toString()).contains("old copy");
+    refuses("pay-out B EUR 10 --reference first", 1, "ledger_outdated");
+    refuses("pay-out B EUR 9 --reference other --folder elsewhere", 1, "ledger_outdated");
+    assertThat(ledger.net("pay:B:EUR")).isEqualTo(10_00);
+
+    ledger.recover(ledger.newestNs(), 0);
+    ledger.confirmRestore();
+    tells("pay-out B EUR 9 --reference other", "done");
+  }
+
+  @Test
+  void theServerDropsAPayOutThatAnOldCopyHasAsApproved() {
+    fund();
+    ledger.guardImports();
+    run("pay-out B EUR 10 --reference first");
+    ledger.approveAll();
+    long copiedNs = ledger.newestNs();
+    tells("serve", "approved and carried out");
+    ledger.startOldCopy(copiedNs);
+
+    tells("serve", "approved, but not carried out");
+
+    assertThat(ledger.net("pay:B:EUR")).isEqualTo(10_00);
   }
 
   @Test

@@ -118,6 +118,8 @@ final class Network implements AutoCloseable {
     boolean isCards = words.remove(0).equals("cards");
     if (words.get(0).equals("pay-out") && isCards) {
       words.addAll(List.of("--payments", folder.resolve("orders").toString()));
+    } else if (line.contains("queue pay-out")) {
+      words.addAll(List.of("--folder", folder.resolve("queue").toString()));
     } else if (!isCards && !WITHOUT_FOLDER.contains(words.get(0))) {
       words.addAll(List.of("--folder", folder.resolve("desk").toString()));
     }

@@ -106,8 +106,9 @@ class RepeatedPaymentsTest {
   }
 
   private static String run(TestNode node, String command, Path work) {
+    String folder = command.contains("queue pay-out") ? " --folder WORK/queue" : "";
     String[] arguments =
-        Stream.of((command + " --url " + node.url()).split(" ", -1))
+        Stream.of((command + folder + " --url " + node.url()).split(" ", -1))
             .skip(1)
             .map(word -> word.replace("WORK", work.toString()))
             .toArray(String[]::new);

@@ -137,8 +137,9 @@ class UnsignedRunInBrowserTest {
     anna.awaitText("You requested it");
     assertThat(browser.text()).containsSubsequence(title, "Another person has to approve it.");
     assertThat(desk.approvalList())
-        .containsSubsequence(title, doubt, KeyIds.text(desk.anna.id()))
-        .doesNotContain("{", "\\n");
+        .containsSubsequence(
+            "request", title, "for the approver", title, doubt, KeyIds.text(desk.anna.id()))
+        .doesNotContain("{", "\\n", " legs");
     anna.open(desk.url() + "/console/#/approvals");
     anna.awaitText(doubt);
     assertThat(browser.text()).contains(title + " at control").doesNotContain("{", "\\n");

@@ -3,7 +3,6 @@ package io.tallystick.nostro.event.order;
 import io.tallystick.nostro.event.BankIds;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.program.event.Event;
-import io.tallystick.program.event.EvidenceStated;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.TransferRow;
 import io.tallystick.protocol.Id;
@@ -26,13 +25,6 @@ public record FurtherPayOutStated(String equal) implements Event {
 
   public static Id id(BankIds ids, PayOut payOut) {
     return ids.of("further/" + payOut.words());
-  }
-
-  /** For the approver. It is read from the ledger, so every repeat of the request has the same. */
-  public String warning() {
-    return EvidenceStated.DUPLICATE
-        + ": an equal pay-out to this member is recent or under way (%s). The requester states that this is a further payment."
-            .formatted(equal);
   }
 
   @Override

@@ -43,12 +43,14 @@ public final class QueueCode {
 
   private QueueCode() {}
 
-  /**
-   * Selects the queue's among the programs' transfers. It shares two codes with the currency desk.
-   */
+  /** Selects the queue's among the programs' transfers. It shares some codes with the others. */
   public static boolean isOurs(TransferRow row) {
     int code = row.code();
-    boolean isShared = code == ENTERED || code == STEP || code == Codes.FORGOTTEN_PAY_OUT;
+    boolean isShared =
+        code == ENTERED
+            || code == STEP
+            || code == Codes.FORGOTTEN_PAY_OUT
+            || code == Codes.PAY_OUT_FILE;
     return isShared
         ? row.movement().debit().equals(QueueAccounts.QUEUE)
         : (code >= ENTERED && code <= CONTROL) || OF_STANDING.contains(code);

@@ -1,5 +1,6 @@
 package io.tallystick.fx.app.cli;
 
+import io.tallystick.fx.app.console.DeskActions;
 import io.tallystick.fx.app.kind.DeskKind;
 import io.tallystick.fx.formats.file.ShownTrades;
 import io.tallystick.fx.trades.book.TradeId;
@@ -22,7 +23,6 @@ import java.util.function.Supplier;
  */
 record OperatorChanges(Desk desk, ImportApprovals approvals) {
   private static final String AMEND = "amend";
-  private static final String CANCEL = "cancel";
 
   /** Makes the change that an approved request has stored. */
   void makeApproved(List<String> arguments) {
@@ -88,7 +88,7 @@ record OperatorChanges(Desk desk, ImportApprovals approvals) {
     return approvals.change(
         Subject.TRADE_CHANGE,
         () -> new ShownTrades(desk.rules()).cancellation(before),
-        List.of(CANCEL, id.toString()),
+        List.of(DeskActions.CANCEL, id.toString()),
         () -> desk.cancel(id));
   }
 }

@@ -6,14 +6,21 @@ import io.tallystick.fx.trades.book.TradeState;
 import io.tallystick.fx.trades.book.TradeView;
 import io.tallystick.fx.trades.event.trade.TradeEnded;
 import io.tallystick.fx.trades.ledger.Code;
+import io.tallystick.program.approval.ApprovedImports.Undone;
+import io.tallystick.program.console.ImportTasks;
+import io.tallystick.program.console.Task;
 import io.tallystick.program.console.action.Action;
 import io.tallystick.program.console.action.Term;
+import io.tallystick.program.event.ImportRequested.Subject;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The commands that every desk's tasks offer, with what each one books. */
 public class DeskActions {
+  /** The first argument that the request of a cancellation stores; the trade follows. */
+  public static final String CANCEL = "cancel";
+
   private final DeskDay day;
 
   public DeskActions(DeskDay day) {
@@ -41,6 +48,20 @@ public class DeskActions {
             Term.routine(Code.DEFAULT_RECORD),
             Term.routine(Code.SNAPSHOT),
             Term.routine(Code.SNAPSHOT_PART));
+  }
+
+  /** The tasks of approved requests that are not carried out. */
+  public List<Task> ofApprovedRequests() {
+    return ImportTasks.ofFx(day.ledger(), day.clock().now(), this::again);
+  }
+
+  /** A dropped amendment has no step here: trades that are still unmatched have a task. */
+  private Optional<Action> again(Undone dropped) {
+    List<String> arguments = dropped.arguments();
+    if (dropped.request().subject() != Subject.TRADE_CHANGE || !arguments.get(0).equals(CANCEL)) {
+      return Optional.empty();
+    }
+    return day.find(arguments.get(1)).filter(view -> !view.state().isEnd()).map(this::cancel);
   }
 
   public Action cancel(TradeView view) {

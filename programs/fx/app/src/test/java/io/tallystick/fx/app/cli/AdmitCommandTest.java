@@ -26,6 +26,8 @@ class AdmitCommandTest extends BankedDesk {
     assertThat(tasks()).contains("1 resent trade to admit", "fx trade admit");
     assertThat(ok("trade admit --json")).contains("waiting", "A/5");
     assertThat(tasks()).contains("An admission awaits approval");
+    assertThat(ledger.awaitingApproval())
+        .anyMatch(row -> row.note().matches("Summary: Admit 1 trade .*, total HKD .* and SGD .*"));
     ledger.approveAll();
     assertThat(tasks()).contains("value-date open " + date);
     ok("value-date open " + date);

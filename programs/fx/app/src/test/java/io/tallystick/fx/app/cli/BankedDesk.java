@@ -114,6 +114,9 @@ abstract class BankedDesk {
     isQueue = line.startsWith("queue");
     boolean hasFolder = !isQueue && !line.matches("bank (order|item) .*");
     String words = hasFolder ? line + " --folder " + place().folder : line;
+    if (line.matches("queue (pay-out|serve).*")) {
+      words += " --folder " + folder.resolve("queue");
+    }
     int exitCode = FxCommandLine.create(context, context).execute(words.split(" "));
     isQueue = false;
     out.flush();

@@ -2,7 +2,11 @@ package io.tallystick.fx.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.program.console.ImportTasks;
+import io.tallystick.fx.app.kind.DeskBank;
+import io.tallystick.fx.app.kind.DeskKind;
+import io.tallystick.program.console.ConsolePage;
+import io.tallystick.program.console.PressedButton;
+import io.tallystick.program.console.ShownPage;
 import io.tallystick.program.ledger.WaitingRow;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +36,11 @@ class DeskImportApprovalTest extends BankedDesk {
   private void approve(String line) {
     assertThat(ledger.approveAll()).containsExactly("created");
     assertThat(run(line)).as(line + ": " + text).isZero();
+  }
+
+  private List<ConsolePage> pages() {
+    DeskBank bank = new DeskBank(new DeskOfFolder(place(), this::now));
+    return new FxPages(ledger, () -> ledger, bank, place(), this::now).all(DeskKind.CLUB);
   }
 
   private String cutOff(String time) throws IOException {
@@ -166,11 +175,13 @@ class DeskImportApprovalTest extends BankedDesk {
     assertThat(ok("serve")).containsOnlyOnce("alarm: approved, but not carried out");
     assertThat(ok("trade list --bank B")).contains("MATCHED");
 
-    assertThat(requested("trade cancel B/1")).contains("and its match");
+    String cancel =
+        String.join(" ", PressedButton.now(pages(), "Cancel B/1").words().subList(1, 4));
+    assertThat(requested(cancel)).contains("and its match");
     ledger.approveAll();
     assertThat(ok("serve")).containsOnlyOnce("approved and carried out");
     assertThat(ok("trade list --bank B")).contains("CANCELLED");
-    assertThat(ImportTasks.ofFx(ledger, now())).isEmpty();
+    assertThat(ShownPage.text(pages(), "now")).doesNotContain("An approved");
   }
 
   @Test
@@ -186,6 +197,8 @@ class DeskImportApprovalTest extends BankedDesk {
     assertThat(ok("queue serve")).containsOnlyOnce("A has insufficient funds");
     assertThat(ledger.net("pay:A:SGD")).isEqualTo(2_00);
     assertThat(ok("queue pay-out A SGD 3 --reference out-1")).contains("was done before");
-    assertThat(ImportTasks.ofFx(ledger, now())).hasSize(1);
+    assertThat(ShownPage.text(pages(), "now"))
+        .containsOnlyOnce("An approved")
+        .contains("A/out-2", "run its command again");
   }
 }

@@ -1,11 +1,11 @@
 package io.tallystick.fx.app.console.club;
 
+import io.tallystick.fx.app.console.DeskActions;
 import io.tallystick.fx.app.console.Links;
 import io.tallystick.fx.trades.book.TradeBook;
 import io.tallystick.fx.trades.book.TradeState;
 import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.Facts;
-import io.tallystick.program.console.ImportTasks;
 import io.tallystick.program.console.PageContent;
 import io.tallystick.program.console.Tone;
 import java.time.LocalDate;
@@ -27,7 +27,7 @@ final class TodayPage {
     TradeTables trades = new TradeTables(day);
     return new PageContent("Now", day.clock())
         .subtitle("Value date " + date + " is " + state(date) + '.')
-        .tasks(ImportTasks.ofFx(day.ledger(), day.clock().now()))
+        .tasks(new DeskActions(day).ofApprovedRequests())
         .allTasks(new DeskTasks(day).all(), day.ledger().approvalPolicy())
         .row(tiles(date))
         .row(

@@ -1,5 +1,6 @@
 package io.tallystick.fx.app.console.own;
 
+import io.tallystick.fx.app.console.DeskActions;
 import io.tallystick.fx.app.console.DeskPages;
 import io.tallystick.fx.app.console.Links;
 import io.tallystick.fx.app.console.TradeViews;
@@ -15,7 +16,6 @@ import io.tallystick.program.console.Cell;
 import io.tallystick.program.console.ConsolePage;
 import io.tallystick.program.console.ConsolePages;
 import io.tallystick.program.console.Facts;
-import io.tallystick.program.console.ImportTasks;
 import io.tallystick.program.console.PageContent;
 import io.tallystick.program.console.RequestRemark;
 import io.tallystick.program.console.Table;
@@ -61,7 +61,7 @@ public final class OwnPages {
         .aboveRequests()
         .rowIfAny(exceptions)
         .aboveTasks()
-        .tasks(ImportTasks.ofFx(own.ledger(), own.clock().now()))
+        .tasks(new DeskActions(own).ofApprovedRequests())
         .allTasks(tasks.all(exceptions.selected(address)), own.ledger().approvalPolicy())
         .row(tables.unconfirmed())
         .row(tables.nets())

@@ -10,6 +10,7 @@ import io.tallystick.fx.trades.ledger.Code;
 import io.tallystick.fx.trades.ledger.Ids;
 import io.tallystick.program.currency.Money;
 import io.tallystick.program.event.Event;
+import io.tallystick.program.event.Evidence;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.program.ledger.Posting;
@@ -18,6 +19,8 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -125,7 +128,20 @@ public record TradesAdmitted(List<Admitted> trades) implements Event {
               .with(part.note()));
     }
     rows.add(Posting.of(IDS.of("control/" + key), Code.ADMISSION, Ops.approval(Accounts.TURNED)));
-    return Ops.chain(rows);
+    return Evidence.ofLines(List.of(Evidence.summary(title(trades)))).on(Ops.chain(rows));
+  }
+
+  private static String title(List<Admitted> trades) {
+    Map<String, BigDecimal> totals = new TreeMap<>();
+    trades.stream()
+        .flatMap(trade -> Stream.of(trade.first(), trade.second()))
+        .forEach(paid -> totals.merge(paid.currency(), paid.amount(), BigDecimal::add));
+    return "Admit %s after the cut-off, total %s."
+        .formatted(
+            trades.size() == 1 ? "1 trade" : trades.size() + " trades",
+            totals.entrySet().stream()
+                .map(total -> total.getKey() + ' ' + Money.format(total.getValue()))
+                .collect(Collectors.joining(" and ")));
   }
 
   @Override

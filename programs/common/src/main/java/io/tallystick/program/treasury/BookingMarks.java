@@ -1,13 +1,12 @@
-package io.tallystick.nostro.payout;
+package io.tallystick.program.treasury;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.WholeFile;
-import io.tallystick.nostro.error.BankError;
-import io.tallystick.nostro.event.order.BookingMissed;
-import io.tallystick.nostro.money.MemberMoney;
-import io.tallystick.nostro.order.PayOut;
+import io.tallystick.program.error.ProgramError;
+import io.tallystick.program.event.BookingMissed;
 import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.Ledger;
+import io.tallystick.program.ledger.Movement;
 import io.tallystick.program.ledger.Posting;
 import io.tallystick.program.ledger.Restore;
 import io.tallystick.program.ledger.Settled;
@@ -24,8 +23,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Detects an old copy of the node's folder, on which members would be paid again. Before a file
- * leaves, its booking is marked on disk by an empty file, {@code PROGRAM-CLUSTER-EPOCH-TIME-ID}.
+ * Detects an old copy of the node's folder, on which members would be paid again. Before a pay-out
+ * is ordered or reported, its booking is marked on disk by an empty file, {@code
+ * PROGRAM-CLUSTER-EPOCH-TIME-ID}.
  *
  * <p>Invariants:
  *
@@ -41,8 +41,9 @@ public final class BookingMarks {
   private static final Pattern NAME =
       Pattern.compile("(.+)-([0-9]{1,18})-([0-9]{1,19})-([0-9a-f]{32})");
 
-  private final MemberMoney money;
   private final Ledger ledger;
+  private final String program;
+  private final Movement none;
   private final Path home;
   private final List<Path> others;
 
@@ -70,21 +71,26 @@ public final class BookingMarks {
     }
   }
 
-  BookingMarks(MemberMoney money, PayOutFolders folders) {
-    this.money = money;
-    this.ledger = money.ledger();
-    this.home = folders.marks().toAbsolutePath();
-    // A command with --out and without --folder leaves its mark there.
-    this.others = List.of(folders.orders(), folders.advices());
+  /**
+   * @param none the program's movement of 0
+   * @param home the folder in which the marks have theirs
+   * @param others folders that other processes may have had as {@code home}; they are only read
+   */
+  public BookingMarks(Ledger ledger, String program, Movement none, Path home, List<Path> others) {
+    this.ledger = ledger;
+    this.program = program;
+    this.none = none;
+    this.home = home.toAbsolutePath();
+    this.others = others;
   }
 
-  /** What a process has found to be missing since the last recovery. */
-  public static Optional<BookingMissed> missed(MemberMoney money) {
-    return money.ledger().find(missedId(money)).flatMap(BookingMissed::read);
+  /** The booking that a process has found to be missing since the last recovery. */
+  public static Optional<BookingMissed> missed(Ledger ledger, String program) {
+    return ledger.find(missedId(ledger, program)).flatMap(BookingMissed::read);
   }
 
-  private static Id missedId(MemberMoney money) {
-    return BookingMissed.id(money.ids(), Restores.lastRestore(money.ledger().epoch()));
+  private static Id missedId(Ledger ledger, String program) {
+    return BookingMissed.id(program, Restores.lastRestore(ledger.epoch()));
   }
 
   /**
@@ -92,19 +98,19 @@ public final class BookingMarks {
    *
    * @throws TallystickException {@code ledger_outdated}
    */
-  void requireBookings() throws IOException {
-    Optional<BookingMissed> missed = missed(money);
+  public void requireBookings() throws IOException {
+    Optional<BookingMissed> missed = missed(ledger, program);
     if (missed.isEmpty()) {
       missed = findMissed();
       // Commands in other folders have no marks.
       missed.ifPresent(
           found -> {
-            Posting row = Posting.of(missedId(money), found.code(), money.none());
+            Posting row = Posting.of(missedId(ledger, program), found.code(), none);
             ledger.submit(List.of(row.with(found.note()))).join();
           });
     }
     if (missed.isPresent()) {
-      throw BankError.LEDGER_OUTDATED.error(
+      throw ProgramError.LEDGER_OUTDATED.error(
           missed.get().text()
               + " Its node runs on an old copy of the data folder, so nothing is paid out. Stop the"
               + " node. Put the current folder back, or run ./tallystick recover --keep-source data:"
@@ -137,24 +143,22 @@ public final class BookingMarks {
    *
    * @throws TallystickException {@code folder_within_node}
    */
-  void requirePlace() throws IOException {
+  public void requirePlace() throws IOException {
     Optional<Path> beside = besideNode();
     if (beside.isPresent()
         && !Files.isWritable(
             Files.exists(beside.get()) ? beside.get() : beside.get().getParent())) {
-      throw BankError.FOLDER_WITHIN_NODE.error(
+      throw ProgramError.FOLDER_WITHIN_NODE.error(
           ("%s is within a node's data folder, so pay-outs are recorded in %s, which this user"
                   + " cannot write. Create that folder for this user, or move the program's folder")
               .formatted(home, beside.get()));
     }
   }
 
-  /** Durable on return. */
-  void mark(PayOut payOut) throws IOException {
-    Id id = money.ids().state(payOut.key(), 1);
+  /** Durable on return. Has no effect if the transfer is not booked. */
+  public void mark(Id id) throws IOException {
     Optional<Settled> booking = ledger.find(id);
     if (booking.isEmpty()) {
-      // Releases up to 0.6 booked advices without this row.
       return;
     }
     long bookedNs = booking.get().timestampNs();
@@ -178,7 +182,7 @@ public final class BookingMarks {
   }
 
   private String series() {
-    return money.program() + '-' + ledger.identity().clusterId();
+    return program + '-' + ledger.identity().clusterId();
   }
 
   private static List<Mark> read(Path folder) throws IOException {

@@ -1,8 +1,7 @@
-package io.tallystick.nostro.event.order;
+package io.tallystick.program.event;
 
-import io.tallystick.nostro.event.BankIds;
-import io.tallystick.program.event.Event;
 import io.tallystick.program.ledger.Codes;
+import io.tallystick.program.ledger.KeyedIds;
 import io.tallystick.program.ledger.TransferRow;
 import io.tallystick.protocol.Id;
 import java.time.Instant;
@@ -10,8 +9,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * This history lacks a pay-out whose file was written, so it is an old copy. Stops the program's
- * pay-outs on every machine until the next recovery.
+ * This history lacks a pay-out that was made, so it is an old copy. Stops the program's pay-outs on
+ * every machine until the next recovery.
  *
  * @param bookedNs the time of that pay-out, in nanoseconds since 1970
  */
@@ -25,8 +24,8 @@ public record BookingMissed(long bookedNs) implements Event {
     return Optional.of(new BookingMissed(Long.parseLong(row.note().substring(PREFIX.length()))));
   }
 
-  public static Id id(BankIds ids, long restoreEpoch) {
-    return ids.of("booking-missed/" + restoreEpoch);
+  public static Id id(String program, long restoreEpoch) {
+    return new KeyedIds("booking-missed:").of(program + '/' + restoreEpoch);
   }
 
   @Override
