@@ -190,7 +190,7 @@ public final class ApprovalView {
   }
 
   /** The indent keeps a line from posing as a field. */
-  private static void printEvidence(List<String> lines, PrintWriter out) {
+  static void printEvidence(List<String> lines, PrintWriter out) {
     if (!lines.isEmpty()) {
       out.println("for the approver, signed by its digest:");
       lines.forEach(line -> out.println("  " + line));

@@ -2,6 +2,8 @@ package io.tallystick.cli.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -11,6 +13,18 @@ class RequestNotesTest {
   void evidenceBreaksOnlyAtItsOwnLineFeeds() {
     assertThat(RequestNotes.lines("From the account:\\nname: C:\\\\new $1."))
         .containsExactly("From the account:", "name: C:\\new $1.");
+  }
+
+  @Test
+  void evidenceIsIndentedSoThatNoLinePosesAsAField() {
+    StringWriter text = new StringWriter();
+    ApprovalView.printEvidence(
+        RequestNotes.lines("Not counted: S2.\\nname: C:\\\\new.\\\\n"),
+        new PrintWriter(text, true));
+
+    assertThat(text.toString().lines())
+        .containsExactly(
+            "for the approver, signed by its digest:", "  Not counted: S2.", "  name: C:\\new.\\n");
   }
 
   @ParameterizedTest

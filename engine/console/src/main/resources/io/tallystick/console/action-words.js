@@ -12,7 +12,7 @@ const TITLES = { 722: payIn, 762: (row) => `Write off ${money(row.amount, row)} 
 const sentences = (text) => /^(.+?)(?:\. (.*)|\.?)$/s.exec(text ?? '')?.slice(1) ?? [];
 
 /**
- * What a chain decides: its summary, the event of its debit of `control`, or else that of its first record, or of its first row.
+ * A chain's decision: its summary, the event of its debit of `control`, or else that of its first record, or of its first row.
  *
  * @param {import('./action-check.js').Row[]} rows with the texts of their events
  * @returns {{title?: string, rest?: string, text?: string}} `rest` continues the title. `text` is always that of the event

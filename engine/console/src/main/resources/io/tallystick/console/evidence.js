@@ -1,4 +1,4 @@
-// What a program has written for an approver, for the node's console and the program's pages. `RequestNotes.java` does the same.
+// A program's notes to an approver, for the node's console and the program's pages. `RequestNotes.java` does the same.
 import { h, notice } from './view.js';
 
 /** As in `Evidence.java`. */

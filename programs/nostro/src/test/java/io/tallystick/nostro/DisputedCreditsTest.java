@@ -27,7 +27,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the bank's correction reserves. The account opens with 100.00 of no member. */
+/**
+ * The bank's correction reserves a member's difference. The account opens with 100.00 of no member.
+ */
 final class DisputedCreditsTest {
   @TempDir Path folder;
   private TestBank bank;

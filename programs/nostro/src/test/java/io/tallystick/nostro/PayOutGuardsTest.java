@@ -23,7 +23,10 @@ import io.tallystick.nostro.orderbook.OrderRequests.Unpaid;
 import io.tallystick.nostro.payout.PayOuts.Paid;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
+import io.tallystick.program.approval.ImportApprovals;
+import io.tallystick.program.approval.TableChange;
 import io.tallystick.program.calendar.StatedDay;
+import io.tallystick.program.event.ImportRequested.Subject;
 import io.tallystick.program.file.OrderNotWritten;
 import io.tallystick.program.inbox.MemberFolders;
 import io.tallystick.program.ledger.Ops;
@@ -40,6 +43,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -329,6 +333,8 @@ final class PayOutGuardsTest {
     assertThat(program.pay(PAY_OUT).outcome()).isEqualTo(PaymentOutcome.WAITING);
     assertThat(program.returns().giveBack(bank.items().get(0).name(), payer, "anna").outcome())
         .isEqualTo(PaymentOutcome.WAITING);
+    assertThatThrownBy(() -> isApproved(paying("OLD"), paying("NEW")))
+        .hasMessage(Ops.POLICY_MISSING);
     program.serve();
     assertThat(bank.has("NORTH")).isEqualTo(100_00);
     assertThat(program.out).doesNotExist();
@@ -410,6 +416,15 @@ final class PayOutGuardsTest {
     return new NostroChanges(bank.money, currency -> 2).check(before, after, "1").effects();
   }
 
+  /** Requests the change as an import of tables does. */
+  private boolean isApproved(BankTables before, BankTables after, TableChange... texts) {
+    bank.ledger.guardImports();
+    return new ImportApprovals(bank.ledger)
+        .changeTables(
+            Subject.CARD_TABLES, List.of(texts), effects(before, after), List.of(), () -> true)
+        .isPresent();
+  }
+
   private static BankTables paying(String... accounts) {
     List<Instruction> rows = new ArrayList<>();
     for (String account : accounts) {
@@ -419,10 +434,16 @@ final class PayOutGuardsTest {
   }
 
   @Test
-  void aMembersNewAccountIsShownBesideItsOldOne() {
+  void aMembersNewAccountIsApprovedBesideItsOldOneAndAdmitsNoOther() {
     assertThat(effects(paying("OLD"), paying())).isEmpty();
-    assertThat(effects(paying("OLD"), paying("NEW")))
-        .anySatisfy(text -> assertThat(text).contains("M0 in EUR", ",NEW", ",OLD"));
+    assertThat(isApproved(paying("OLD"), paying("NEW"))).isFalse();
+    assertThat(bank.ledger.awaitingApproval())
+        .anySatisfy(row -> assertThat(row.note()).contains("M0 in EUR", ",NEW", ",OLD"));
+    bank.ledger.approveAll();
+
+    assertThat(isApproved(paying("OLD"), paying("NEW"))).isTrue();
+    assertThat(isApproved(paying("OLD"), paying("OTHER"))).isFalse();
+    assertThat(isApproved(paying(), paying("NEW"))).isFalse();
   }
 
   @Test
@@ -431,6 +452,11 @@ final class PayOutGuardsTest {
     assertThat(String.join(" ", effects(paying(), paying(accounts))))
         .hasSizeLessThan(20_000)
         .contains("900 further accounts are not shown");
+
+    String csv = "account\n" + String.join("\n", accounts);
+    TableChange text = new TableChange("settlement-instructions", 1, "", csv, Set.of());
+    assertThat(isApproved(paying(), paying(accounts), text)).isFalse();
+    assertThat(bank.ledger.awaitingApproval()).hasSizeBetween(2, 256);
   }
 
   @Test

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import io.tallystick.program.ledger.WaitingRow;
 
 /**
- * What a waiting request would do now. Only the program's page can show this, so a doubt belongs in
- * the request's {@link io.tallystick.program.event.Evidence}.
+ * The present effect of a waiting request. Only the program's page can show this, so a doubt
+ * belongs in the request's {@link io.tallystick.program.event.Evidence}.
  *
  * @param row identifies the request
  * @param text whole sentences

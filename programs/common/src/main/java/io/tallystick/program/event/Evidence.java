@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a requester typed, overrode or accepted, and any doubt, in sentences for the second person.
- * It is stored as text, since {@code approval list} and the node's console have no program to ask.
+ * The values that a requester typed, overrode or accepted, and any doubt, in sentences for the
+ * second person. It is stored as text, since {@code approval list} and the node's console have no
+ * program to ask.
  *
  * <p>An approval signs transfers, but not their notes. Evidence is therefore a transfer of its own
  * whose {@code user_data_128} is the digest of its note. The other rows of the request keep their

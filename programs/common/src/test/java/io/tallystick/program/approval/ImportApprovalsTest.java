@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What an approval binds. */
+/** An approval admits only the content that its approver saw. */
 class ImportApprovalsTest {
   @TempDir Path folder;
   private final InMemoryLedger ledger = InMemoryLedger.signed(any -> false);

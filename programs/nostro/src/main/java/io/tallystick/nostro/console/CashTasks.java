@@ -81,7 +81,7 @@ public final class CashTasks {
         : Optional.empty();
   }
 
-  /** What keeps an approved order from being booked, if it is the cash or a disputed credit. */
+  /** Explains an approved order that lacks cash, or waits for a disputed credit. */
   Optional<String> whyUnpaid(PaymentOrder order) {
     return accounts.all().stream()
         .filter(nostro -> !order.isAdvice() && nostro.name().equals(order.nostro().name()))

@@ -10,10 +10,9 @@ import io.tallystick.nostro.event.order.OrderRequested;
 import io.tallystick.nostro.event.order.OrderStateEntered;
 import io.tallystick.nostro.event.order.OrderTurnTaken;
 import io.tallystick.nostro.event.order.OrderWithdrawn;
-import io.tallystick.nostro.event.order.PayOutFileBegun;
 import io.tallystick.nostro.event.order.PayOutFileDue;
-import io.tallystick.nostro.event.order.PayOutFileWritten;
 import io.tallystick.nostro.event.order.RecallChanged;
+import io.tallystick.nostro.event.order.PayOutFileStep;
 import io.tallystick.program.event.Event;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.program.ledger.TransferRow;
@@ -47,8 +46,7 @@ public final class BankEvents {
       case Codes.PAY_OUT_FILE ->
           PayOutFileDue.read(row)
               .map(Event.class::cast)
-              .or(() -> PayOutFileBegun.read(row))
-              .or(() -> PayOutFileWritten.read(row))
+              .or(() -> PayOutFileStep.read(row))
               .or(() -> FolderClaimed.read(row))
               .or(() -> FurtherPayOutStated.read(row));
       case Codes.BANK_DEBT -> DebtRepaid.read(row).map(repaid -> repaid);

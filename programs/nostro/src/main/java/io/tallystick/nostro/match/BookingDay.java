@@ -138,7 +138,8 @@ public final class BookingDay {
   }
 
   /**
-   * What people or release 0.8 have booked is in no doubt, until a further statement adds to it.
+   * A day that people or release 0.8 have booked is in no doubt, until a further statement adds to
+   * it.
    */
   private Reading read(List<DayPart> own) {
     Tally tally = Tally.of(own, habit);

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  */
 public record Correction(String item, List<BankPayment> toReverse, List<Report> toBook) {
   /**
-   * What accepting each held statement would change, what people have approved but is not booked
-   * yet, and the credits that statements lack. A day has several if its formats disagree.
+   * The changes that accepting each held statement would make, the approved ones that are not
+   * booked yet, and the credits that statements lack. A day has several if its formats disagree.
    */
   public static List<Correction> all(NostroBooks books) {
     List<Correction> all = new ArrayList<>();

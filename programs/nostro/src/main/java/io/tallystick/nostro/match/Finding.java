@@ -24,7 +24,16 @@ public record Finding(
       String name, String key, ItemKind kind, LocalDate day, long amount, String what) {
     OpenItem item =
         new OpenItem(
-            name, kind, day, amount, Counterparty.UNKNOWN, "", what, "", /* isAlarm= */ true);
+            name,
+            kind,
+            day,
+            amount,
+            Counterparty.UNKNOWN,
+            "",
+            what,
+            "",
+            /* isAlarm= */ true,
+            /* disputed= */ 0);
     return new Finding(item, key, Optional.empty());
   }
 }

@@ -130,7 +130,8 @@ public final class Findings {
             "",
             (isUnconfirmed ? why : "") + describe(payment),
             isOfMember ? placement.subject() : "",
-            isUnconfirmed || placement.isAlarm());
+            isUnconfirmed || placement.isAlarm(),
+            /* disputed= */ 0);
     return new Finding(item, payment.key(), Optional.of(payment));
   }
 

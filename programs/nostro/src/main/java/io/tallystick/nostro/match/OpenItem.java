@@ -27,20 +27,6 @@ public record OpenItem(
     boolean isAlarm,
     long disputed) {
 
-  /** An item that disputes no member's money. */
-  public OpenItem(
-      String name,
-      ItemKind kind,
-      LocalDate day,
-      long amount,
-      Counterparty party,
-      String text,
-      String what,
-      String member,
-      boolean isAlarm) {
-    this(name, kind, day, amount, party, text, what, member, isAlarm, 0);
-  }
-
   /** For lists. A corrected day has no amount of its own, so it shows what is disputed. */
   public long shownAmount() {
     return amount == 0 ? disputed : amount;

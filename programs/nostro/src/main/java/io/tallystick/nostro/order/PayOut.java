@@ -26,7 +26,9 @@ public record PayOut(String member, String currency, long amount, String referen
     return new PaymentOrder(amount, scale, reference, payee, nostro);
   }
 
-  /** What two people approve if its currency has no nostro account. No bank receives it. */
+  /**
+   * The order that two people approve if its currency has no nostro account. No bank receives it.
+   */
   public PaymentOrder advice(int scale, Nostro.Use use) {
     return order(
         scale, new Instruction(member, currency, "", "", ""), Nostro.unlisted(currency, use));

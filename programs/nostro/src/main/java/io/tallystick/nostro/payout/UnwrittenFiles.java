@@ -1,8 +1,8 @@
 package io.tallystick.nostro.payout;
 
-import io.tallystick.nostro.event.order.PayOutFileBegun;
 import io.tallystick.nostro.event.order.PayOutFileDue;
-import io.tallystick.nostro.event.order.PayOutFileWritten;
+import io.tallystick.nostro.event.order.PayOutFileStep;
+import io.tallystick.nostro.event.order.PayOutFileStep.Kind;
 import io.tallystick.nostro.money.Approvals;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PayOut;
@@ -73,7 +73,9 @@ public final class UnwrittenFiles {
     Map<PayOut, Unwritten> open = new LinkedHashMap<>();
     for (Settled row : records) {
       PayOutFileDue.read(row).ifPresent(due -> open.put(due.payOut(), new Unwritten(due, row)));
-      PayOutFileWritten.read(row).ifPresent(written -> open.remove(written.payOut()));
+      PayOutFileStep.read(row)
+          .filter(step -> step.kind() == Kind.WRITTEN)
+          .ifPresent(written -> open.remove(written.payOut()));
     }
     return List.copyOf(open.values());
   }
@@ -98,7 +100,7 @@ public final class UnwrittenFiles {
     return Stream.of(false, true)
             .map(isAdvice -> new PayOutFileDue(payOut, isAdvice, FORMER_BOOKER).id(money.ids()))
             .anyMatch(id -> ledger.find(id).flatMap(PayOutFileDue::read).isPresent())
-        && ledger.find(new PayOutFileWritten(payOut).id(money.ids())).isEmpty();
+        && ledger.find(new PayOutFileStep(Kind.WRITTEN, payOut).id(money.ids())).isEmpty();
   }
 
   boolean wasEntered(PayOut payOut, boolean isAdvice) {
@@ -119,12 +121,12 @@ public final class UnwrittenFiles {
     if (!one.file().isLeftToServer() || isBeforeRecovery(one.entry())) {
       return false;
     }
-    Posting row = new PayOutFileBegun(one.payOut()).posting(money.ids(), money.none());
+    Posting row = new PayOutFileStep(Kind.BEGUN, one.payOut()).posting(money.ids(), money.none());
     return ledger.submit(List.of(row)).join().get(0).isCreated();
   }
 
   void remove(PayOut payOut) {
-    Posting row = new PayOutFileWritten(payOut).posting(money.ids(), money.none());
+    Posting row = new PayOutFileStep(Kind.WRITTEN, payOut).posting(money.ids(), money.none());
     Approvals.record(money, row, "the record of a written file");
   }
 }

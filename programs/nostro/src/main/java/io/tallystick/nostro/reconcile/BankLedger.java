@@ -258,7 +258,8 @@ public final class BankLedger {
             placed.order().reference(),
             what,
             payee.member(),
-            /* isAlarm= */ order.progress().isRefundInDoubt());
+            /* isAlarm= */ order.progress().isRefundInDoubt(),
+            /* disputed= */ 0);
     return new Finding(item, placed.payOut(), Optional.empty());
   }
 

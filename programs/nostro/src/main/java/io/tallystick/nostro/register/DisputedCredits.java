@@ -44,7 +44,7 @@ public final class DisputedCredits {
     }
   }
 
-  /** What each member would lose. Members that would lose nothing are left out. */
+  /** Each member's possible loss. Members that would lose nothing are left out. */
   public SortedMap<String, Long> byMember() {
     SortedMap<String, Long> all = new TreeMap<>();
     byItem
@@ -64,7 +64,7 @@ public final class DisputedCredits {
   }
 
   /**
-   * What the account's cash would lose, 0 or more.
+   * The possible loss of the account's cash, 0 or more.
    *
    * @param underWay the negative amounts of the orders that await their debit, which the cash lacks
    *     already

@@ -43,7 +43,7 @@ public record SentFile(Format format, BankReport report, boolean isWrong) {
         .toList();
   }
 
-  /** What a reader of the file can see of it, whatever the order of its lines. */
+  /** The file's visible content, whatever the order of its lines. */
   String content() {
     List<String> lines =
         report.bookings().stream()

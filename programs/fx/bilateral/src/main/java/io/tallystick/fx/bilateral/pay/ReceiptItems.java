@@ -43,6 +43,7 @@ public final class ReceiptItems {
         receipt.remittance(),
         doubt.text(),
         receipt.counterparty(),
-        /* isAlarm= */ false);
+        /* isAlarm= */ false,
+        /* disputed= */ 0);
   }
 }
