@@ -26,6 +26,15 @@ final class Tables {
     return currency == Currency.EUR || currency == Currency.GBP ? 0 : AMPLE_CASH;
   }
 
+  /** The euro and sterling banks send no notices, and their statements come after office hours. */
+  private static String receiptTerms(Currency currency) {
+    return switch (currency) {
+      case USD -> "yes,25.00,";
+      case JPY -> "no,,";
+      case EUR, GBP -> "no,,06:00";
+    };
+  }
+
   static Map<String, String> all() {
     StringBuilder members =
         new StringBuilder("member,name,aggregate_limit_usd,bic\nA,Bank A,,AAAADEFF\n");
@@ -33,7 +42,7 @@ final class Tables {
     StringBuilder instructions = new StringBuilder("member,currency,bic,account,agent\n");
     StringBuilder nostros =
         new StringBuilder(
-            "nostro,currency,use,bic,account,own_bic,service,from,opening_balance,shared,claim_tolerance\n");
+            "nostro,currency,use,bic,account,own_bic,service,from,opening_balance,shared,claim_tolerance,statement_due\n");
     BANKS.forEach(
         bank ->
             members.append(
@@ -49,7 +58,7 @@ final class Tables {
                   one.account("A"),
                   START,
                   one.decimal(openingBalance(one)),
-                  one == Currency.USD ? "yes,25.00" : "no,"));
+                  receiptTerms(one)));
       for (String bank : BANKS) {
         instructions.append(
             "%s,%s,%s,%s,%s\n"

@@ -1,7 +1,6 @@
 package io.tallystick.nostro.item;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.nostro.error.BankError;
 import io.tallystick.nostro.event.entry.CreditRequest;
 import io.tallystick.nostro.match.BankPayment;
 import io.tallystick.nostro.match.Place;
@@ -106,7 +105,7 @@ public final class FundingRequest {
       return evidence;
     }
     if (!isFurther) {
-      throw BankError.POSSIBLE_DUPLICATE.error(
+      throw ProgramError.POSSIBLE_DUPLICATE.error(
           "%s has the same amount. If this is another transfer, add --further"
               .formatted(equal.get()));
     }

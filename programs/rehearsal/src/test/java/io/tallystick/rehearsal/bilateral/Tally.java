@@ -169,7 +169,7 @@ final class Tally {
     }
     long balance = 0;
     for (Fixed other : versions(fixing).filter(one -> !one.isAgreed).toList()) {
-      long sign = Long.signum(other.amount(currency)) * Long.signum(fixing.amount(currency));
+      int sign = Long.signum(other.amount(currency)) * Long.signum(fixing.amount(currency));
       if (sign < 0 || other.terms.fixing().number() <= fixing.terms.fixing().number()) {
         balance += sign * unsettled(other, currency);
       }

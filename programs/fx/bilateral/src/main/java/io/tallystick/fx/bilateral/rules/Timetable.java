@@ -156,13 +156,21 @@ public record Timetable(DeskTables tables, BankTables banks, Calendars calendars
    * name any of the currency's accounts, so the latest statement counts.
    */
   Instant receiptDeadline(Fixing fixing, String currency) {
+    return statementDue(fixing, currency).orElseGet(() -> deadline(fixing, currency));
+  }
+
+  /** Whether a receipt has until its day's statement is due. */
+  public boolean awaitsStatement(Fixing fixing, String currency) {
+    return statementDue(fixing, currency).isPresent();
+  }
+
+  private Optional<Instant> statementDue(Fixing fixing, String currency) {
     LocalDate day = dueDate(fixing, currency);
     return banks.nostros().stream()
         .filter(account -> account.currency().equals(currency) && !account.from().isAfter(day))
         .flatMap(account -> banks.statementDue(account, day).stream())
         .map(ZonedDateTime::toInstant)
-        .max(Comparator.naturalOrder())
-        .orElseGet(() -> deadline(fixing, currency));
+        .max(Comparator.naturalOrder());
   }
 
   private LocalDate dueDate(Fixing fixing, String currency) {

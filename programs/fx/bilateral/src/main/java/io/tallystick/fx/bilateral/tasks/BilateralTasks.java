@@ -69,8 +69,14 @@ public final class BilateralTasks {
         ofClaim(fixing, leg);
       } else if (SettlementRisk.isOverdue(fixing, leg, timetable, desk.clock().instant())) {
         String text =
-            "%s has not paid %s for %s. Import the latest statement, or ask it"
-                .formatted(name.counterparty(), leg.open().text(), name);
+            "%s has not paid %s for %s. Import the latest statement, or ask it%s"
+                .formatted(
+                    name.counterparty(),
+                    leg.open().text(),
+                    name,
+                    timetable.awaitsStatement(fixing, leg.currency())
+                        ? ""
+                        : ". If the nostro bank sends no notices, set its statement_due");
         add(
             DeskError.RECEIPT_OVERDUE.code(),
             fixing,
