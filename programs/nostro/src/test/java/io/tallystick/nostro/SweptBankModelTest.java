@@ -240,7 +240,10 @@ final class SweptBankModelTest {
             840_077_699,
             840_087_014,
             840_105_235,
-            740_881_896));
+            740_881_896,
+            828_625_448,
+            828_625_540,
+            828_625_589));
   }
 
   private void runMixed(IntStream seeds) {

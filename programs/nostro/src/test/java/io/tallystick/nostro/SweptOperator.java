@@ -12,7 +12,6 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -60,7 +59,10 @@ final class SweptOperator {
     List<Integer> entries = bank.on(day).stream().map(BankBooking::number).toList();
     require(!entries.isEmpty(), "the bank was closed", item);
     Optional<List<String>> names =
-        cover(Format.CAMT053, day, entries).or(() -> cover(Format.MT940, day, entries));
+        Stream.of(Format.CAMT053, Format.MT940)
+            .flatMap(format -> covers(format, day, entries))
+            .filter(cover -> continueEachOther(cover, day))
+            .findFirst();
     if (names.isPresent()) {
       account.decide(
           "accept " + item.name() + ' ' + names.get(), by -> by.accept(item.name(), names.get()));
@@ -75,27 +77,38 @@ final class SweptOperator {
     account.load(bank.wholeDay(item.day()));
   }
 
-  /** Correct statements of one format that have each of these entries exactly once. */
-  private Optional<List<String>> cover(Format format, LocalDate day, List<Integer> entries) {
+  /** The sets of correct statements of one format that have each of these entries exactly once. */
+  private Stream<List<String>> covers(Format format, LocalDate day, List<Integer> entries) {
     if (entries.isEmpty()) {
-      return Optional.of(List.of());
+      return Stream.of(List.of());
     }
-    for (Map.Entry<String, SentFile> stored : account.stored().entrySet()) {
-      SentFile file = stored.getValue();
-      List<Integer> own = file.entriesOn(day);
-      if (file.format() == format
-          && !file.isWrong()
-          && own.contains(entries.get(0))
-          && entries.containsAll(own)) {
-        Optional<List<String>> rest =
-            cover(format, day, entries.stream().filter(one -> !own.contains(one)).toList());
-        if (rest.isPresent()) {
-          return Optional.of(
-              Stream.concat(Stream.of(stored.getKey()), rest.get().stream()).toList());
-        }
-      }
-    }
-    return Optional.empty();
+    return account.stored().entrySet().stream()
+        .filter(stored -> stored.getValue().format() == format && !stored.getValue().isWrong())
+        .flatMap(
+            stored -> {
+              List<Integer> own = stored.getValue().entriesOn(day);
+              if (!own.contains(entries.get(0)) || !entries.containsAll(own)) {
+                return Stream.empty();
+              }
+              return covers(
+                      format, day, entries.stream().filter(one -> !own.contains(one)).toList())
+                  .map(rest -> Stream.concat(Stream.of(stored.getKey()), rest.stream()).toList());
+            });
+  }
+
+  /**
+   * Pages of several sorted statements may have each entry once, although their balances overlap.
+   * They do not make up the day.
+   */
+  private boolean continueEachOther(List<String> names, LocalDate day) {
+    LocalDate next = day.plusDays(1);
+    List<SentFile> files = names.stream().map(account.stored()::get).toList();
+    Stream<Long> openings = files.stream().map(file -> file.balanceBefore(day));
+    Stream<Long> closings = files.stream().map(file -> file.balanceBefore(next));
+    return Stream.concat(openings, Stream.of(bank.opening(next)))
+        .sorted()
+        .toList()
+        .equals(Stream.concat(closings, Stream.of(bank.opening(day))).sorted().toList());
   }
 
   private void fillGap(OpenItem item) throws IOException {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -63,12 +64,20 @@ public final class DayPart {
    * they came.
    */
   static List<DayPart> joinPages(List<DayPart> parts) {
+    return joinPages(parts, page -> true);
+  }
+
+  /**
+   * @param mayJoin whether a page may be joined to the one before it
+   */
+  static List<DayPart> joinPages(List<DayPart> parts, Predicate<DayPart> mayJoin) {
     List<DayPart> pages = parts.stream().filter(part -> part.sequence().isPage()).toList();
     Map<DayPart, DayPart> next = new HashMap<>();
     Map<DayPart, DayPart> previous = new HashMap<>();
     for (DayPart page : pages) {
       List<DayPart> after = pages.stream().filter(page::isContinuedBy).toList();
       if (after.size() == 1
+          && mayJoin.test(after.get(0))
           && pages.stream().filter(one -> one.isContinuedBy(after.get(0))).count() == 1) {
         next.put(page, after.get(0));
         previous.put(after.get(0), page);
@@ -101,6 +110,15 @@ public final class DayPart {
         && !page.beginsDay
         && closing() == page.opening()
         && sequence().isContinuedBy(page.sequence());
+  }
+
+  /** Whether it is unknown which of the day's lines its statement lists before it. */
+  boolean isLoose() {
+    return !beginsDay && pages().findFirst().orElseThrow().statement.isLoosePage();
+  }
+
+  boolean beginsLike(DayPart other) {
+    return opening() == other.opening() && size() > 0 && other.size() > 0;
   }
 
   /** Whether it moves the balance to the one with which a higher number opens. */

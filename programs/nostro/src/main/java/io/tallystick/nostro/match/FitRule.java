@@ -92,13 +92,16 @@ final class FitRule {
 
   /**
    * Whether the newer statement may replace the known one, although it also fits after it. If other
-   * statements continue the known one, only an equal closing balance allows that.
+   * statements continue the known one, only an equal closing balance allows that. A page's closing
+   * balance confirms nothing, since a correction replaces the later pages too.
    */
   boolean mayReplace(List<Fit> fits, Coverage habit) {
-    return habit == Coverage.UNKNOWN
+    return habit != Coverage.SEPARATE
         && fits.contains(Fit.AFTER)
-        && beginAlike()
-        && (known.closing() == known.opening() || known.closing() == newer.closing())
+        && known.beginsLike(newer)
+        && (known.closing() == known.opening()
+            || known.closing() == newer.closing()
+            || known.sequence().hasNextPage())
         && !arePagesOfOneStatement()
         && common.size() < known.size();
   }
@@ -127,7 +130,10 @@ final class FitRule {
       return ofVersions(overlaps, isConsecutive);
     }
     List<Fit> left =
-        habit == Coverage.CUMULATIVE && overlaps.contains(common)
+        habit == Coverage.CUMULATIVE
+                && !known.isLoose()
+                && !newer.isLoose()
+                && overlaps.contains(common)
             ? List.of(common)
             : byReferences(withAfter(overlaps, isConsecutive));
     if (!left.contains(Fit.AFTER)) {
@@ -151,7 +157,7 @@ final class FitRule {
    * equal credit has one reference, even if other references recur.
    */
   private boolean mayBeCorrection(Coverage habit) {
-    return beginAlike()
+    return known.beginsLike(newer)
         && Stream.of(known, newer).noneMatch(one -> one.sequence().isPage())
         && (habit == Coverage.CUMULATIVE
             || common
@@ -164,17 +170,8 @@ final class FitRule {
                 > 0);
   }
 
-  private boolean beginAlike() {
-    return known.opening() == newer.opening() && known.size() > 0 && newer.size() > 0;
-  }
-
-  private boolean haveOneNumber() {
-    return known.format() == newer.format()
-        && known.sequence().number() == newer.sequence().number();
-  }
-
   private boolean haveOneUniqueNumber() {
-    return haveOneNumber()
+    return known.sequence().sharesNumber(newer.sequence())
         && known.statement().hasUniqueNumber()
         && newer.statement().hasUniqueNumber();
   }
@@ -367,7 +364,8 @@ final class FitRule {
             && identified.sum() != 0
             && Stream.of(known, newer).noneMatch(one -> one.sequence().isPage());
     boolean movesOn = known.closing() == newer.opening() && known.closing() != newer.closing();
-    boolean byRepeatThatMovesOn = haveOneNumber() && movesOn && common.size() == newer.size();
+    boolean byRepeatThatMovesOn =
+        known.sequence().sharesNumber(newer.sequence()) && movesOn && common.size() == newer.size();
     boolean byNumbersAndBalances =
         fits.contains(Fit.AFTER)
             && !left.isEmpty()

@@ -42,6 +42,7 @@ public final class Statement {
   private boolean reusesNumber;
   private boolean reusesCreditReferences;
   private boolean reusesDebitReferences;
+  private boolean hasRivalPage;
 
   Statement(int number, StatementHead head, List<Statement> replaces, long recordedNs) {
     this.number = number;
@@ -178,9 +179,17 @@ public final class Statement {
     return reusesCreditReferences || (amount < 0 && reusesDebitReferences);
   }
 
-  /** Changes whenever its number or references are found to recur. */
+  /**
+   * Whether it is a later page that neither its number nor its opening balance ties to one
+   * statement.
+   */
+  boolean isLoosePage() {
+    return hasRivalPage && !hasUniqueNumber();
+  }
+
+  /** Changes whenever its number, its references or its page break are found to recur. */
   int reuse() {
-    return Objects.hash(reusesNumber, reusesCreditReferences, reusesDebitReferences);
+    return Objects.hash(reusesNumber, reusesCreditReferences, reusesDebitReferences, hasRivalPage);
   }
 
   boolean isNear(Statement other) {
@@ -219,6 +228,28 @@ public final class Statement {
     if (pages.stream().anyMatch(page -> page.reusesCreditReferences)) {
       pages.forEach(page -> page.reusesCreditReferences = true);
     }
+    if (!head.content().isSettled()) {
+      for (Statement page : pages) {
+        markRivals(page, this, pages);
+        markRivals(this, page, pages);
+      }
+    }
+  }
+
+  /** Marks the pages after a page break if a third page, of whatever day, fits that break too. */
+  private static void markRivals(Statement first, Statement second, List<Statement> pages) {
+    if (first.isContinuedBy(second)) {
+      List<Statement> next = pages.stream().filter(first::isContinuedBy).toList();
+      if (next.size() > 1 || pages.stream().filter(one -> one.isContinuedBy(second)).count() > 1) {
+        next.forEach(page -> page.hasRivalPage = true);
+      }
+    }
+  }
+
+  private boolean isContinuedBy(Statement page) {
+    return sequence().isContinuedBy(page.sequence())
+        && head.closing() == page.head.opening()
+        && !head.closed().isAfter(page.head.closed());
   }
 
   private void markReuse(Statement other, Map<Long, StoredLine> own) {

@@ -45,6 +45,10 @@ public record StatementSequence(
     return followsPage || hasNextPage;
   }
 
+  boolean sharesNumber(StatementSequence other) {
+    return format == other.format && number == other.number;
+  }
+
   boolean sharesPage(StatementSequence other) {
     return firstPage <= other.lastPage && other.firstPage <= lastPage;
   }
@@ -64,11 +68,7 @@ public record StatementSequence(
   }
 
   boolean isContinuedBy(StatementSequence next) {
-    return format == next.format
-        && number == next.number
-        && hasNextPage
-        && next.followsPage
-        && next.firstPage == lastPage + 1;
+    return sharesNumber(next) && hasNextPage && next.followsPage && next.firstPage == lastPage + 1;
   }
 
   StatementSequence through(StatementSequence last) {

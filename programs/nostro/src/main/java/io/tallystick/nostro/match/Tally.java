@@ -40,7 +40,11 @@ final class Tally {
 
   /** Of one format. A statement that contradicts an earlier one in the list is held. */
   static Tally of(List<DayPart> parts, Coverage habit) {
-    return new Tally(DayPart.joinPages(parts), habit, List.of());
+    // Joining makes a page's lines new, which for a loose page only the habit can show.
+    return new Tally(
+        DayPart.joinPages(parts, page -> habit == Coverage.SEPARATE || !page.isLoose()),
+        habit,
+        List.of());
   }
 
   /** The lines of statements that people have named: all count, except certain repeats. */

@@ -43,6 +43,15 @@ public record SentFile(Format format, BankReport report, boolean isWrong) {
         .toList();
   }
 
+  /** The balance after its entries before a day, in minor units. */
+  public long balanceBefore(LocalDate day) {
+    return report.opening()
+        + report.bookings().stream()
+            .filter(one -> one.day().isBefore(day))
+            .mapToLong(BankBooking::signed)
+            .sum();
+  }
+
   /** The file's visible content, whatever the order of its lines. */
   String content() {
     List<String> lines =

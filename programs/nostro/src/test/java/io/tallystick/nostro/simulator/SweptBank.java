@@ -101,6 +101,11 @@ public final class SweptBank {
     return bank.on(day);
   }
 
+  /** The balance before a day's first entry, in minor units. */
+  public long opening(LocalDate day) {
+    return bank.opening(day);
+  }
+
   public String text(SentFile file) {
     return file.text(bank);
   }
