@@ -140,6 +140,11 @@ final class SweptAccount {
     return new OpenItems(books.money, books.tables, nostro);
   }
 
+  /** The item by which a day is decided, as {@code bank statement list} shows it. */
+  String itemOf(LocalDate day) {
+    return books.money.ids().itemName(items().bank().standing().books().dayKey(day));
+  }
+
   int nextStatement() {
     return items().bank().standing().books().nextStatement();
   }

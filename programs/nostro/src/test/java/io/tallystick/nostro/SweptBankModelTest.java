@@ -243,7 +243,8 @@ final class SweptBankModelTest {
             740_881_896,
             828_625_448,
             828_625_540,
-            828_625_589));
+            828_625_589,
+            326_528_587));
   }
 
   private void runMixed(IntStream seeds) {

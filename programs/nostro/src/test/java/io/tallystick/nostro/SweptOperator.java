@@ -27,6 +27,7 @@ final class SweptOperator {
   private final SweptAccount account;
   private final Set<Integer> assigned = new HashSet<>();
   private final Set<LocalDate> requested = new HashSet<>();
+  private final Set<LocalDate> decidedForGap = new HashSet<>();
 
   SweptOperator(SweptBank bank, SweptAccount account) {
     this.bank = bank;
@@ -64,8 +65,8 @@ final class SweptOperator {
             .filter(cover -> continueEachOther(cover, day))
             .findFirst();
     if (names.isPresent()) {
-      account.decide(
-          "accept " + item.name() + ' ' + names.get(), by -> by.accept(item.name(), names.get()));
+      String name = account.itemOf(day);
+      account.decide("accept " + name + ' ' + names.get(), by -> by.accept(name, names.get()));
     } else {
       requestWholeDay(item);
     }
@@ -117,7 +118,12 @@ final class SweptOperator {
     }
     if (item.amount() != 0) {
       require(bank.has(Trait.NO_BOOKING_DATES), "no lost file explains the gap", item);
-      requestWholeDay(item);
+      // Only a decision reverses an undated line that was booked on the wrong day.
+      if (requested.contains(item.day()) && decidedForGap.add(item.day())) {
+        nameStatements(item);
+      } else {
+        requestWholeDay(item);
+      }
       return;
     }
     Optional<BankBooking> credit =
