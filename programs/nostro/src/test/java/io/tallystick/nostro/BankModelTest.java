@@ -139,7 +139,8 @@ final class BankModelTest {
           721_000_598,
           731_002_755,
           110_001_621,
-          473_955_676
+          473_955_676,
+          828_625_274
         },
         ModelRun::withIntradayReports);
   }

@@ -57,7 +57,13 @@ final class ModelOperator {
   }
 
   private void assign(OpenItem item, String owner) {
-    decide("assign " + item + " " + owner, () -> ends.assign(item.name(), owner));
+    try {
+      decide("assign " + item + " " + owner, () -> ends.assign(item.name(), owner));
+    } catch (TallystickException refusal) {
+      // The bank has named the debit's order, so an equal order to that member is another payment.
+      assertThat(refusal).hasMessageContaining("may be the order");
+      decide("assign further", () -> ends.further().assign(item.name(), owner));
+    }
   }
 
   /** Ends a plain credit while files are under way. */
