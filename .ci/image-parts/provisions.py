@@ -136,7 +136,8 @@ class Operator:
         fingerprint = printed.strip().split('=')[1].replace(':', '').lower()
         for program, table, text in (
             ('cards', 'links', f'member,certificate,verified\nA,{fingerprint},no\n'),
-            ('fx', 'fix-sessions', f'member,comp_id,port,certificate,side_of\nB,BANKB,8101,{fingerprint},base\n'),
+            ('fx', 'fix-sessions', 'member,comp_id,port,certificate,side_of,venue,multiplier\n'
+             + f'B,BANKB,8101,{fingerprint},base,BANKB,1\n'),
         ):
             (self.folder / table).mkdir()
             (self.folder / table / f'{table}.csv').write_text(text)

@@ -16,8 +16,9 @@ TABLES = {
     'currencies': 'currency,cut_off,zone,instalments\nSGD,16:00,UTC,\nHKD,16:00,UTC,\n',
     'netting': 'member,currency,cut_off,zone\n'
     + ''.join(f'{name},{currency},10:00,UTC\n' for name in NAMES for currency in ['SGD', 'HKD']),
-    'nostros': 'nostro,currency,use,bic,account,own_bic,from\n'
-    + ''.join(f'{currency}-1,{currency},fx,NOSTSGSG,1{currency},OWNBSGSG,{VALUE_DATE}\n' for currency in ['SGD', 'HKD']),
+    'nostros': 'nostro,currency,use,bic,account,own_bic,from,shared\n'
+    + ''.join(f'{currency}-1,{currency},fx,NOSTSGSG,1{currency},OWNBSGSG,{VALUE_DATE},no\n'
+              for currency in ['SGD', 'HKD']),
 }
 
 

@@ -129,9 +129,9 @@ def load_sessions(bench: Bench) -> list[int]:
     """Returns each bank's port. The first certificate is the desk's."""
     ports = free_ports(BANKS)
     bench.run(f'tls dev --out tls --nodes {BANKS + 1}')
-    rows = ''.join(f'B{bank},BANK{bank},{port},../tls/node-{bank + 2}/tls.crt,base\n'
+    rows = ''.join(f'B{bank},BANK{bank},{port},../tls/node-{bank + 2}/tls.crt,base,BANK{bank},1\n'
                    for bank, port in enumerate(ports))
-    bench.write('sessions/fix-sessions.csv', 'member,comp_id,port,certificate,side_of\n' + rows)
+    bench.write('sessions/fix-sessions.csv', 'member,comp_id,port,certificate,side_of,venue,multiplier\n' + rows)
     bench.run('fx load sessions')
     return ports
 

@@ -32,8 +32,9 @@ DESK_TABLES = {
     + ''.join(f'{name},,1000000000.00,{name}SGSG\n' for name in COUNTERPARTIES),
     'rates': 'currency,usd_rate,haircut_ppm,valid_from\nSGD,0.75,0,2010-01-01\nHKD,0.125,0,2010-01-01\n',
     'currencies': 'currency,cut_off,zone,instalments\nSGD,16:00,UTC,\nHKD,16:00,UTC,\n',
-    'nostros': 'nostro,currency,use,bic,account,own_bic,from,opening_balance\n'
-    + ''.join(f'{one}-1,{one},fx,NOSTSGSG,1{one},OWNBSGSG,{FIRST_DAY},{decimal(OPENING_CENTS)}\n' for one in CURRENCIES),
+    'nostros': 'nostro,currency,use,bic,account,own_bic,from,opening_balance,shared\n'
+    + ''.join(f'{one}-1,{one},fx,NOSTSGSG,1{one},OWNBSGSG,{FIRST_DAY},{decimal(OPENING_CENTS)},no\n'
+              for one in CURRENCIES),
     'settlement-instructions': 'member,currency,bic,account\n'
     + ''.join(f'{name},HKD,{name}SGSG,AC-{name}\n' for name in COUNTERPARTIES),
 }

@@ -27,7 +27,9 @@ public record TestDesk(int banks) {
                 "member,currency,short_limit",
                 bank -> "%1$s,SGD,%2$s\n%1$s,HKD,%2$s".formatted(Deal.member(bank), LIMIT)),
             "tables/fix-sessions.csv",
-            table("member,comp_id,port,certificate,side_of", bank -> session(bank, firstPort)),
+            table(
+                "member,comp_id,port,certificate,side_of,venue,multiplier",
+                bank -> session(bank, firstPort)),
             "tables/rates.csv",
             "currency,usd_rate,haircut_ppm,valid_from\nSGD,0.75,0,2010-01-01\nHKD,0.125,0,2010-01-01\n",
             "tables/currencies.csv",
@@ -47,7 +49,9 @@ public record TestDesk(int banks) {
         Deal.compId(bank),
         Integer.toString(firstPort + bank),
         "../" + ProgramSetup.CLIENT_TLS + '/' + Deal.compId(bank) + "/tls.crt",
-        "base");
+        "base",
+        Deal.compId(bank),
+        "1");
   }
 
   private String table(String header, IntFunction<String> rowsOfBank) {

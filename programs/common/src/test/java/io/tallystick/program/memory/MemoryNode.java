@@ -15,6 +15,7 @@ import io.tallystick.ledger.LedgerView;
 import io.tallystick.ledger.guard.ClaimRequest;
 import io.tallystick.ledger.member.Authority;
 import io.tallystick.participant.Submitter;
+import io.tallystick.program.currency.SwiftCurrency;
 import io.tallystick.program.ledger.HoldRoom;
 import io.tallystick.program.ledger.Ops;
 import io.tallystick.protocol.AccountRequest;
@@ -43,6 +44,9 @@ import java.util.Map;
 
 /** Turns the client's values into binary rows for a {@link Replica}. Not thread-safe. */
 final class MemoryNode {
+  /** As the manual creates its ledger, since ISO 4217 has none. */
+  private static final int OFFSHORE_YUAN_NUMBER = 20_156;
+
   private static final int FIRST_KEY = 1;
   private static final int PUBLIC_KEY_BYTES = 32;
   private static final int DIGEST_BYTES = 32;
@@ -98,6 +102,9 @@ final class MemoryNode {
   }
 
   private static int ledgerNumber(String code) {
+    if (code.equals(SwiftCurrency.OFFSHORE_YUAN)) {
+      return OFFSHORE_YUAN_NUMBER;
+    }
     return code.equals(Ops.LEDGER) ? Ops.NUMBER : Currency.getInstance(code).getNumericCode();
   }
 
@@ -105,7 +112,10 @@ final class MemoryNode {
   LedgerView ledger(String code) {
     int number = ledgerNumber(code);
     if (replica.reads().ledger(number) == null) {
-      int scale = number == Ops.NUMBER ? 0 : Currency.getInstance(code).getDefaultFractionDigits();
+      int scale =
+          number == Ops.NUMBER
+              ? 0
+              : Currency.getInstance(SwiftCurrency.code(code)).getDefaultFractionDigits();
       byte[] row = new byte[LedgerRequest.BYTES];
       LedgerRequest.write(row, 0, number, code, scale);
       replica.create(1, to -> to.applyLedgers(row, 0, 1));

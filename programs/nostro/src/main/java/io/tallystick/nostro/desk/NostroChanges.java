@@ -128,7 +128,7 @@ public final class NostroChanges {
         tables.nostros().isEmpty() ? List.<Instruction>of() : tables.instructions()) {
       accounts.put(
           one.member() + " in " + one.currency(),
-          String.join(",", one.bic(), one.agent(), one.account())
+          String.join(",", one.bic(), one.agentText(), one.account())
               + (one.intermediary().isEmpty() ? "" : " through " + one.intermediary()));
     }
     return accounts;

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 
 /**
  * Loads a bank's file. It is read and checked whole, so that an incorrect statement refuses it
@@ -65,7 +66,10 @@ public final class BankFileLoading {
   }
 
   private void read(Path file, BankMessages messages) throws IOException {
-    new BankFile(file, scales, Year.from(clock.instant().atZone(ZoneOffset.UTC))).read(messages);
+    Set<String> currencies =
+        tables.nostros().stream().map(Nostro::currency).collect(Collectors.toSet());
+    new BankFile(file, scales, currencies, Year.from(clock.instant().atZone(ZoneOffset.UTC)))
+        .read(messages);
   }
 
   private LoadedFile book(Path file) throws IOException {

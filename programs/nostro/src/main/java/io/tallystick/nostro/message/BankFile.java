@@ -20,9 +20,15 @@ import java.util.regex.Pattern;
  * A file as a settlement bank delivers it. Its first bytes decide how it is read.
  *
  * @param scales decimal places of a currency
+ * @param currencies those of the nostro accounts, which decide the meaning of CNY
  * @param now decides the century of two-digit years
  */
-public record BankFile(Path file, ToIntFunction<String> scales, Year now) {
+public record BankFile(Path file, ToIntFunction<String> scales, Set<String> currencies, Year now) {
+  /** A file whose currency codes are taken as they are. */
+  public BankFile(Path file, ToIntFunction<String> scales, Year now) {
+    this(file, scales, Set.of(), now);
+  }
+
   private static final int FIRST_BYTES = 4_096;
 
   /** A byte order mark, or two characters that each have a zero byte. */
@@ -46,7 +52,8 @@ public record BankFile(Path file, ToIntFunction<String> scales, Year now) {
    *     (TOO_LARGE)
    */
   public void read(BankMessages messages) throws IOException {
-    MessageSource source = new MessageSource(file.getFileName().toString(), scales, now, messages);
+    MessageSource source =
+        new MessageSource(file.getFileName().toString(), scales, currencies, now, messages);
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
       if (isArchive(start(in))) {
         BankArchive.read(file, source);

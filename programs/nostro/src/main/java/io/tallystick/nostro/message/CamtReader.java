@@ -133,7 +133,7 @@ final class CamtReader {
 
   /** Banks may leave it out of the account: then the first amount determines it. */
   private Optional<String> currency() {
-    return first(head, CURRENCY);
+    return first(head, CURRENCY).map(source::currency);
   }
 
   /** Only booked balances apply: available ones include pending entries. */

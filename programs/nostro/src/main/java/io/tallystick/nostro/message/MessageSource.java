@@ -4,10 +4,12 @@ import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.error.BankError;
 import io.tallystick.program.currency.MinorUnits;
+import io.tallystick.program.currency.SwiftCurrency;
 import io.tallystick.tables.TableError;
 import java.math.BigDecimal;
 import java.time.Year;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 
@@ -16,10 +18,16 @@ import java.util.regex.Pattern;
  *
  * @param name of the file, or of a place in it, for refusals
  * @param scales decimal places of a currency
+ * @param currencies those of the nostro accounts
  * @param now decides the century of two-digit years
  * @param messages receives what is read
  */
-record MessageSource(String name, ToIntFunction<String> scales, Year now, BankMessages messages) {
+record MessageSource(
+    String name,
+    ToIntFunction<String> scales,
+    Set<String> currencies,
+    Year now,
+    BankMessages messages) {
   /** ISO 20022 allows 18 digits, SWIFT 15. */
   private static final int DIGITS_MAX = 24;
 
@@ -30,11 +38,16 @@ record MessageSource(String name, ToIntFunction<String> scales, Year now, BankMe
 
   /** Returns a copy for a part of this source, such as a file in an archive. */
   MessageSource part(String part) {
-    return new MessageSource(name + ", " + part, scales, now, messages);
+    return new MessageSource(name + ", " + part, scales, currencies, now, messages);
   }
 
   MessageSource line(int number) {
-    return new MessageSource(name + " line " + number, scales, now, messages);
+    return new MessageSource(name + " line " + number, scales, currencies, now, messages);
+  }
+
+  /** The currency that a code in the file means. */
+  String currency(String code) {
+    return SwiftCurrency.meant(code, currencies);
   }
 
   /** Parses an amount with a decimal point, or a comma as in SWIFT messages, into minor units. */

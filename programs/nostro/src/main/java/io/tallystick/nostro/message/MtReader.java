@@ -137,8 +137,9 @@ final class MtReader {
       if (!limit.lookingAt()) {
         throw here().malformed("the MT942 lacks its currency and floor limit (field 34F)");
       }
-      begin(ReportKind.INTRADAY, limit.group(1), page(), "");
-      totals = Optional.of(new MtTotals(limit.group(1)));
+      String currency = source.currency(limit.group(1));
+      begin(ReportKind.INTRADAY, currency, page(), "");
+      totals = Optional.of(new MtTotals(currency));
     }
     return totals.get();
   }
@@ -262,8 +263,9 @@ final class MtReader {
     if (date.isEmpty() && !(opening.isEmpty() && field.group(2).equals(NO_DATE))) {
       throw here().malformed(quoted(value) + " is not a balance: its date does not exist");
     }
-    String currency = opening.map(Stated::currency).orElse(field.group(3));
-    if (field.group(3) != null && !field.group(3).equals(currency)) {
+    String currency =
+        opening.map(Stated::currency).orElseGet(() -> source.currency(field.group(3)));
+    if (field.group(3) != null && !source.currency(field.group(3)).equals(currency)) {
       throw here()
           .malformed("the statement opens in " + currency + " but closes in " + field.group(3));
     }
@@ -297,7 +299,7 @@ final class MtReader {
     if (!field.matches()) {
       throw here().malformed(quoted(head.get("32A")) + " is not a date, currency and amount");
     }
-    String currency = field.group(2);
+    String currency = source.currency(field.group(2));
     long amount = here().amount(field.group(3), currency);
     Side side = envelope.type().orElseThrow().equals("910") ? Side.CREDIT : Side.DEBIT;
     begin(ReportKind.NOTICE, currency, 1, "");

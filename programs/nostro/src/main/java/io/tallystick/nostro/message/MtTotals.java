@@ -33,7 +33,7 @@ final class MtTotals {
 
   void check(String tag, String value, MessageSource place) {
     Matcher total = TOTAL.matcher(value);
-    if (!total.matches() || !total.group(1).equals(currency)) {
+    if (!total.matches() || !place.currency(total.group(1)).equals(currency)) {
       throw place.malformed(
           "field " + tag + " is not a number of entries and a sum in " + currency);
     }

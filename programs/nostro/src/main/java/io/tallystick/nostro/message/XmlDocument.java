@@ -104,7 +104,8 @@ public final class XmlDocument {
     lengths.push(path.length());
     int depth = lengths.size();
     String own = path.append('/').append(reader.getLocalName()).toString();
-    String currency = Objects.requireNonNullElse(reader.getAttributeValue(null, "Ccy"), "");
+    String currency =
+        source.currency(Objects.requireNonNullElse(reader.getAttributeValue(null, "Ccy"), ""));
     text.setLength(0);
     isAtStart = false;
     while (!isAtStart && lengths.size() == depth) {

@@ -1,7 +1,9 @@
 package io.tallystick.nostro.order;
 
 import io.tallystick.nostro.message.PostalAddress;
+import io.tallystick.nostro.table.ClearingCode;
 import io.tallystick.nostro.table.Iban;
+import io.tallystick.program.currency.SwiftCurrency;
 import io.tallystick.program.file.CreditTransfer;
 import io.tallystick.program.file.CreditTransfer.Kind;
 import io.tallystick.program.file.CreditTransfer.PaymentId;
@@ -74,7 +76,7 @@ public final class OrderFile {
             TIME.format(ordered),
             new PaymentId(name.instruction(), order.endToEndId(), "", name.uetr()),
             BigDecimal.valueOf(order.amount(), order.scale()),
-            order.payee().currency(),
+            SwiftCurrency.code(order.payee().currency()),
             settlementDay);
     xml.root(
         "Envelope",
@@ -126,9 +128,22 @@ public final class OrderFile {
     bank("Dbtr", order.nostro().ownBic());
     account("DbtrAcct", order.nostro().account());
     if (!order.payee().agent().isEmpty()) {
-      bank("CdtrAgt", order.payee().agent());
+      xml.element("CdtrAgt", () -> xml.element("FinInstnId", this::agent));
     }
     bank("Cdtr", order.payee().bic());
+  }
+
+  private void agent() throws XMLStreamException {
+    xml.text("BICFI", order.payee().agent());
+    if (order.payee().agentCode().isPresent()) {
+      ClearingCode code = order.payee().agentCode().get();
+      xml.element(
+          "ClrSysMmbId",
+          () -> {
+            xml.text("ClrSysId/Cd", code.scheme().name());
+            xml.text("MmbId", code.member());
+          });
+    }
   }
 
   private void customers() throws XMLStreamException {

@@ -10,6 +10,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -39,6 +40,8 @@ public record BankRow(BankRow.Fields fields) {
   private static final Pattern NAME = Pattern.compile("[A-Z0-9][A-Z0-9-]{0,15}");
   private static final Pattern BIC =
       Pattern.compile("[A-Z0-9]{4}[A-Z]{2}[A-Z0-9]{2}([A-Z0-9]{3})?");
+
+  private static final String BIC_RULE = "a BIC of 8 or 11 characters, such as DEUTDEFF";
 
   /** ISO 20022 has no longer account number. */
   private static final Pattern ACCOUNT = Pattern.compile("[A-Za-z0-9./-]{1,34}");
@@ -82,13 +85,32 @@ public record BankRow(BankRow.Fields fields) {
 
   /** A member's settlement instruction. */
   public Instruction instruction() {
+    String[] agent = capitals("agent").split("\\s*(?=//)", 2);
     return new Instruction(
         capitals("member"),
         capitals("currency"),
         bic("bic"),
-        fields.text("agent").isEmpty() ? "" : bic("agent"),
+        fields.text("agent").isEmpty() ? "" : agentBic(agent[0]),
         account("account"),
-        intermediary());
+        intermediary(),
+        agent.length == 1 ? Optional.empty() : Optional.of(agentCode(agent[1])));
+  }
+
+  private String agentBic(String text) {
+    if (!BIC.matcher(text).matches()) {
+      throw fields.malformed(
+          "agent", BIC_RULE + ". A clearing code may follow it, as in CHASUS33 //FW021000021");
+    }
+    return text;
+  }
+
+  private ClearingCode agentCode(String text) {
+    return ClearingCode.parse(text)
+        .orElseThrow(
+            () ->
+                fields.malformed(
+                    "agent",
+                    "the clearing code has an unknown system, a wrong length or a wrong check digit: write it like //FW021000021 or //SC200000"));
   }
 
   /** ISO 20022 allows an intermediary only before a creditor's agent. */
@@ -116,7 +138,7 @@ public record BankRow(BankRow.Fields fields) {
   }
 
   private String bic(String column) {
-    return matching(column, BIC, "a BIC of 8 or 11 characters, such as DEUTDEFF");
+    return matching(column, BIC, BIC_RULE);
   }
 
   private String account(String column) {

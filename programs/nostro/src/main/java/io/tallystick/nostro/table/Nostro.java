@@ -1,6 +1,7 @@
 package io.tallystick.nostro.table;
 
 import io.tallystick.program.currency.MinorUnits;
+import io.tallystick.program.currency.SwiftCurrency;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -161,6 +162,11 @@ public record Nostro(
         sweepAccount);
   }
 
+  /** False for a stored row of a bank's own desk whose column {@code shared} is empty. */
+  public boolean statesShared() {
+    return receipts.statesShared();
+  }
+
   /** How many of its last cells a stored table leaves out. Both habits go together. */
   public int unusedColumns() {
     if (!sweepAccount.isEmpty()) {
@@ -185,7 +191,10 @@ public record Nostro(
   private boolean isStatedAs(String number, String stated) {
     String whole = stated.replace(" ", "");
     return isNumber(number, whole)
-        || isNumber(number, whole.replaceFirst("(?i)[/.-]?" + currency + "$", ""));
+        || isNumber(
+            number,
+            whole.replaceFirst(
+                "(?i)[/.-]?(" + currency + '|' + SwiftCurrency.code(currency) + ")$", ""));
   }
 
   /** Identifies the bank account: an IBAN by itself, another number together with its bank. */

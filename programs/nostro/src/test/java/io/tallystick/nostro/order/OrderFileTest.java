@@ -7,6 +7,7 @@ import com.prowidesoftware.swift.model.mx.MxPacs00900108;
 import com.prowidesoftware.swift.model.mx.dic.CreditTransferTransaction36;
 import com.prowidesoftware.swift.model.mx.dic.SettlementMethod1Code;
 import io.tallystick.nostro.event.order.OrderNote;
+import io.tallystick.nostro.table.ClearingCode;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
@@ -47,11 +48,15 @@ final class OrderFileTest {
   }
 
   private static String write(boolean isRepeated) {
+    return write(ORDER, isRepeated);
+  }
+
+  private static String write(PaymentOrder order, boolean isRepeated) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     OrderFile.write(
         out,
-        ORDER,
-        NAME,
+        order,
+        name(order),
         Instant.parse("2026-12-24T16:30:15.123Z"),
         LocalDate.parse("2026-12-28"),
         isRepeated);
@@ -78,6 +83,23 @@ final class OrderFileTest {
     assertThat(order.getCdtr().getFinInstnId().getNm()).isNull();
     assertThat(order.getCdtrAcct().getId().getIBAN()).isEqualTo("DE89370400440532013000");
     assertThat(order.getPmtId().getEndToEndId()).isEqualTo("out-1 ... .");
+  }
+
+  @Test
+  void statesOffshoreYuanAsCnyAndTheAgentsClearingCode() {
+    Instruction payee =
+        new Instruction(
+            "B", "CNH", "BBBBDEFF", "HSBCHKHH", "123", "", ClearingCode.parse("//HK004"));
+    PaymentOrder stored =
+        OrderNote.read(OrderNote.write(new PaymentOrder(100, 2, "out-1", payee, ORDER.nostro())));
+    CreditTransferTransaction36 order =
+        MxPacs00900108.parse(write(stored, false)).getFICdtTrf().getCdtTrfTxInf().get(0);
+
+    assertThat(order.getIntrBkSttlmAmt().getCcy()).isEqualTo("CNY");
+    assertThat(order.getCdtrAgt().getFinInstnId().getBICFI()).isEqualTo("HSBCHKHH");
+    assertThat(order.getCdtrAgt().getFinInstnId().getClrSysMmbId().getClrSysId().getCd())
+        .isEqualTo("HKNCC");
+    assertThat(order.getCdtrAgt().getFinInstnId().getClrSysMmbId().getMmbId()).isEqualTo("004");
   }
 
   @Test

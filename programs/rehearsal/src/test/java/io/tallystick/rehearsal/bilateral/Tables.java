@@ -48,7 +48,7 @@ final class Tables {
                     site.relations.get(bank).netting.entrySet().stream()
                         .map(one -> "%s,%s,%s,UTC".formatted(bank, one.getKey(), one.getValue()))));
     tables.put(
-        "nostros nostro,currency,use,bic,account,own_bic,zone,from,opening_balance,credit_line,claim_tolerance",
+        "nostros nostro,currency,use,bic,account,own_bic,zone,from,opening_balance,credit_line,claim_tolerance,shared",
         each(one -> nostro(site, one, dice.anyOf(List.of(0L, 500_000L, 90_000_000L)))));
     tables.put(
         "settlement-instructions member,currency,bic,account",
@@ -74,7 +74,7 @@ final class Tables {
   }
 
   private static String nostro(Site site, Currency currency, long creditLine) {
-    return "%s-1,%1$s,fx,%s,%s,%s,UTC,%s,0,%s,%s"
+    return "%s-1,%1$s,fx,%s,%s,%s,UTC,%s,0,%s,%s,no"
         .formatted(
             currency,
             NOSTRO_BIC,

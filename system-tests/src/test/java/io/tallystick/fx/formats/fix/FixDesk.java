@@ -46,9 +46,9 @@ final class FixDesk implements AutoCloseable {
     table("members", "member,name,aggregate_limit_usd", bank -> "B" + bank + ",,0");
     table(
         "fix-sessions",
-        "member,comp_id,port,certificate,side_of",
+        "member,comp_id,port,certificate,side_of,venue,multiplier",
         bank ->
-            "B%d,BANK%d,%d,%s,base"
+            "B%d,BANK%d,%d,%s,base,BANK%2$d,1"
                 .formatted(
                     bank, bank, firstPort + bank, certificates.get(bank + 1).resolve("tls.crt")));
     write(

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.nostro.message.PostalAddress;
 import io.tallystick.nostro.order.Creditor;
 import io.tallystick.nostro.order.PaymentOrder;
+import io.tallystick.nostro.table.ClearingCode;
 import io.tallystick.nostro.table.Instruction;
 import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
@@ -58,7 +59,7 @@ public final class OrderNote {
   public static String route(Instruction payee) {
     return labelled("account", payee.account())
         + labelled("BIC", payee.bic())
-        + labelled("agent", payee.agent())
+        + labelled("agent", payee.agentText())
         + labelled("intermediary", payee.intermediary());
   }
 
@@ -79,6 +80,7 @@ public final class OrderNote {
     if (!payee.agent().isEmpty()) {
       note.put("agent", payee.agent());
     }
+    payee.agentCode().ifPresent(code -> note.put("agent_code", code.text()));
     if (!payee.intermediary().isEmpty()) {
       note.put("intermediary", payee.intermediary());
     }
@@ -123,7 +125,8 @@ public final class OrderNote {
               note.required("bic").textValue(),
               note.path("agent").asText(),
               note.required("account").textValue(),
-              note.path("intermediary").asText()),
+              note.path("intermediary").asText(),
+              ClearingCode.parse(note.path("agent_code").asText())),
           new Nostro(
               note.required("nostro").textValue(),
               currency,

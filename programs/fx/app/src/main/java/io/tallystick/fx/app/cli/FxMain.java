@@ -9,6 +9,7 @@ import io.tallystick.options.ProcessExit;
 import io.tallystick.options.grammar.CommandRunner;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.queue.cli.QueueMain;
+import java.util.Locale;
 
 /** The program {@code ./tallystick fx}. */
 public final class FxMain {
@@ -19,6 +20,8 @@ public final class FxMain {
 
   public static void main(String[] arguments) {
     InternalErrors.guardMainThread();
+    // QuickFIX/J takes its weekdays, calendar and checksum digits from the default locale.
+    Locale.setDefault(Locale.US);
     JsonPreload.start();
     ProcessExit.with(run(Invocation.ofProcess(Console.system().flushingLines()), arguments));
   }

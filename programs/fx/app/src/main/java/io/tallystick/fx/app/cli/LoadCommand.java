@@ -8,7 +8,6 @@ import io.tallystick.fx.trades.desk.Desk;
 import io.tallystick.fx.trades.load.BankTableFiles;
 import io.tallystick.fx.trades.load.DeskRules;
 import io.tallystick.fx.trades.load.DeskTables;
-import io.tallystick.fx.trades.load.FixSessionTable;
 import io.tallystick.fx.trades.load.LoadRules;
 import io.tallystick.fx.trades.load.TableFiles;
 import io.tallystick.fx.trades.rates.Rates;
@@ -87,19 +86,17 @@ final class LoadCommand extends LedgerCommand {
     if (loaded.names().isEmpty()) {
       throw usage(folder + " contains none of " + String.join(", ", TableFiles.NAMES));
     }
-    DeskTables tables = loaded.rules().tables();
+
     Rates before = loaded.tables().inForce().map(DeskTables::rates).orElse(Rates.NONE);
     new LoadRules(loaded.files(), loaded.names())
-        .check(tables, before, ratesChecked, context.clock().instant());
+        .check(loaded.rules(), before, ratesChecked, context.clock().instant());
     TableImport importer = new TableImport(ledger, place, context.clock());
     Desk desk = importer.open(loaded);
     if (loaded.names().contains(TableFiles.NOSTROS)) {
       BankTableFiles.warnings(loaded.files(), loaded.rules().scales())
           .forEach(context.err()::println);
     }
-    if (loaded.names().contains(TableFiles.FIX_SESSIONS)) {
-      FixSessionTable.warnings(loaded.rules().fixSessions()).forEach(context.err()::println);
-    }
+
     if (loaded.names().contains(TableFiles.FIX_SESSIONS)
         || loaded.names().contains(TableFiles.VENUE_NAMES)) {
       DeskRules rules = loaded.rules();

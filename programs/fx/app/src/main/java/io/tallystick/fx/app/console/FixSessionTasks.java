@@ -5,6 +5,8 @@ import io.tallystick.fx.trades.event.SessionEvent.Gap;
 import io.tallystick.fx.trades.event.SessionEvent.Stopped;
 import io.tallystick.fx.trades.history.SessionStatus;
 import io.tallystick.fx.trades.ledger.Code;
+import io.tallystick.fx.trades.load.FixSession;
+import io.tallystick.fx.trades.load.TableFiles;
 import io.tallystick.program.console.Task;
 import io.tallystick.program.console.Tone;
 import io.tallystick.program.console.action.Action;
@@ -13,7 +15,7 @@ import io.tallystick.program.console.action.Term;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The tasks of FIX sessions that connect out. */
+/** The tasks of FIX sessions. */
 public final class FixSessionTasks {
   private final DeskDay day;
   private final DeskActions actions;
@@ -29,7 +31,21 @@ public final class FixSessionTasks {
       status.stop().filter(stop -> isInTable(stop.session())).map(this::task).ifPresent(tasks::add);
       status.gap().map(this::task).ifPresent(tasks::add);
     }
+    day.rules().fixSessions().stream()
+        .filter(session -> !session.unstated().isEmpty())
+        .map(FixSessionTasks::incomplete)
+        .forEach(tasks::add);
     return tasks;
+  }
+
+  private static Task incomplete(FixSession session) {
+    return new Task(
+            Tone.WARN,
+            "Complete the row of FIX session " + session.label(),
+            String.join(". ", session.unstated())
+                + ". The session keeps running. If its venue counts in millions, check the trades that it has captured.")
+        .command("Export the table with", DeskActions.fx("table", "show", TableFiles.FIX_SESSIONS))
+        .command("Complete it, and load its folder with", DeskActions.fx("table", "import", "DIR"));
   }
 
   private boolean isInTable(String label) {
@@ -77,7 +93,7 @@ public final class FixSessionTasks {
     return new Task(
             Tone.BAD,
             "Compare the trades of FIX session " + session + " with the venue's",
-            "Its sequence numbers were reset after an outage, so fills, corrections and busts from %s to %s may be missing. Have the venue send them again, or import them from a file. Do not do both: a fill would be captured twice."
+            "Fills, corrections and busts from %s to %s may be missing, after a reset, or a refused logon or subscription. Have the venue send them again, or import those that the desk lacks from a file."
                 .formatted(day.clock().text(gap.from()), day.clock().text(gap.to())))
         .command("List the desk's trades with", DeskActions.fx("trade", "list"))
         .step("Once nothing is missing", actions.atDesk(end));

@@ -80,9 +80,9 @@ public final class BilateralMarket {
     Files.writeString(
         folder.resolve("nostros.csv"),
         """
-        nostro,currency,use,bic,account,own_bic,from,opening_balance
-        EUR-1,EUR,fx,SETTDEFF,DEMO-EUR,ALPHCHZZ,2026-01-01,0
-        USD-1,USD,fx,SETTUS33,DEMO-USD,ALPHCHZZ,2026-01-01,0
+        nostro,currency,use,bic,account,own_bic,from,opening_balance,shared
+        EUR-1,EUR,fx,SETTDEFF,DEMO-EUR,ALPHCHZZ,2026-01-01,0,no
+        USD-1,USD,fx,SETTUS33,DEMO-USD,ALPHCHZZ,2026-01-01,0,no
         """);
     StringBuilder instructions = new StringBuilder("member,currency,bic,account\n");
     for (String bank : List.of(OWN, FIRST, GROSS, DIFFERING, SHORT)) {

@@ -224,8 +224,8 @@ class BilateralConfirmationTest extends OwnDesk {
   void tradesBeforeTheNostrosFirstDayAreShownButNeverFixed() throws IOException {
     table(
         "nostros",
-        "nostro,currency,use,bic,account,own_bic,from",
-        "EUR-1,EUR,fx,NOSTDEFF,111111,AAAADEFF,2027-01-14\nUSD-1,USD,fx,NOSTDEFF,222222,AAAADEFF,2027-01-14");
+        "nostro,currency,use,bic,account,own_bic,from,shared",
+        "EUR-1,EUR,fx,NOSTDEFF,111111,AAAADEFF,2027-01-14,no\nUSD-1,USD,fx,NOSTDEFF,222222,AAAADEFF,2027-01-14,no");
     importTables();
     confirmed("C", "T1", 1000);
     assertThat(tasks()).isEmpty();

@@ -127,7 +127,8 @@ class BilateralCutOffsTest extends OwnDesk {
     Path nostros = folder.resolve("tables/nostros.csv");
     Files.writeString(
         nostros,
-        Files.readString(nostros) + "\nGBP-1,GBP,fx,NOSTDEFF,333333,AAAADEFF,UTC,2027-01-04,0,0");
+        Files.readString(nostros)
+            + "\nGBP-1,GBP,fx,NOSTDEFF,333333,AAAADEFF,UTC,2027-01-04,0,0,no");
     importTables();
     confirmed("B", "T1", 1000);
     String terms = "GBP,USD,100,150,1.5,2027-01-11," + DAY + ",,\n";

@@ -288,7 +288,7 @@ class BilateralPagesTest extends OwnDesk {
     table(
         "nostros",
         "nostro,currency,use,bic,account,own_bic,zone,from,credit_line,shared",
-        "EUR-1,EUR,fx,NOSTDEFF,111111,AAAADEFF,UTC,2027-01-04,,\nUSD-1,USD,fx,NOSTDEFF,222222,AAAADEFF,UTC,2027-01-04,9000,"
+        "EUR-1,EUR,fx,NOSTDEFF,111111,AAAADEFF,UTC,2027-01-04,,no\nUSD-1,USD,fx,NOSTDEFF,222222,AAAADEFF,UTC,2027-01-04,9000,"
             + shared);
     importTables();
     confirmed("C", "T1", 1000);

@@ -87,8 +87,8 @@ class BilateralPaymentTest extends OwnDesk {
         "EUR,1.25,0,2026-01-01\nCHF,1.25,0,2027-02-01");
     table(
         "nostros",
-        "nostro,currency,use,bic,account,own_bic,from,credit_line",
-        "CHF-1,CHF,fx,NOSTDEFF,333333,AAAADEFF,2027-01-04,\nUSD-1,USD,fx,NOSTDEFF,222222,AAAADEFF,2027-01-04,5000");
+        "nostro,currency,use,bic,account,own_bic,from,credit_line,shared",
+        "CHF-1,CHF,fx,NOSTDEFF,333333,AAAADEFF,2027-01-04,,no\nUSD-1,USD,fx,NOSTDEFF,222222,AAAADEFF,2027-01-04,5000,no");
     importTables();
     ok(
         "trade import "

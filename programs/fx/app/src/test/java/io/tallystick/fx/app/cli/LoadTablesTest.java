@@ -114,22 +114,19 @@ class LoadTablesTest {
       delimiter = '|',
       textBlock =
           """
-          # venue,reset_at,zone of A's two sessions | warns | output
-          EBS,17:00,America/New_York | ebs,, | false | loaded now: fix-sessions
-          EBS,,                      | ,,    | true  | no venue is stated for b.
-          ,,                         | ,,    | true  | no venue is stated for a, b.
-          E B S,,                    | ,,    | false | venue "E B S": up to 64
-          EBS,17:00,                 | ,,    | false | line 2, zone
-          EBS,late,UTC               | ,,    | false | reset_at "late": a time such as
+          # multiplier,venue,reset_at,zone of A's two sessions | output
+          1,EBS,17:00,America/New_York | 1000000,ebs,, | loaded now: fix-sessions
+          1,EBS,,                      | 1,,,          | line 3: The column venue is required
+          ,EBS,,                       | 1,EBS,,       | line 2: The column multiplier is required
+          1,E B S,,                    | 1,EBS,,       | venue "E B S": up to 64
+          1,EBS,17:00,                 | 1,EBS,,       | line 2, zone
+          1,EBS,late,UTC               | 1,EBS,,       | reset_at "late": a time such as
           """)
-  void venuesAndResetsOfSessions(String first, String second, boolean warns, String expected)
-      throws IOException {
+  void venuesAndResetsOfSessions(String first, String second, String expected) throws IOException {
     String table =
-        "member,comp_id,port,certificate,side_of,venue,reset_at,zone\nA,a,9001,%1$s,base,%2$s\nA,b,9002,%1$s,base,%3$s\nB,c,9003,%4$s,base,,,\n"
+        "member,comp_id,port,certificate,side_of,multiplier,venue,reset_at,zone\nA,a,9001,%1$s,base,%2$s\nA,b,9002,%1$s,base,%3$s\nB,c,9003,%4$s,base,1,C,,\n"
             .formatted("a".repeat(64), first, second, "b".repeat(64));
-    String output = load("fix-sessions.csv", table);
-    assertThat(output).contains(expected).doesNotContain("B has several");
-    assertThat(output.contains("warning: A has several FIX sessions")).isEqualTo(warns);
+    assertThat(load("fix-sessions.csv", table)).contains(expected);
   }
 
   @ParameterizedTest
@@ -144,7 +141,7 @@ class LoadTablesTest {
           """)
   void dialectsOfSessions(String cells, String expected) throws IOException {
     String table =
-        "member,comp_id,port,certificate,side_of,counterparty_role,dictionary\nA,a,9001,%s,base,%s\n";
+        "member,comp_id,port,certificate,side_of,venue,multiplier,counterparty_role,dictionary\nA,a,9001,%s,base,A,1,%s\n";
     assertThat(load("fix-sessions.csv", table.formatted("a".repeat(64), cells))).contains(expected);
   }
 
@@ -164,9 +161,9 @@ class LoadTablesTest {
   void twoBanksConnectToOneVenue(String cellsOfB, String expected) throws IOException {
     String table =
         """
-        member,comp_id,port,certificate,side_of,version,host,own_comp_id,multiplier,swap_side,counterparty
-        A,THE VENUE,9001,%1$s,base,,fix.example,A1,,,
-        B,THE VENUE,9001,%1$s,base,%2$s
+        member,comp_id,port,certificate,side_of,venue,subscribe,version,host,own_comp_id,multiplier,swap_side,counterparty
+        A,THE VENUE,9001,%1$s,base,V,no,,fix.example,A1,1,,
+        B,THE VENUE,9001,%1$s,base,V,no,%2$s
         """;
     assertThat(load("fix-sessions.csv", table.formatted("a".repeat(64), cellsOfB)))
         .contains(expected);
@@ -248,10 +245,11 @@ class LoadTablesTest {
           case "members" -> "member,name,aggregate_limit_usd,bic";
           case "currencies" -> "currency,cut_off,zone,instalments,due_at";
           case "day" -> "opens,closes,zone";
-          default -> "member,comp_id,port,certificate,side_of";
+          default -> "member,comp_id,port,venue,multiplier,certificate,side_of";
         };
     String filled =
         rows.replace("\\n", "\n")
+            .replaceAll(",900[12]", "$0,V,1")
             .replace(",X,", ",%s,".formatted("ab".repeat(32)))
             .replace(",Y,", ",%s,".formatted("cd".repeat(32)));
     assertThat(load(table + ".csv", header + '\n' + filled + '\n')).contains(answer);

@@ -89,8 +89,8 @@ abstract class OwnDesk {
   void nostros(long creditLine) throws IOException {
     table(
         "nostros",
-        "nostro,currency,use,bic,account,own_bic,zone,from,opening_balance,credit_line",
-        "EUR-1,EUR,fx,NOSTDEFF,111111,AAAADEFF,UTC,2027-01-04,0,%1$d\nUSD-1,USD,fx,NOSTDEFF,222222,AAAADEFF,UTC,2027-01-04,0,%1$d"
+        "nostro,currency,use,bic,account,own_bic,zone,from,opening_balance,credit_line,shared",
+        "EUR-1,EUR,fx,NOSTDEFF,111111,AAAADEFF,UTC,2027-01-04,0,%1$d,no\nUSD-1,USD,fx,NOSTDEFF,222222,AAAADEFF,UTC,2027-01-04,0,%1$d,no"
             .formatted(creditLine));
   }
 

@@ -45,7 +45,7 @@ class PaymentRecoveryTest extends PayingDesk {
     table(
         "nostros",
         "nostro,currency,use,bic,account,own_bic,zone,from,credit_line,shared",
-        "EUR-1,EUR,fx,NOSTDEFF,111111,AAAADEFF,UTC,2027-01-04,,\nUSD-1,USD,fx,NOSTDEFF,222222,AAAADEFF,UTC,2027-01-04,9000,yes");
+        "EUR-1,EUR,fx,NOSTDEFF,111111,AAAADEFF,UTC,2027-01-04,,no\nUSD-1,USD,fx,NOSTDEFF,222222,AAAADEFF,UTC,2027-01-04,9000,yes");
     importTables();
     ledger.recover(ledger.newestNs(), 0);
     entry("USD", "D", 500, DEBIT);

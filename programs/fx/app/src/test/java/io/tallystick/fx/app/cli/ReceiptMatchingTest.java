@@ -267,7 +267,7 @@ class ReceiptMatchingTest extends OwnDesk {
     assertThat(desk().timetable().claimTolerance("EUR")).isEqualTo(1500);
 
     nostroTerms("perhaps", "");
-    assertThat(refused("table import " + folder.resolve("tables"))).contains("yes, no or empty");
+    assertThat(refused("table import " + folder.resolve("tables"))).contains("yes or no");
   }
 
   @Test

@@ -30,9 +30,9 @@ final class StatementScheduleTest extends OwnDesk {
   private void habitsOfDollars(String cells) throws IOException {
     table(
         "nostros",
-        "nostro,currency,use,bic,account,own_bic,zone,from,opening_balance,credit_line,statements,statement_due",
-        "EUR-1,EUR,fx,NOSTDEFF,111111,AAAADEFF,UTC,2027-01-04,0,1000000,,\n"
-            + "USD-1,USD,fx,NOSTDEFF,222222,AAAADEFF,UTC,2027-01-04,0,1000000,"
+        "nostro,currency,use,bic,account,own_bic,zone,from,opening_balance,credit_line,shared,statements,statement_due",
+        "EUR-1,EUR,fx,NOSTDEFF,111111,AAAADEFF,UTC,2027-01-04,0,1000000,no,,\n"
+            + "USD-1,USD,fx,NOSTDEFF,222222,AAAADEFF,UTC,2027-01-04,0,1000000,no,"
             + cells);
   }
 

@@ -21,8 +21,8 @@ class UnreportedReceiptTest extends OwnDesk {
       String due, int days, String time, String limit, boolean isBooked) throws IOException {
     table(
         "nostros",
-        "nostro,currency,use,bic,account,own_bic,zone,from,opening_balance,credit_line,statement_due",
-        "EUR-1,EUR,fx,NOSTDEFF,111111,AAAADEFF,UTC,2027-01-04,0,9000,%s\nUSD-1,USD,fx,NOSTDEFF,222222,AAAADEFF,UTC,2027-01-04,0,9000,"
+        "nostro,currency,use,bic,account,own_bic,zone,from,opening_balance,credit_line,shared,statement_due",
+        "EUR-1,EUR,fx,NOSTDEFF,111111,AAAADEFF,UTC,2027-01-04,0,9000,no,%s\nUSD-1,USD,fx,NOSTDEFF,222222,AAAADEFF,UTC,2027-01-04,0,9000,no,"
             .formatted(due));
     limitOfB(limit);
     importTables();
@@ -45,10 +45,10 @@ class UnreportedReceiptTest extends OwnDesk {
   })
   void theLastStatementOfACurrencysAccountsCounts(
       String paying, String second, String from, String time, String state) throws IOException {
-    String row = "%s,%s,fx,NOSTDEFF,%s,AAAADEFF,UTC,%s,0,%s\n";
+    String row = "%s,%s,fx,NOSTDEFF,%s,AAAADEFF,UTC,%s,0,no,%s\n";
     table(
         "nostros",
-        "nostro,currency,use,bic,account,own_bic,zone,from,opening_balance,statement_due",
+        "nostro,currency,use,bic,account,own_bic,zone,from,opening_balance,shared,statement_due",
         row.formatted("EUR-1", "EUR", "111111", "2027-01-04", paying)
             + row.formatted("EUR-2", "EUR", "333333", from, second)
             + row.formatted("USD-1", "USD", "222222", "2027-01-04", "23:00"));

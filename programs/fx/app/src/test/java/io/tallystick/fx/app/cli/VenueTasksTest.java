@@ -27,8 +27,8 @@ class VenueTasksTest extends OwnDesk {
   void loadSession() throws IOException {
     table(
         "fix-sessions",
-        "member,comp_id,host,port,certificate,side_of",
-        "A,Venue,localhost,9001,sha256:" + "a".repeat(64) + ",base");
+        "member,comp_id,host,port,certificate,side_of,venue,multiplier,subscribe",
+        "A,Venue,localhost,9001,sha256:" + "a".repeat(64) + ",base,Venue,1,no");
     importTables();
   }
 

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -96,7 +97,7 @@ class DropCopyTest implements FixEvents {
             FixSession.SideOf.BASE,
             role,
             false,
-            multiplier,
+            OptionalLong.of(multiplier),
             Optional.of(FixSession.SwapSide.FAR),
             Optional.of("C"));
     FixSession row =

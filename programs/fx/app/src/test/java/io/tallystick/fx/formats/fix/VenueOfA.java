@@ -12,7 +12,10 @@ public final class VenueOfA implements FixEvents {
 
   /** Sends reports, and returns the acknowledgements. */
   public static List<String> send(Desk desk, String... reports) throws Exception {
-    FixSession row = new FixSession("A", "VENUE", 1, "", FixSession.SideOf.BASE);
+    return send(desk, new FixSession("A", "VENUE", 1, "", FixSession.SideOf.BASE), reports);
+  }
+
+  public static List<String> send(Desk desk, FixSession row, String... reports) throws Exception {
     List<String> answers = new ArrayList<>();
     try (SimulatedSession session =
         new SimulatedSession(

@@ -3,6 +3,7 @@ package io.tallystick.fx.formats.file;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.formats.swift.Mt300File;
 import io.tallystick.fx.formats.swift.Mt370File;
+import io.tallystick.fx.trades.currency.Scales;
 import io.tallystick.program.approval.ShownRows;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,11 +20,13 @@ final class AdviceRows {
   private final Optional<AdviceReceiver> receiver;
   private final Deque<Mt370File.Read> left;
   private final Set<Long> lines;
+  private final Scales scales;
 
-  AdviceRows(Optional<AdviceReceiver> receiver, Path file) throws IOException {
+  AdviceRows(Optional<AdviceReceiver> receiver, Path file, Scales scales) throws IOException {
     List<Mt370File.Read> advices =
         receiver.isPresent() && Mt300File.isMt(file) ? Mt370File.read(file) : List.of();
     this.receiver = receiver;
+    this.scales = scales;
     this.left = new ArrayDeque<>(advices);
     this.lines = advices.stream().map(Mt370File.Read::line).collect(Collectors.toSet());
   }
@@ -45,7 +48,8 @@ final class AdviceRows {
   AdviceReceiver.Accepted accept(Mt370File.Read read) {
     return receiver
         .orElseThrow()
-        .accept(read.advice().orElseThrow(() -> read.refusal().orElseThrow()));
+        .accept(
+            read.advice().orElseThrow(() -> read.refusal().orElseThrow()).inCurrenciesOf(scales));
   }
 
   /** Describes the advices to the approver of their file. */

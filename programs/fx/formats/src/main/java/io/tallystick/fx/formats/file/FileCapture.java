@@ -65,7 +65,7 @@ public final class FileCapture {
   public ShownRows show(Path file, ReadOptions options) throws IOException {
     try (MessageFile trades = open(file, options)) {
       ShownRows rows = new ShownTrades(rules).of(trades);
-      new AdviceRows(receiver, file).show(rows);
+      new AdviceRows(receiver, file, rules.scales()).show(rows);
       return rows;
     }
   }
@@ -103,7 +103,7 @@ public final class FileCapture {
   RunningCapture begin(
       Path file, Optional<String> bank, ReadOptions options, WaitingChanges waiting)
       throws IOException {
-    AdviceRows advices = new AdviceRows(receiver, file);
+    AdviceRows advices = new AdviceRows(receiver, file, rules.scales());
     MessageFile trades = open(file, options);
     try {
       return new RunningCapture(desk, trades, advices, bank, waiting);

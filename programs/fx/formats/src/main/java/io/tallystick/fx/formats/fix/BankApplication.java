@@ -52,6 +52,10 @@ final class BankApplication extends ApplicationAdapter {
   private final DeskQueue desk;
 
   private final Connections connections;
+
+  /** Present if the session connects out. */
+  private final Optional<VenueLink> link;
+
   private final InstantSource clock;
   private final FixEvents events;
 
@@ -62,12 +66,14 @@ final class BankApplication extends ApplicationAdapter {
       FixSession config,
       DeskQueue desk,
       Connections connections,
+      Optional<VenueLink> link,
       InstantSource clock,
       FixEvents events) {
     this.config = config;
     this.desk = desk;
 
     this.connections = connections;
+    this.link = link;
     this.clock = clock;
     this.events = events;
   }
@@ -124,8 +130,10 @@ final class BankApplication extends ApplicationAdapter {
       message = reader().read(fields);
     } catch (TallystickException refusal) {
       if (store(session).awaitFewerThan(1)) {
-        requireAnswerable(fields, ReportReader.referenceTag(fields));
-        if (desk.rules().tables().isClub()) {
+        if (!config.subscribes()) {
+          requireAnswerable(fields, ReportReader.referenceTag(fields));
+        }
+        if (!keepsRefusals()) {
           session.send(ReportAcks.refused(fields, refusal));
         } else {
           pass(new Received(session, fields, Optional.empty(), Optional.of(refusal)), session);
@@ -134,6 +142,11 @@ final class BankApplication extends ApplicationAdapter {
       return;
     }
     pass(new Received(session, fields, Optional.of(message), Optional.empty()), session);
+  }
+
+  /** Whether a refused report is a task. In a club, a bank's own engine follows up its refusals. */
+  private boolean keepsRefusals() {
+    return config.connectsOut() || !desk.rules().tables().isClub();
   }
 
   private void receiveDropCopy(FixFields received, Session session) {
@@ -209,8 +222,7 @@ final class BankApplication extends ApplicationAdapter {
         tasks.raise(refused);
         events.problem(
             config, "refused the " + refused.get(0).subject() + ": " + refused.get(0).reason());
-      } else if (refusal.isPresent()
-          && (!desk.rules().tables().isClub() || mayBeReusedId(refusal.get()))) {
+      } else if (refusal.isPresent() && (keepsRefusals() || mayBeReusedId(refusal.get()))) {
         tasks.raiseWithinLimit(OwnDeskReports.heading(fields, config).refused(refusal.get()));
       }
     }
@@ -218,7 +230,7 @@ final class BankApplication extends ApplicationAdapter {
     /** A venue may restart its references with its numbers, and reads no acknowledgement. */
     private boolean mayBeReusedId(TallystickException refusal) {
       boolean isWeekly = config.schedule().flatMap(FixSession.Schedule::endDay).isPresent();
-      return (config.connectsOut() || isWeekly) && refusal.is(TradeError.TRADE_ID_CONFLICT);
+      return isWeekly && refusal.is(TradeError.TRADE_ID_CONFLICT);
     }
 
     @Override
@@ -243,7 +255,10 @@ final class BankApplication extends ApplicationAdapter {
             .answer(
                 this,
                 () -> {
-                  if (!isDropCopy()) {
+                  if (!isDropCopy() && config.subscribes()) {
+                    // The answers to a request are not acknowledged.
+                    link.orElseThrow().stored(fields);
+                  } else if (!isDropCopy()) {
                     session.send(
                         unreadable.isPresent()
                             ? ReportAcks.refused(fields, unreadable.get())
@@ -287,7 +302,9 @@ final class BankApplication extends ApplicationAdapter {
     DeskRules inForce = desk.rules();
     if (!inForce.versions().equals(readerVersions)) {
       readerVersions = inForce.versions();
-      reader = new ReportReader(config, inForce);
+      reader =
+          new ReportReader(
+              config, inForce, report -> link.filter(one -> one.isLate(report)).isPresent());
     }
     return reader;
   }

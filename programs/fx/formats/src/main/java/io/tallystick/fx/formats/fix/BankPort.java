@@ -93,13 +93,11 @@ final class BankPort implements AutoCloseable {
     LogonSecrets secrets = new LogonSecrets(config, shared.own.secrets());
     FixEvents events = new SecretFreeEvents(shared.events, secrets);
     try {
-      SSLContext tls =
-          new PinnedCertificate(config.certificates(), shared.clock, shared.peers)
-              .context(shared.own.keys());
+      SSLContext tls = tls(config, shared);
       Connections connections =
           new Connections(config, id(config, shared.own), tls, events, outgoing);
       BankApplication reports =
-          new BankApplication(config, shared.desk, connections, shared.clock, events);
+          new BankApplication(config, shared.desk, connections, link, shared.clock, events);
       Application application =
           link.isPresent()
               ? new VenueApplication(config, reports, link.get(), secrets, events)
@@ -119,6 +117,15 @@ final class BankPort implements AutoCloseable {
       }
       throw new IOException(Objects.requireNonNullElse(cause.getMessage(), cause.toString()), e);
     }
+  }
+
+  private static SSLContext tls(FixSession config, Shared shared)
+      throws GeneralSecurityException, IOException {
+    Optional<FixSession.Authorities> authorities = config.link().authorities();
+    return authorities.isPresent()
+        ? TrustedAuthorities.context(authorities.get(), shared.own.keys())
+        : new PinnedCertificate(config.certificates(), shared.clock, shared.peers)
+            .context(shared.own.keys());
   }
 
   private static SessionConnector connector(
@@ -165,6 +172,14 @@ final class BankPort implements AutoCloseable {
     Session session = connector.getManagedSessions().get(0);
     boolean isDown = connector instanceof Initiator && !session.isLoggedOn();
     return watch.check(isDown, connections.awaited(session), now);
+  }
+
+  /** Sends the request that is due, once the session is logged on. */
+  void subscribe(Subscription subscription, Instant now) {
+    Session session = connector.getManagedSessions().get(0);
+    if (session.isLoggedOn()) {
+      subscription.next(now).ifPresent(session::send);
+    }
   }
 
   /** Only for a session that listens. */

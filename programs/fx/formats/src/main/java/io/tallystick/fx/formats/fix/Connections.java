@@ -77,11 +77,16 @@ final class Connections extends IoFilterAdapter {
     chain.getSession().getConfig().setReaderIdleTime(LOGON_SECONDS);
     SslFilter encryption = new SslFilter(tls);
     encryption.setUseClientMode(config.connectsOut());
-    // MINA creates the TLS engine for this peer, and Java sends its name.
+    boolean checksName = config.link().authorities().isPresent();
+    if (checksName) {
+      encryption.setEndpointIdentificationAlgorithm("HTTPS");
+    }
+    // MINA creates the TLS engine for this peer, and Java sends and checks its name.
     config
         .link()
         .logon()
         .serverName()
+        .or(() -> config.link().host().filter(any -> checksName))
         .map(name -> InetSocketAddress.createUnresolved(name, config.port()))
         .ifPresent(peer -> chain.getSession().setAttribute(SslFilter.PEER_ADDRESS, peer));
     encryption.setNeedClientAuth(true);

@@ -175,10 +175,10 @@ final class DropCopies {
     return isLeg ? VenueReport.Form.LEG : VenueReport.Form.FILL;
   }
 
-  /** Empty if 60 is missing or malformed. */
-  static Optional<Instant> time(FixFields report) {
+  /** Empty if the timestamp is missing or malformed. */
+  static Optional<Instant> time(FixFields report, int tag) {
     try {
-      return Optional.of(Instant.from(UTC_TIME.parse(report.first(TransactTime.FIELD))));
+      return Optional.of(Instant.from(UTC_TIME.parse(report.first(tag))));
     } catch (DateTimeException notStated) {
       return Optional.empty();
     }

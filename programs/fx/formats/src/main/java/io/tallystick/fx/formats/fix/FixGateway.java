@@ -98,7 +98,7 @@ public final class FixGateway implements Closeable {
 
   /**
    * Opens and closes ports as the table says. A port that cannot be opened is tried again later.
-   * Raises the alarms of sessions.
+   * Sends the subscriptions of sessions, and raises their alarms.
    *
    * @param confirmLease see {@link StoreFolder#claim}
    */
@@ -141,7 +141,14 @@ public final class FixGateway implements Closeable {
       }
     }
     hasTriedAllPorts = true;
+    ports.forEach(this::subscribe);
     ports.forEach(this::raiseAlarm);
+  }
+
+  private void subscribe(FixSession session, OpenPort open) {
+    Optional.ofNullable(links.get(session))
+        .flatMap(VenueLink::subscription)
+        .ifPresent(one -> open.port.subscribe(one, shared.clock().instant()));
   }
 
   /** After a refused logon the link's alarm names the cause. */
@@ -176,7 +183,7 @@ public final class FixGateway implements Closeable {
         link.apply(order.get(), store, () -> term.orElseThrow().stores.commit(store));
       }
     }
-    link.record(desk);
+    link.record(desk, status);
     link.alarm(status).ifPresent(alarm -> events.alarm(session, alarm.code(), alarm.text()));
     return !link.isStopped() && status.stop().isEmpty();
   }

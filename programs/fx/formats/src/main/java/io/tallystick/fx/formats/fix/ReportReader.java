@@ -24,12 +24,12 @@ import io.tallystick.fx.trades.load.FixSession;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import quickfix.FixVersions;
 import quickfix.field.Account;
@@ -54,6 +54,7 @@ import quickfix.field.TradeReportID;
 import quickfix.field.TradeReportRefID;
 import quickfix.field.TradeReportTransType;
 import quickfix.field.TradeReportType;
+import quickfix.field.TransactTime;
 
 /**
  * Reads the trade capture reports (AE) and drop copies (8) of one session. {@code fields.txt} lists
@@ -89,17 +90,22 @@ final class ReportReader {
   private final ReportParties parties;
   private final TradeRow rows;
   private final Set<String> venueNames;
+  private final Predicate<FixFields> isLate;
 
   ReportReader(FixSession session, DeskRules rules) {
+    this(session, rules, report -> false);
+  }
+
+  /**
+   * @param isLate see {@link Delivery#isLate}
+   */
+  ReportReader(FixSession session, DeskRules rules, Predicate<FixFields> isLate) {
+    this.isLate = isLate;
     this.session = session;
     this.rules = rules;
     this.parties = new ReportParties(session, rules);
     this.rows = new TradeRow(rules.scales(), new ValueDates(rules.calendars()));
-    Set<String> names = new HashSet<>(List.of(session.venue(), session.name()));
-    rules.fixSessions().stream()
-        .filter(one -> one.member().equals(session.member()) && one.venue().equals(session.venue()))
-        .forEach(one -> names.add(one.name()));
-    this.venueNames = Set.copyOf(names);
+    this.venueNames = rules.namesOfVenue(session.member(), session.venue());
   }
 
   /** Fails with the refusal of the report. */
@@ -302,12 +308,15 @@ final class ReportReader {
             ids(report, side),
             resent,
             isDropCopy ? DropCopies.form(report) : VenueReport.Form.CAPTURE_REPORT,
-            isChange && action == Action.AMEND ? DropCopies.time(report) : Optional.empty()),
+            isChange && action == Action.AMEND
+                ? DropCopies.time(report, TransactTime.FIELD)
+                : Optional.empty()),
         venueNames,
         pair,
         isOtherProduct,
         isChange ? Optional.of(DropCopies.changedTradeDate(report)) : Optional.empty(),
         isChange && action == Action.CANCEL ? busted(report, pair) : List.of(),
+        isLate.test(report),
         Optional.empty());
   }
 

@@ -69,16 +69,13 @@ final class SessionHours {
   /**
    * Whether a period's first logon comes too late for fills of the time since the desk last had all
    * of the venue's messages. Those of earlier periods can no longer be requested.
-   *
-   * @param hasResetFlag whether the logon has 141=Y, which also discards those of this period
    */
-  boolean hasMissedFills(Instant heard, Instant logon, boolean hasResetFlag) {
-    Instant last = logon.minus(SLACK);
-    for (Instant time = heard.plus(SLACK); time.isBefore(last); time = time.plus(SLACK)) {
+  boolean hasMissedFills(Instant heard, Instant logon) {
+    for (Instant time = heard; time.isBefore(logon); time = time.plus(SLACK)) {
       if (isOpen(time)) {
-        return hasResetFlag || !isSamePeriod(time, logon);
+        return !isSamePeriod(time, logon);
       }
     }
-    return hasResetFlag && isSamePeriod(last, logon);
+    return false;
   }
 }

@@ -1,9 +1,12 @@
 package io.tallystick.fx.formats.fix;
 
 import io.tallystick.fx.trades.error.TradeError;
+import io.tallystick.fx.trades.event.SessionEvent;
 import io.tallystick.fx.trades.event.SessionEvent.Gap;
 import io.tallystick.fx.trades.event.SessionEvent.NumbersApplied;
 import io.tallystick.fx.trades.event.SessionEvent.NumbersSet;
+import io.tallystick.fx.trades.event.SessionEvent.Received;
+import io.tallystick.fx.trades.event.SessionEvent.Replayed;
 import io.tallystick.fx.trades.event.SessionEvent.Stopped;
 import io.tallystick.fx.trades.history.SessionStatus;
 import io.tallystick.fx.trades.load.FixSession;
@@ -19,17 +22,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import quickfix.MessageStore;
+import quickfix.field.LastUpdateTime;
+import quickfix.field.TransactTime;
 
 /**
  * Guards the sequence numbers of a session that connects out, across connections and servers.
  *
- * <p>Invariant: if a reset may have discarded fills, the session has a task. A task is first
- * written beside the store, and from there to the ledger, so no session waits for the ledger.
- * Thread-safe.
+ * <p>Invariant: if a reset or a refused logon may have lost fills, the session has a task, or the
+ * venue has accepted a subscription that replays them. A task is first written beside the store,
+ * and from there to the ledger, so no session waits for the ledger. Thread-safe.
  */
 final class VenueLink {
   /** With a heartbeat interval, it stays below {@link SessionHours#SLACK}. */
   private static final Duration BETWEEN_WRITES = Duration.ofSeconds(10);
+
+  /** How far back a task reaches if the desk has no state of the session: its longest period. */
+  private static final Duration UNKNOWN_PAST = Duration.ofDays(7);
 
   private final FixSession config;
   private final SessionHours hours;
@@ -38,6 +46,11 @@ final class VenueLink {
   private final FixEvents events;
   private final VenueState state;
   private final SessionWatch watch = new SessionWatch();
+
+  private final Optional<Subscription> subscription;
+  private final Cooldown progressPause = new Cooldown(BETWEEN_WRITES);
+  private CompletableFuture<Void> progress = CompletableFuture.completedFuture(null);
+  private volatile Instant loggedOnAt = Instant.EPOCH;
 
   /** Of the first unrecorded event. */
   private Optional<CompletableFuture<Void>> recording = Optional.empty();
@@ -52,6 +65,10 @@ final class VenueLink {
     this.file = file;
     this.clock = shared.clock();
     this.events = shared.events();
+    this.subscription =
+        Optional.of(config.link().subscribe())
+            .filter(FixSession.Subscribe::isOn)
+            .map(Subscription::new);
     Optional<VenueState> stored = VenueState.read(file);
     this.state = stored.orElseGet(VenueState::new);
     if (stored.isEmpty() && store.getNextTargetMsgSeqNum() > 1) {
@@ -59,6 +76,40 @@ final class VenueLink {
       state.begun = Optional.of(store.getCreationTime().toInstant());
       state.heard = Optional.of(clock.instant());
     }
+  }
+
+  Optional<Subscription> subscription() {
+    return subscription;
+  }
+
+  /** The venue has refused or ended the subscription. */
+  void subscriptionRefused(String reason) {
+    Subscription own = subscription.orElseThrow();
+    if (own.refused(reason, clock.instant())) {
+      events.alarm(config, TradeError.FIX_SESSION_UNSUBSCRIBED.code(), own.fault().orElse(reason));
+    }
+  }
+
+  /** The ledger has a report of the subscription, and all before it. */
+  void stored(FixFields report) {
+    // A time in the future would skip the reports until then.
+    Instant now = clock.instant();
+    DropCopies.time(report, LastUpdateTime.FIELD)
+        .ifPresent(time -> subscription.orElseThrow().advance(time.isAfter(now) ? now : time));
+  }
+
+  /** The venue has sent a heartbeat of its own accord. */
+  void idle() {
+    subscription.ifPresent(own -> own.idle(clock.instant()));
+  }
+
+  /** Whether a trade may have been dealt while the desk was not receiving any. */
+  boolean isLate(FixFields report) {
+    Instant since = subscription.flatMap(Subscription::requestedAt).orElse(loggedOnAt);
+    return DropCopies.time(report, TransactTime.FIELD)
+        .or(() -> DropCopies.time(report, LastUpdateTime.FIELD))
+        .filter(since.plus(SessionHours.SLACK)::isAfter)
+        .isPresent();
   }
 
   synchronized boolean isStopped() {
@@ -77,6 +128,17 @@ final class VenueLink {
   /** The venue has answered a logon with a Logout. */
   synchronized void logonRefused(String status, String text, Map<Integer, Instant> secretsSavedAt) {
     refused = RefusedLogon.of(status, text, clock.instant(), secretsSavedAt);
+  }
+
+  /**
+   * A logon has failed, and the venue has not shown that its numbers continue. If it has restarted
+   * them, they may pass the expected one before it admits the desk.
+   */
+  synchronized void logonFailed() {
+    if (hasPeriodBegun(clock.instant()) && !state.wasRefused) {
+      state.wasRefused = true;
+      save();
+    }
   }
 
   /** Whether the next logon has 141=Y. */
@@ -99,13 +161,15 @@ final class VenueLink {
     refused = Optional.empty();
     Instant now = clock.instant();
     boolean hasBegun = hasPeriodBegun(now);
+    if (mayHaveLostFills(hasResetFlag, now)) {
+      addGap(now);
+    }
     if (hasResetFlag || !hasBegun) {
-      if (hasBegun
-          || state.heard.filter(at -> hours.hasMissedFills(at, now, hasResetFlag)).isPresent()) {
-        addGap(now);
-      }
       state.isEstablished = false;
     }
+    state.wasRefused = false;
+    loggedOnAt = now;
+    subscription.ifPresent(Subscription::restart);
     if (hasResetFlag || state.heard.isEmpty()) {
       state.heard = Optional.of(now);
     }
@@ -113,9 +177,31 @@ final class VenueLink {
     save();
   }
 
+  private boolean mayHaveLostFills(boolean hasResetFlag, Instant now) {
+    // A venue keeps no reports for a subscriber that is away, or has never been there.
+    if (received().isPresent() || (subscription.isPresent() && state.heard.isEmpty())) {
+      return received().isPresent();
+    }
+    return hasResetFlag
+        || (hasPeriodBegun(now)
+            ? state.wasRefused
+            : state.heard.filter(at -> hours.hasMissedFills(at, now)).isPresent());
+  }
+
+  private Optional<Instant> received() {
+    return subscription.flatMap(Subscription::received);
+  }
+
+  /** The venue has skipped messages with a SequenceReset that is no gap fill. */
+  synchronized void skipped() {
+    addGap(clock.instant());
+    save();
+  }
+
   /** It begins earlier, since the last messages may not have reached the ledger. */
   private void addGap(Instant now) {
-    Instant from = state.heard.filter(now::isAfter).orElse(now).minus(SessionHours.SLACK);
+    Instant last = received().or(() -> state.heard).orElse(now.minus(UNKNOWN_PAST));
+    Instant from = (last.isAfter(now) ? now : last).minus(SessionHours.SLACK);
     state.unrecorded.add(
         new Gap(
             config.label(),
@@ -134,6 +220,19 @@ final class VenueLink {
     }
   }
 
+  /**
+   * The venue has logged out in sequence, and the ledger has all its reports. Around the end of a
+   * period, that proves that the desk has the whole period.
+   */
+  synchronized void loggedOutInSequence() {
+    Instant now = clock.instant();
+    Instant later = now.plus(SessionHours.SLACK);
+    if (!state.isStopped && !hours.isSamePeriod(now.minus(SessionHours.SLACK), later)) {
+      state.heard = Optional.of(later);
+      save();
+    }
+  }
+
   /** Stops the session, unless the fault ends by itself. */
   synchronized void stopFor(SequenceFault fault) {
     Instant now = clock.instant();
@@ -145,6 +244,11 @@ final class VenueLink {
           case OURS_TOO_LOW -> !hours.isSamePeriod(now.minus(SessionHours.SLACK), now);
           case RESTARTED -> !state.isEstablished;
         };
+    if (isHarmless && fault.cause() == Stopped.Cause.OURS_TOO_LOW) {
+      // The venue's period is still running, and its last fills will end with it.
+      addGap(now);
+      save();
+    }
     if (isHarmless || state.isStopped) {
       return;
     }
@@ -191,7 +295,7 @@ final class VenueLink {
   }
 
   /** Passes the next event to the desk's thread, once the ledger has the last. Never waits. */
-  synchronized void record(DeskQueue desk) {
+  synchronized void record(DeskQueue desk, SessionStatus status) {
     if (recording.filter(CompletableFuture::isDone).isPresent()) {
       if (!recording.get().isCompletedExceptionally()) {
         state.unrecorded.remove(0);
@@ -199,8 +303,41 @@ final class VenueLink {
       }
       recording = Optional.empty();
     }
-    if (recording.isEmpty() && !state.unrecorded.isEmpty()) {
+    if (recording.isEmpty() && state.unrecorded.removeIf(this::isReplayed)) {
+      save();
+    }
+    if (recording.isEmpty()
+        && !state.unrecorded.isEmpty()
+        && !awaitsReplay(state.unrecorded.get(0))) {
       recording = Optional.of(desk.record(state.unrecorded.get(0)));
+    }
+    subscription.ifPresent(own -> recordProgress(own, desk, status));
+  }
+
+  private boolean isReplayed(SessionEvent event) {
+    return event instanceof Gap gap && subscription.filter(own -> own.replays(gap)).isPresent();
+  }
+
+  /** A gap waits a minute for the venue's answer, so that a routine logon opens no task. */
+  private boolean awaitsReplay(SessionEvent event) {
+    return event instanceof Gap gap
+        && subscription.filter(Subscription::isUndecided).isPresent()
+        && clock.instant().isBefore(gap.to().plus(SessionHours.SLACK));
+  }
+
+  /** Only the ledger keeps it, so that a recovery sets it back together with the trades. */
+  private void recordProgress(Subscription own, DeskQueue desk, SessionStatus status) {
+    Optional<Instant> stored = status.received().map(Received::until);
+    stored.ifPresent(own::advance);
+    if (!progress.isDone()) {
+      return;
+    }
+    Optional<Gap> replayed = status.gap().filter(own::replays);
+    if (replayed.isPresent()) {
+      progress =
+          desk.record(new Replayed(config.label(), replayed.get().from(), replayed.get().to()));
+    } else if (!own.received().equals(stored) && progressPause.tryBegin(clock.instant())) {
+      progress = desk.record(new Received(config.label(), own.received().orElseThrow()));
     }
   }
 
@@ -216,6 +353,13 @@ final class VenueLink {
                         TradeError.FIX_SESSION_GAP.code(),
                         "compare the venue's trades since %s, then run %s --compared-until %s"
                             .formatted(gap.from(), command, gap.to())));
+    Optional<String> unsubscribed = subscription.flatMap(Subscription::fault);
+    if (unsubscribed.isPresent()) {
+      fault =
+          Optional.of(
+              new SessionWatch.Alarm(
+                  TradeError.FIX_SESSION_UNSUBSCRIBED.code(), unsubscribed.get()));
+    }
     if (refused.isPresent()) {
       fault =
           Optional.of(

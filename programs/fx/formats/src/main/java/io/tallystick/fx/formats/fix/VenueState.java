@@ -19,6 +19,7 @@ import java.util.Optional;
 final class VenueState {
   private static final String NONE = "-";
   private static final int FIXED_LINES = 5;
+  private static final String REFUSED = "refused";
 
   /** When the desk last had all of the venue's messages. */
   Optional<Instant> heard = Optional.empty();
@@ -33,6 +34,9 @@ final class VenueState {
   boolean isEstablished;
 
   boolean isStopped;
+
+  /** Whether the venue may have restarted its numbers while it refused logons. */
+  boolean wasRefused;
 
   /** The events that the ledger may not have yet, oldest first. */
   final List<SessionEvent> unrecorded = new ArrayList<>();
@@ -50,7 +54,12 @@ final class VenueState {
       state.applied = time(lines.get(2));
       state.isEstablished = Boolean.parseBoolean(value(lines.get(3)));
       state.isStopped = Boolean.parseBoolean(value(lines.get(4)));
-      lines.stream().skip(FIXED_LINES).map(SessionEvent::parse).forEach(state.unrecorded::add);
+      state.wasRefused = lines.contains(REFUSED);
+      lines.stream()
+          .skip(FIXED_LINES)
+          .filter(line -> !line.equals(REFUSED))
+          .map(SessionEvent::parse)
+          .forEach(state.unrecorded::add);
       return Optional.of(state);
     } catch (RuntimeException damaged) {
       return Optional.empty();
@@ -72,6 +81,7 @@ final class VenueState {
     text.append("applied " + applied.map(Instant::toString).orElse(NONE) + '\n');
     text.append("established " + isEstablished + '\n');
     text.append("stopped " + isStopped + '\n');
+    text.append(wasRefused ? REFUSED + '\n' : "");
     unrecorded.forEach(event -> text.append(event.note() + '\n'));
     WholeFile.write(file, out -> out.write(text.toString().getBytes(ISO_8859_1)));
   }

@@ -1,6 +1,7 @@
 package io.tallystick.fx.formats.swift;
 
 import io.tallystick.base.Checks;
+import io.tallystick.program.currency.SwiftCurrency;
 import io.tallystick.program.error.ProgramError;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -76,8 +77,18 @@ final class FinText {
     return value.toPlainString().replace('.', ',') + (value.scale() > 0 ? "" : ",");
   }
 
-  /** Fails with {@code value_invalid} if the amount has too many digits for the field. */
+  /**
+   * Fails with {@code value_invalid} if the amount has too many digits for the field, or its
+   * currency has no code in ISO 4217.
+   */
   static String amount(String tag, String currency, BigDecimal amount) {
+    if (!SwiftCurrency.hasCode(currency)) {
+      throw Mt300.refused(
+          ProgramError.VALUE_INVALID.code(),
+          tag,
+          currency,
+          "SWIFT allows only currencies of ISO 4217");
+    }
     String digits = number(amount);
     if (digits.length() > AMOUNT_CHARS_MAX) {
       digits = number(amount.stripTrailingZeros());
@@ -89,6 +100,6 @@ final class FinText {
           currency + digits,
           "SWIFT allows an amount 14 digits");
     }
-    return currency + digits;
+    return SwiftCurrency.code(currency) + digits;
   }
 }

@@ -77,7 +77,7 @@ final class Mt300 {
             action == Action.CANCEL ? Optional.empty() : objection(fields, action, settlement));
     return settlement == Mt300File.Settlement.CLUB
         ? message
-        : message.stating(SettlementMethods.terms(fields));
+        : message.stating(SettlementMethods.terms(fields, rows));
   }
 
   /** An operation that cannot be read counts as an amendment. */
@@ -128,8 +128,8 @@ final class Mt300 {
     if (action != Action.CANCEL || (optional("32B").isEmpty() && optional("33B").isEmpty())) {
       return message;
     }
-    Amount bought = amount("32B");
-    Amount sold = amount("33B");
+    Amount bought = amount("32B", rows);
+    Amount sold = amount("33B", rows);
     return message.cancelling(
         rows.legs(bought.currency, bought.amount, sold.currency, sold.amount));
   }
@@ -146,8 +146,8 @@ final class Mt300 {
   }
 
   private void addTerms(Map<String, String> cells, TradeRow rows) {
-    Amount bought = amount("32B");
-    Amount sold = amount("33B");
+    Amount bought = amount("32B", rows);
+    Amount sold = amount("33B", rows);
     BigDecimal rate = number("36", required("36"), required("36"));
     boolean isBaseBought = isBase(bought, sold, rate, rows);
     Amount base = isBaseBought ? bought : sold;
@@ -182,14 +182,15 @@ final class Mt300 {
   }
 
   /** 33B has the format of 32B. */
-  private Amount amount(String name) {
+  private Amount amount(String name, TradeRow rows) {
     String text = required(name);
     Field32B field = new Field32B(text);
     String currency = Objects.requireNonNullElse(field.getCurrency(), "");
     if (!CURRENCY.matcher(currency).matches() || !text.startsWith(currency)) {
       throw invalid(name, text, "a currency and an amount, such as EUR1250,50");
     }
-    return new Amount(currency, number(name, text, text.substring(currency.length())));
+    return new Amount(
+        rows.currencyMeantBy(currency), number(name, text, text.substring(currency.length())));
   }
 
   private static BigDecimal number(String name, String field, String text) {

@@ -1,5 +1,6 @@
 package io.tallystick.fx.formats.swift;
 
+import io.tallystick.fx.trades.currency.Scales;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
@@ -25,6 +26,27 @@ public record NetAdvice(
     List<Position> positions) {
   public NetAdvice {
     positions = List.copyOf(positions);
+  }
+
+  /** A received advice, with the desk's currencies in place of Swift's codes. */
+  public NetAdvice inCurrenciesOf(Scales scales) {
+    return new NetAdvice(
+        reference,
+        relatedReference,
+        function,
+        senderBic,
+        receiverBic,
+        valueDate,
+        positions.stream()
+            .map(
+                one ->
+                    new Position(
+                        scales.meantBy(one.currency),
+                        one.amount,
+                        one.trades,
+                        one.payee,
+                        one.netting))
+            .toList());
   }
 
   /** Field 23G. An amendment replaces the advice that it names. */

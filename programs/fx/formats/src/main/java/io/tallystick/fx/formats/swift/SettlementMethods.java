@@ -6,6 +6,7 @@ import io.tallystick.fx.trades.book.FieldTable.Field;
 import io.tallystick.fx.trades.book.FieldTable.Finding;
 import io.tallystick.fx.trades.book.SettlementSystem;
 import io.tallystick.fx.trades.book.SettlementTerms;
+import io.tallystick.fx.trades.book.TradeRow;
 import io.tallystick.fx.trades.error.TradeError;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,7 +51,7 @@ final class SettlementMethods {
                                 "the trade would settle twice: confirm to the desk only trades that it is to settle")));
   }
 
-  static SettlementTerms terms(List<Field> message) {
+  static SettlementTerms terms(List<Field> message, TradeRow rows) {
     List<String> marks =
         message.stream().filter(SettlementMethods::isElsewhere).map(Field::value).toList();
     if (!marks.isEmpty()) {
@@ -64,7 +65,7 @@ final class SettlementMethods {
     String currency = "";
     for (Field field : message) {
       if (field.tag().matches("3[23]B")) {
-        currency = field.value().replaceAll("[^A-Z]", "");
+        currency = rows.currencyMeantBy(field.value().replaceAll("[^A-Z]", ""));
       } else if (field.tag().startsWith("57") && !currency.isEmpty()) {
         agent(currency, field).ifPresent(agent -> agents.putIfAbsent(agent.currency(), agent));
       }

@@ -24,7 +24,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -46,6 +48,7 @@ abstract class DeskAtVenue implements FixEvents {
   final List<String> log = new CopyOnWriteArrayList<>();
   final List<String> alarms = new CopyOnWriteArrayList<>();
   StockVenue venue;
+  int port;
   FixGateway gateway;
 
   private DeskRules rules;
@@ -61,12 +64,31 @@ abstract class DeskAtVenue implements FixEvents {
     return Instant.now().plus(ahead);
   }
 
+  static String timestamp(Instant time) {
+    return DateTimeFormatter.ofPattern("uuuuMMdd-HH:mm:ss", Locale.ROOT)
+        .withZone(ZoneOffset.UTC)
+        .format(time);
+  }
+
   void jumpTo(Instant time) {
     ahead = Duration.between(Instant.now(), time);
   }
 
   /** Starts the venue with its settings, and gives the desk a row with further cells. */
   void prepare(String schedule, String cells) throws Exception {
+    Path keys = certificates.get(1);
+    prepare(
+        schedule,
+        cells,
+        keys,
+        FixSessionTable.fingerprint(PemFiles.certificates(keys.resolve("tls.crt")).get(0)));
+  }
+
+  /**
+   * @param keys the folder with the venue's certificate
+   * @param fingerprint empty if the cells name a CA
+   */
+  void prepare(String schedule, String cells, Path keys, String fingerprint) throws Exception {
     SystemTime.setTimeSource(
         new SystemTimeSource() {
           @Override
@@ -84,10 +106,7 @@ abstract class DeskAtVenue implements FixEvents {
             return LocalDateTime.ofInstant(now(), ZoneOffset.UTC);
           }
         });
-    Path keys = certificates.get(1);
-    String fingerprint =
-        FixSessionTable.fingerprint(PemFiles.certificates(keys.resolve("tls.crt")).get(0));
-    int port = Ports.freeRange(0, 1);
+    port = Ports.freeRange(0, 1);
     venue = new StockVenue(folder, keys, port, schedule);
     rules = Samples.withBics(List.of(StockVenue.row(folder, port, fingerprint, cells)));
   }

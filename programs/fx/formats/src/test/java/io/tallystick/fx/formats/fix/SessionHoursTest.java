@@ -68,21 +68,19 @@ class SessionHoursTest {
 
   @ParameterizedTest
   @CsvSource({
-    // schedule, last heard, first logon, 141=Y, missed
-    "weekly,     13T16:59:30, 15T17:00:05, true,  false",
-    "weekly,     13T16:59:30, 15T17:01:30, true,  true",
-    "weekly,     13T16:59:30, 17T09:00:00, false, false",
-    "weekly,     13T16:50:00, 15T17:00:05, false, true",
-    "weekly,     06T16:59:30, 15T17:00:05, false, true",
-    "whole week, 14T16:59:30, 14T17:00:05, true,  false",
-    "whole week, 14T16:00:00, 14T17:00:05, false, true",
-    "daily,      10T16:59:30, 11T09:00:00, false, false",
-    "daily,      10T16:59:30, 12T09:00:00, false, true"
+    // schedule, last heard, first logon, missed
+    "weekly,     13T17:01:00, 15T17:00:05, false",
+    "weekly,     13T17:01:00, 17T09:00:00, false",
+    "weekly,     13T16:59:30, 15T17:00:05, true",
+    "weekly,     06T17:01:00, 15T17:00:05, true",
+    "whole week, 14T17:01:00, 14T17:00:05, false",
+    "whole week, 14T16:59:30, 14T17:00:05, true",
+    "daily,      10T17:01:00, 11T09:00:00, false",
+    "daily,      10T17:01:00, 12T09:00:00, true"
   })
   void aResetLosesFillsOnlyAfterAnOutage(
-      String schedule, String heard, String logon, boolean hasFlag, boolean isMissed)
-      throws IOException {
-    assertThat(hours(SCHEDULES.get(schedule)).hasMissedFills(at(heard), at(logon), hasFlag))
+      String schedule, String heard, String logon, boolean isMissed) throws IOException {
+    assertThat(hours(SCHEDULES.get(schedule)).hasMissedFills(at(heard), at(logon)))
         .isEqualTo(isMissed);
   }
 }

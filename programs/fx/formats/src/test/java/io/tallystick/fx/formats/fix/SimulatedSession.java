@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import quickfix.ConfigError;
 import quickfix.DefaultSessionFactory;
@@ -51,7 +52,8 @@ final class SimulatedSession implements Responder, AutoCloseable {
     FixSettings own = new FixSettings("SIMULATED", "127.0.0.1", List.of(), dictionary.getParent());
     this.session =
         new DefaultSessionFactory(
-                new BankApplication(config, gateway.queue(), null, () -> Samples.CAPTURE, events),
+                new BankApplication(
+                    config, gateway.queue(), null, Optional.empty(), () -> Samples.CAPTURE, events),
                 id -> store,
                 id -> new SessionLog(config, events),
                 new quickfix.fix44.MessageFactory())

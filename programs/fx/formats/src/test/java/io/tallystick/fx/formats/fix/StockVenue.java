@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.SNIServerName;
 import org.apache.mina.filter.ssl.SslFilter;
@@ -40,6 +41,9 @@ final class StockVenue extends ApplicationAdapter implements Log, AutoCloseable 
 
   /** SessionStatus (1409) of its Logon; empty for none. */
   volatile String logonStatus = "";
+
+  /** Receives the desk's application messages. */
+  volatile Consumer<Message> application = message -> {};
 
   private final SocketAcceptor acceptor;
 
@@ -119,6 +123,11 @@ final class StockVenue extends ApplicationAdapter implements Log, AutoCloseable 
     if (!refusal.isEmpty() && MessageUtils.isLogon(message.toString())) {
       throw new RejectLogon(refusal);
     }
+  }
+
+  @Override
+  public void fromApp(Message message, SessionID id) {
+    application.accept(message);
   }
 
   @Override

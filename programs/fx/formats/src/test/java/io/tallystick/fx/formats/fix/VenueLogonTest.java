@@ -5,6 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.fx.trades.book.Trade;
+import io.tallystick.fx.trades.book.TradeMessage;
+import io.tallystick.fx.trades.desk.Desk;
 import io.tallystick.fx.trades.event.SessionEvent.NumbersSet;
 import io.tallystick.fx.trades.event.SessionEvent.Stopped;
 import java.nio.file.Files;
@@ -18,6 +21,8 @@ import javax.net.ssl.SNIHostName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("ci")
 @Isolated
@@ -177,6 +182,79 @@ class VenueLogonTest extends DeskAtVenue {
     desk().sessionTasks().write(new NumbersSet("EBS", Instant.ofEpochSecond(1), 0, 1));
 
     until(() -> status().gap().isPresent());
+  }
+
+  @ParameterizedTest(name = "the venue's number moves by {0}")
+  @CsvSource({"0, false", "5, true"})
+  void aRefusedLogonOpensATaskUnlessTheVenuesNumbersContinue(int moved, boolean isTask)
+      throws Exception {
+    prepare("NonStopSession=Y", "");
+    startServer();
+    until(venue.session()::isLoggedOn);
+    venue.send(FixBank.report("r1", 1, 20, "B"));
+    until(() -> venue.received.stream().anyMatch(message -> message.contains("|35=AR|")));
+    venue.refusal = "Logon rejected";
+    venue.session().disconnect("maintenance", /* logError= */ false);
+    venue.session().setNextSenderMsgSeqNum(venue.session().getExpectedSenderNum() + moved);
+    until(() -> log.contains("reason for the logout: Logon rejected"));
+    stopServer();
+
+    venue.refusal = "";
+    venue.send(FixBank.report("r2", 1, 30, "B"));
+    startServer();
+    untilCaptured(2);
+    listen(gateway);
+    venue.send(FixBank.report("r3", 1, 40, "B"));
+    untilCaptured(3);
+    assertThat(status().gap().isPresent()).isEqualTo(isTask);
+  }
+
+  @Test
+  void aRefusalWithTheNumberOneSkipsNoFill() throws Exception {
+    prepare("NonStopSession=Y", "");
+    venue.refusal = "Logon rejected";
+    startServer();
+    until(() -> log.contains("logged out") && !venue.session().hasResponder());
+
+    venue.session().getStore().reset();
+    venue.send(FixBank.dropCopy("150=F 17=E1", 1, 50, "B"));
+    venue.refusal = "";
+    untilCaptured(1);
+  }
+
+  @Test
+  void aSequenceResetThatSkipsMessagesOpensATask() throws Exception {
+    prepare("NonStopSession=Y", "");
+    startServer();
+    until(venue.session()::isLoggedOn);
+    venue.send("35=4 36=50");
+    until(() -> status().gap().isPresent());
+  }
+
+  @Test
+  void aFillFromBeforeTheLogonIsNotCapturedBesideTheTradeOfAFile() throws Exception {
+    prepare("NonStopSession=Y", "");
+    Desk desk = desk();
+    Trade fill =
+        new ReportReader(desk.rules().fixSessions().get(0), desk.rules())
+            .read(FixFields.of(FixBank.wire(FixBank.report("f1", 1, 20, "B"))))
+            .trade();
+    desk.apply(List.of(TradeMessage.of(fill)));
+    startServer();
+    until(venue.session()::isLoggedOn);
+
+    venue.send(FixBank.report("late", 1, 20, "B"));
+    venue.send(
+        FixBank.report("new", 1, 20, "B")
+            .replace("60=20261110-12:00:00", "60=" + timestamp(now().plusSeconds(90))));
+    untilCaptured(2);
+    until(() -> desk().refusedReports().isAnyOpen());
+    assertThat(desk().refusedReports().open())
+        .singleElement()
+        .satisfies(
+            task ->
+                assertThat(task.leg().execId() + ' ' + task.reason())
+                    .startsWith("late repeat_ambiguous"));
   }
 
   @Test

@@ -108,7 +108,7 @@ class VenueSessionTest extends ApplicationAdapter implements FixEvents {
           .containsExactly("H 1000.00", "F 700.00", "F 20.00");
       assertThat(desk(Samples.withBics(List.of(row))).refusedReports().open())
           .extracting(one -> one.leg().execId())
-          .containsExactly("E3", "E4");
+          .isEqualTo(deskConnects ? List.of("E3", "E4", "s") : List.of("E3", "E4"));
       assertThat(received).isEmpty();
     } finally {
       venue.stop(true);

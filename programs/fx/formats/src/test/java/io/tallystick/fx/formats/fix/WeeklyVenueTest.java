@@ -2,6 +2,7 @@ package io.tallystick.fx.formats.fix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.fx.trades.event.SessionEvent.Compared;
 import io.tallystick.fx.trades.event.SessionEvent.Gap;
 import io.tallystick.fx.trades.event.SessionEvent.NumbersSet;
 import io.tallystick.fx.trades.event.SessionEvent.Stopped;
@@ -110,8 +111,33 @@ class WeeklyVenueTest extends DeskAtVenue {
     assertThat(venue.logons().stream().filter(logon -> logon.contains("|141=Y|")))
         .hasSize(flag.equals("first") ? 3 : 0);
     assertThat(desk().refusedReports().open()).isEmpty();
-    assertThat(status()).isEqualTo(SessionStatus.CLEAR);
-    assertThat(alarms).isEmpty();
+    if (flag.equals("first")) {
+      // The venue may have had a fill in the second before each logon.
+      assertThat(status().gap()).isPresent();
+      assertThat(alarms).isSubsetOf("fix_session_gap");
+    } else {
+      assertThat(status()).isEqualTo(SessionStatus.CLEAR);
+      assertThat(alarms).isEmpty();
+    }
+  }
+
+  @Test
+  void anOutageInTheLastSecondsOfAWeekOpensATask() throws Exception {
+    jumpTo(time(FRIDAY, "16:59:20"));
+    prepare(VENUE_WEEK, DESK_WEEK);
+    startServer();
+    until(venue.session()::isLoggedOn);
+    fill(1);
+    untilCaptured(1);
+    stopServer();
+    Instant lost = now();
+    fill(1);
+
+    nextWeek();
+    jumpTo(time(0, "17:00:01"));
+    startServer();
+    until(() -> status().gap().isPresent());
+    assertThat(lost).isBetween(status().gap().get().from(), status().gap().get().to());
   }
 
   @ParameterizedTest(name = "{0} fills wait")
@@ -181,7 +207,13 @@ class WeeklyVenueTest extends DeskAtVenue {
     until(venue.session()::isLoggedOn);
     fill(1);
     untilCaptured(1);
-    assertThat(status().gap()).isEmpty();
+    if (flag.equals("never")) {
+      assertThat(status().gap()).isEmpty();
+    } else {
+      until(() -> status().gap().isPresent());
+      Gap first = status().gap().orElseThrow();
+      desk().sessionTasks().write(new Compared("EBS", first.from(), first.to()));
+    }
     stopServer();
     Instant lost = now();
     fill(1);

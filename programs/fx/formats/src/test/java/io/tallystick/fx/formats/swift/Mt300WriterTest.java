@@ -73,6 +73,14 @@ class Mt300WriterTest {
   }
 
   @Test
+  void aCurrencyOutsideIso4217IsNotWritten() {
+    LocalDate day = LocalDate.of(2026, 11, 10);
+    Terms terms = new Terms(new CurrencyPair("EUR", "USDC"), 100, 100, BigDecimal.ONE, day, day);
+    Trade trade = new Trade(new TradeId("A", "1"), "B", Side.BUY, terms, References.NONE);
+    assertThatThrownBy(() -> written(trade, A, B)).hasMessageContaining("ISO 4217");
+  }
+
+  @Test
   void prowideReadsEveryField() {
     References ids = new References("AAAA00LEI00000000042T1", "BROKER/7");
     String text = written(trade(Side.BUY, 100_000, 108_540, "1.0854", ids), A, B);

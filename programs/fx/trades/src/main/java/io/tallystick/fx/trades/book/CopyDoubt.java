@@ -11,6 +11,8 @@ enum CopyDoubt {
       "it is flagged as resent and has the terms of %s, and no id tells the two apart: if it is another trade, send it again without the flag"),
   TRADE_WAS_FLAGGED(
       "%s was flagged as resent and has these terms, and no id tells the two apart: if this is another trade, capture it from a file"),
+  TRADE_CAME_IN_FILE(
+      "it arrives after an outage, and has the terms of %s, which came from a file: if it is another trade, capture it from a file too"),
   TRADE_HAS_NO_DEAL_ID(
       "it has the terms of %s, which was captured without a TradeID: if it is another trade, give it an ExecID or capture it from a file"),
   SWAP_AND_ITS_LEGS(
@@ -58,6 +60,9 @@ enum CopyDoubt {
     // The bank may have put the trade into a file while its session was down.
     if (stated.isResent() && known.origin().report().isEmpty()) {
       return Optional.of(REPORT_IS_FLAGGED);
+    }
+    if (delivery.isLate() && known.origin().report().isEmpty()) {
+      return Optional.of(TRADE_CAME_IN_FILE);
     }
     if (!delivery.isVenueOf(known.origin().report())) {
       return Optional.empty();

@@ -15,6 +15,7 @@ import java.util.Set;
  * @param isOtherProduct whether a cancellation states a product that the desk does not capture
  * @param tradeDate of the fill that a drop copy corrects or busts
  * @param busted what the bust of a drop copy states: of one fill, or of each leg of a swap
+ * @param isLate whether the trade is older than the desk's connection to its venue
  * @param farLeg of a swap in one report, of which the message itself is the near leg
  */
 public record Delivery(
@@ -24,6 +25,7 @@ public record Delivery(
     boolean isOtherProduct,
     Optional<LocalDate> tradeDate,
     List<BustedTerms> busted,
+    boolean isLate,
     Optional<TradeMessage> farLeg)
     implements TradeMessage.Route {
 
@@ -33,7 +35,15 @@ public record Delivery(
       Set<String> venueNames,
       Optional<CurrencyPair> pair,
       boolean isOtherProduct) {
-    this(report, venueNames, pair, isOtherProduct, Optional.empty(), List.of(), Optional.empty());
+    this(
+        report,
+        venueNames,
+        pair,
+        isOtherProduct,
+        Optional.empty(),
+        List.of(),
+        false,
+        Optional.empty());
   }
 
   boolean isOneLeg() {
@@ -41,12 +51,12 @@ public record Delivery(
   }
 
   Delivery withFarLeg(Optional<TradeMessage> leg) {
-    return new Delivery(report, venueNames, pair, isOtherProduct, tradeDate, busted, leg);
+    return new Delivery(report, venueNames, pair, isOtherProduct, tradeDate, busted, isLate, leg);
   }
 
   /** Whether the report may be a copy of a trade with which it shares no id. */
   public boolean isSuspect() {
-    return report.isResent() || report.isDropCopy() || hasOnlyDealId();
+    return report.isResent() || report.isDropCopy() || hasOnlyDealId() || isLate;
   }
 
   /** Whether it names its trade only by a TradeID. */
@@ -56,8 +66,6 @@ public record Delivery(
 
   /** Whether an earlier report came from the same venue. */
   boolean isVenueOf(Optional<VenueReport> earlier) {
-    return earlier
-        .filter(one -> venueNames.contains(one.venue()) || venueNames.contains(one.session()))
-        .isPresent();
+    return earlier.filter(one -> one.isFrom(venueNames)).isPresent();
   }
 }

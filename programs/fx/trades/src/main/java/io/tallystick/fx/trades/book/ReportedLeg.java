@@ -39,12 +39,14 @@ public record ReportedLeg(
     return new String(chars);
   }
 
-  /** Fills may share an ExecID, so a later report has to repeat all that this one states. */
+  /**
+   * Fills may share an ExecID, so a later report of its venue has to repeat all that this one
+   * states.
+   */
   public boolean isRestatedBy(ReportedLeg later) {
     return !execId.isEmpty()
         && execId.equals(later.execId)
         && bank.equals(later.bank)
-        && venue.equals(later.venue)
         && action == later.action
         && isKept(secondaryExecId, later.secondaryExecId)
         && isKept(pair, later.pair)

@@ -133,6 +133,11 @@ public final class TradeRow {
         minorUnits(paid, paidCurrency));
   }
 
+  /** See {@link Scales#meantBy}. */
+  public String currencyMeantBy(String swiftCode) {
+    return scales.meantBy(swiftCode);
+  }
+
   /** The decimal places of a currency. Fails if the desk does not know it. */
   public int scale(String currency) {
     return scales.of(currency);

@@ -2,6 +2,7 @@ package io.tallystick.fx.trades.book;
 
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What is stored of the FIX report that captured or changed a trade.
@@ -46,6 +47,13 @@ public record VenueReport(
 
   public boolean isDropCopy() {
     return form != Form.CAPTURE_REPORT;
+  }
+
+  /**
+   * @param names of a venue and its sessions
+   */
+  public boolean isFrom(Set<String> names) {
+    return names.contains(venue) || names.contains(session);
   }
 
   public boolean isResent() {

@@ -13,11 +13,13 @@ import io.tallystick.fx.trades.error.TradeError;
 import io.tallystick.fx.trades.event.trade.ReportRefusal;
 import io.tallystick.fx.trades.history.History;
 import io.tallystick.fx.trades.ledger.Refusals;
+import io.tallystick.fx.trades.load.DeskRules;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** The tasks of refused reports. Each method returns once the ledger has its result. */
@@ -27,8 +29,10 @@ public final class RefusedReports {
 
   private final History history;
   private final Chains chains;
+  private final DeskRules rules;
 
-  public RefusedReports(History history) {
+  public RefusedReports(History history, DeskRules rules) {
+    this.rules = rules;
     this.history = history;
     this.chains = new Chains(history);
   }
@@ -49,15 +53,18 @@ public final class RefusedReports {
               .stream()
               .toList();
     }
+    Set<String> venue = venueOf(report);
     return book.executions().withExecId(report.leg().bank(), report.named()).stream()
         .map(book::get)
-        .filter(
-            view ->
-                view.trade().origin().report().orElseThrow().venue().equals(report.leg().venue()))
+        .filter(view -> view.trade().origin().report().orElseThrow().isFrom(venue))
         .map(view -> standing(book, view))
         .filter(view -> !view.state().isEnd())
         .distinct()
         .toList();
+  }
+
+  private Set<String> venueOf(RefusedReport report) {
+    return rules.namesOfVenue(report.leg().bank(), report.leg().venue());
   }
 
   /** Venues use an ExecID again on later days, so a person needs the date to tell fills apart. */
@@ -157,7 +164,13 @@ public final class RefusedReports {
   public void endRestatedBy(List<ReportedLeg> taken) {
     write(
         history.refusedReports().values().stream()
-            .filter(report -> taken.stream().anyMatch(report.leg()::isRestatedBy))
+            .filter(
+                report ->
+                    taken.stream()
+                        .anyMatch(
+                            leg ->
+                                report.leg().isRestatedBy(leg)
+                                    && venueOf(report).contains(leg.venue())))
             .map(report -> new ReportRefusal.Ended(report.id(), /* isCaptured= */ true))
             .toList());
   }

@@ -1,6 +1,7 @@
 package io.tallystick.fx.trades.currency;
 
 import io.tallystick.fx.trades.error.TradeError;
+import io.tallystick.program.currency.SwiftCurrency;
 import java.util.Map;
 
 /**
@@ -25,5 +26,10 @@ public final class Scales {
           "currency", currency, "currencies.csv does not list this currency");
     }
     return scale;
+  }
+
+  /** The desk's currency that a code in a Swift message means. */
+  public String meantBy(String swiftCode) {
+    return SwiftCurrency.meant(swiftCode, places.keySet());
   }
 }

@@ -179,7 +179,7 @@ public abstract class Desk {
   }
 
   public RefusedReports refusedReports() {
-    return new RefusedReports(history);
+    return new RefusedReports(history, rules);
   }
 
   public SessionTasks sessionTasks() {

@@ -35,13 +35,16 @@ public enum TradeError implements ErrorCode {
       "Alarm: a FIX session that connects out has not been logged on for a minute of its hours."),
   FIX_SESSION_GAP(
       UNAVAILABLE,
-      "Alarm: a FIX session was reset after an outage, and the venue's trades have not been compared."),
+      "Alarm: a FIX session may have missed fills, and the venue's trades have not been compared."),
   FIX_SESSION_STOPPED(
       UNAVAILABLE,
       "Alarm: a FIX session that connects out waits for an operator to set its sequence numbers."),
   FIX_SESSION_STUCK(
       UNAVAILABLE,
       "Alarm: a FIX session has not got past a message for a minute, so later reports wait."),
+  FIX_SESSION_UNSUBSCRIBED(
+      UNAVAILABLE,
+      "Alarm: a venue has refused or not answered the desk's subscription, so no trades arrive."),
   FIXING_NOT_FOUND(
       NOT_FOUND,
       "No net, payable or receivable has this name, or its trades have left the desk's memory."),

@@ -9,8 +9,9 @@ import io.tallystick.program.ledger.TransferRow;
 import java.time.Instant;
 
 /**
- * A task of a FIX session that connects out, or a step that ends one. The id follows from the note,
- * so an event that is written again has no effect. A sequence number of 0 stands for none.
+ * A task of a FIX session that connects out, a step that ends one, or its progress. The id follows
+ * from the note, so an event that is written again has no effect. A sequence number of 0 stands for
+ * none.
  */
 public sealed interface SessionEvent extends Event {
 
@@ -34,6 +35,8 @@ public sealed interface SessionEvent extends Event {
       case "applied" -> new NumbersApplied(session, time);
       case "gap" -> new Gap(session, time, Instant.parse(words[3]));
       case "compared" -> new Compared(session, time, Instant.parse(words[3]));
+      case "replayed" -> new Replayed(session, time, Instant.parse(words[3]));
+      case "received" -> new Received(session, time);
       default -> throw new IllegalArgumentException("unknown event of a FIX session: " + words[0]);
     };
   }
@@ -134,6 +137,33 @@ public sealed interface SessionEvent extends Event {
     @Override
     public String text() {
       return "FIX session %s may have missed fills from %s to %s.".formatted(session, from, to);
+    }
+  }
+
+  /** The venue has accepted a subscription that covers a gap. */
+  record Replayed(String session, Instant from, Instant to) implements SessionEvent {
+    @Override
+    public String note() {
+      return "replayed " + session + ' ' + from + ' ' + to;
+    }
+
+    @Override
+    public String text() {
+      return "The venue of FIX session %s replays its trades from %s to %s."
+          .formatted(session, from, to);
+    }
+  }
+
+  /** The time from which the next subscription continues. */
+  record Received(String session, Instant until) implements SessionEvent {
+    @Override
+    public String note() {
+      return "received " + session + ' ' + until;
+    }
+
+    @Override
+    public String text() {
+      return "FIX session %s has received the venue's reports up to %s.".formatted(session, until);
     }
   }
 

@@ -5,6 +5,8 @@ import io.tallystick.fx.trades.event.SessionEvent.Compared;
 import io.tallystick.fx.trades.event.SessionEvent.Gap;
 import io.tallystick.fx.trades.event.SessionEvent.NumbersApplied;
 import io.tallystick.fx.trades.event.SessionEvent.NumbersSet;
+import io.tallystick.fx.trades.event.SessionEvent.Received;
+import io.tallystick.fx.trades.event.SessionEvent.Replayed;
 import io.tallystick.fx.trades.event.SessionEvent.Stopped;
 import java.time.Instant;
 import java.util.List;
@@ -16,30 +18,41 @@ import java.util.stream.Stream;
  *
  * @param numbers an operator's order that no server has carried out yet
  * @param gap spans all gaps whose trades have not been compared
+ * @param received empty unless the session has subscribed
  */
 public record SessionStatus(
-    Optional<NumbersSet> numbers, Optional<Stopped> stop, Optional<Gap> gap) {
+    Optional<NumbersSet> numbers,
+    Optional<Stopped> stop,
+    Optional<Gap> gap,
+    Optional<Received> received) {
   public static final SessionStatus CLEAR =
-      new SessionStatus(Optional.empty(), Optional.empty(), Optional.empty());
+      new SessionStatus(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
   SessionStatus after(SessionEvent event) {
     if (event instanceof Stopped stopped) {
-      return new SessionStatus(numbers, Optional.of(stopped), gap);
+      return new SessionStatus(numbers, Optional.of(stopped), gap, received);
     } else if (event instanceof NumbersSet set) {
-      return new SessionStatus(Optional.of(set), Optional.empty(), gap);
+      return new SessionStatus(Optional.of(set), Optional.empty(), gap, received);
     } else if (event instanceof NumbersApplied applied) {
       // A server records its events in order, so a stop before this one is outdated.
       return new SessionStatus(
-          numbers.filter(set -> !set.at().equals(applied.setAt())), Optional.empty(), gap);
+          numbers.filter(set -> !set.at().equals(applied.setAt())),
+          Optional.empty(),
+          gap,
+          received);
     } else if (event instanceof Gap later) {
-      return new SessionStatus(numbers, stop, Optional.of(span(gap.orElse(later), later)));
+      return new SessionStatus(
+          numbers, stop, Optional.of(span(gap.orElse(later), later)), received);
+    } else if (event instanceof Received progress) {
+      return new SessionStatus(numbers, stop, gap, Optional.of(progress));
     }
-    Instant until = ((Compared) event).to();
+    Instant until = event instanceof Replayed replayed ? replayed.to() : ((Compared) event).to();
     return new SessionStatus(
         numbers,
         stop,
         gap.filter(open -> open.to().isAfter(until))
-            .map(open -> new Gap(open.session(), latest(open.from(), until), open.to())));
+            .map(open -> new Gap(open.session(), latest(open.from(), until), open.to())),
+        received);
   }
 
   private static Gap span(Gap one, Gap other) {
@@ -53,6 +66,6 @@ public record SessionStatus(
 
   /** The events that restore it, in their order. */
   List<SessionEvent> events() {
-    return Stream.of(numbers, stop, gap).<SessionEvent>flatMap(Optional::stream).toList();
+    return Stream.of(numbers, stop, gap, received).<SessionEvent>flatMap(Optional::stream).toList();
   }
 }

@@ -10,6 +10,7 @@ import io.tallystick.nostro.table.Nostro;
 import io.tallystick.nostro.table.Nostro.Use;
 import io.tallystick.nostro.table.ReceiptTerms;
 import io.tallystick.program.currency.MinorUnits;
+import io.tallystick.program.currency.SwiftCurrency;
 import io.tallystick.tables.Row;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -71,6 +72,29 @@ public final class BankTableFiles {
         .toList();
   }
 
+  /** The rules of a new table {@code nostros}, which stored ones need not follow. */
+  static void checkNewNostros(TableFiles files, Scales scales, boolean isOwnDesk)
+      throws IOException {
+    files.read(
+        TableFiles.NOSTROS,
+        TableColumns.nostros(scales),
+        row -> {
+          String currency = row.required("currency");
+          if (!SwiftCurrency.hasCode(currency)) {
+            throw Lines.invalid(
+                "currency",
+                currency,
+                "a payment order can state only a currency of ISO 4217, or CNH: remove this row");
+          }
+          if (isOwnDesk && row.text(TableColumns.SHARED).isEmpty()) {
+            throw Lines.missing(
+                TableColumns.SHARED,
+                "state yes if your bank's other business uses this account too, or no if only this desk does");
+          }
+          return currency;
+        });
+  }
+
   private static List<Nostro> nostros(TableFiles files, Scales scales, boolean isOwnDesk)
       throws IOException {
     BankTableRows table = new BankTableRows(USES);
@@ -92,12 +116,13 @@ public final class BankTableFiles {
         switch (shared.toLowerCase(Locale.ROOT)) {
           case "yes", "true" -> true;
           case "no", "false", "" -> false;
-          default -> throw Lines.invalid(TableColumns.SHARED, shared, "yes, no or empty");
+          default -> throw Lines.invalid(TableColumns.SHARED, shared, "yes or no");
         };
     String tolerance = row.text(TableColumns.CLAIM_TOLERANCE);
     ReceiptTerms terms =
         new ReceiptTerms(
             isShared,
+            isOwnDesk && !shared.isEmpty(),
             tolerance.isEmpty()
                 ? 0
                 : MinorUnits.parse(tolerance, scale, TableColumns.CLAIM_TOLERANCE));

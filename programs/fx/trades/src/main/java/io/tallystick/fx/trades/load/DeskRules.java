@@ -11,6 +11,9 @@ import io.tallystick.nostro.money.BankTables;
 import io.tallystick.program.calendar.Calendars;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The rules of a desk, fixed while it is open.
@@ -50,6 +53,28 @@ public record DeskRules(
   public DeskRules with(TableVersions otherVersions) {
     return new DeskRules(
         tables, calendars, scales, matching, otherVersions, banks, hours, fixSessions, venueNames);
+  }
+
+  /**
+   * All names under which a bank's reports from one venue may be stored. A session that stated no
+   * venue has stored them under its own name.
+   *
+   * @param name of the venue, or of one of its sessions
+   */
+  public Set<String> namesOfVenue(String bank, String name) {
+    List<FixSession> own = fixSessions.stream().filter(one -> one.member().equals(bank)).toList();
+    String venue =
+        own.stream().anyMatch(one -> one.venue().equals(name))
+            ? name
+            : own.stream()
+                .filter(one -> one.name().equals(name))
+                .findFirst()
+                .map(FixSession::venue)
+                .orElse(name);
+    return Stream.concat(
+            Stream.of(venue),
+            own.stream().filter(one -> one.venue().equals(venue)).map(FixSession::name))
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   public CaptureChecks checks() {

@@ -1,12 +1,15 @@
 package io.tallystick.fx.trades.load;
 
+import java.security.cert.X509Certificate;
 import java.time.DayOfWeek;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -15,9 +18,9 @@ import java.util.stream.Stream;
  *
  * @param compId the SenderCompID of the bank, or of its venue
  * @param certificate {@linkplain FixSessionTable#fingerprint(X509Certificate) fingerprint} of the
- *     other end's certificate
+ *     other end's certificate; empty if the session trusts {@link Link#authorities}
  * @param nextCertificate of its successor, which is accepted too during a renewal
- * @param statedVenue empty if the session is a venue of its own
+ * @param statedVenue empty only in a stored row, whose session is then a venue of its own
  * @param schedule empty if the session is always open, and its numbers never restart
  */
 public record FixSession(
@@ -56,12 +59,39 @@ public record FixSession(
    * @param isFix5 FIX 5.0 SP2 over FIXT 1.1, instead of FIX 4.4
    * @param host to which the desk connects; empty if the desk listens
    * @param ownCompId the desk's CompID on this session, if it is not the server's
+   * @param authorities empty if the other end's certificate is pinned
    */
   public record Link(
-      boolean isFix5, Optional<String> host, Optional<String> ownCompId, Logon logon) {
+      boolean isFix5,
+      Optional<String> host,
+      Optional<String> ownCompId,
+      Logon logon,
+      Optional<Authorities> authorities,
+      Subscribe subscribe) {
     public Link(boolean isFix5, Optional<String> host, Optional<String> ownCompId) {
-      this(isFix5, host, ownCompId, Logon.PLAIN);
+      this(isFix5, host, ownCompId, Logon.PLAIN, Optional.empty(), Subscribe.UNSTATED);
     }
+  }
+
+  /**
+   * The issuers of a venue's certificate.
+   *
+   * @param certificates none for the public ones that Java trusts
+   */
+  public record Authorities(List<X509Certificate> certificates) {}
+
+  /**
+   * Whether the desk requests the venue's trades (35=AD) after each logon.
+   *
+   * @param tags further fields of the request
+   * @param parties the fields of each of its parties
+   */
+  public record Subscribe(
+      boolean isStated,
+      boolean isOn,
+      Map<Integer, String> tags,
+      List<Map<Integer, String>> parties) {
+    static final Subscribe UNSTATED = new Subscribe(false, false, Map.of(), List.of());
   }
 
   /**
@@ -101,18 +131,29 @@ public record FixSession(
    *
    * @param counterpartyRole the PartyRole (452) or RootPartyRole (1119) of the counterparty
    * @param isPlain whether the desk sends only fields of FIX 4.4, and so no UTI
-   * @param multiplier units of currency for each unit of a quantity
+   * @param statedMultiplier empty only in a stored row
    * @param counterparty of drop copies that name none
    */
   public record Dialect(
       SideOf sideOf,
       int counterpartyRole,
       boolean isPlain,
-      long multiplier,
+      OptionalLong statedMultiplier,
       Optional<SwapSide> swapSide,
       Optional<String> counterparty) {
     public Dialect(SideOf sideOf, int counterpartyRole, boolean isPlain) {
-      this(sideOf, counterpartyRole, isPlain, 1, Optional.empty(), Optional.empty());
+      this(
+          sideOf,
+          counterpartyRole,
+          isPlain,
+          OptionalLong.empty(),
+          Optional.empty(),
+          Optional.empty());
+    }
+
+    /** Units of currency for each unit of a quantity. */
+    public long multiplier() {
+      return statedMultiplier.orElse(1);
     }
 
     /** The standard's role of the counterparty. */
@@ -161,6 +202,28 @@ public record FixSession(
 
   public boolean connectsOut() {
     return link.host().isPresent();
+  }
+
+  public boolean subscribes() {
+    return link.subscribe().isOn();
+  }
+
+  /** A sentence, without its full stop, for each required column that its row leaves empty. */
+  public List<String> unstated() {
+    List<String> remedies = new ArrayList<>();
+    if (dialect.statedMultiplier().isEmpty()) {
+      remedies.add(
+          "The column multiplier is required: state 1 if quantities are units of currency, or 1000000 if they are millions");
+    }
+    if (statedVenue.isEmpty()) {
+      remedies.add(
+          "The column venue is required: give all of a bank's sessions with one venue the same name");
+    }
+    if (connectsOut() && !link.subscribe().isStated()) {
+      remedies.add(
+          "The column subscribe is required: state yes if the venue sends trades only after a subscription (35=AD), or else no");
+    }
+    return remedies;
   }
 
   /** The venue within which its reports' ids hold, in upper case. */

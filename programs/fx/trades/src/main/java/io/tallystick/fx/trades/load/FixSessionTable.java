@@ -2,6 +2,7 @@ package io.tallystick.fx.trades.load;
 
 import io.tallystick.base.CommonError;
 import io.tallystick.base.tls.PemFiles;
+import io.tallystick.program.error.ProgramError;
 import io.tallystick.protocol.hash.Sha256;
 import io.tallystick.tables.Row;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -17,12 +17,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The table {@code fix-sessions}. Certificates are stored as fingerprints, so every desk has them.
@@ -57,26 +56,7 @@ public final class FixSessionTable {
         TableFiles.FIX_SESSIONS,
         TableColumns.FIX_SESSIONS,
         row -> {
-          Path table = files.file(TableFiles.FIX_SESSIONS);
-          FixSession session =
-              new FixSession(
-                  row.required("member"),
-                  row.required("comp_id"),
-                  port(row),
-                  fingerprint(row, CERTIFICATE, table),
-                  row.text(NEXT_CERTIFICATE).isEmpty()
-                      ? Optional.empty()
-                      : Optional.of(fingerprint(row, NEXT_CERTIFICATE, table)),
-                  new FixSession.Dialect(
-                      sideOf(row),
-                      counterpartyRole(row),
-                      isPlain(row),
-                      multiplier(row),
-                      swapSide(row),
-                      counterparty(row, members)),
-                  venue(row),
-                  ScheduleColumns.read(row),
-                  link(row));
+          FixSession session = session(row, files.file(TableFiles.FIX_SESSIONS), members);
           if (!members.contains(session.member())) {
             throw Lines.invalid(
                 "member",
@@ -105,6 +85,46 @@ public final class FixSessionTable {
         });
   }
 
+  private static FixSession session(Row row, Path table, Set<String> members) {
+    FixSession.Link link = link(row, table);
+    if (link.host().isPresent()
+        && link.authorities().isEmpty()
+        && row.text(CERTIFICATE).isEmpty()) {
+      throw Lines.missing(
+          AuthorityColumn.NAME,
+          "name the PEM file of the CA that issues the venue's certificate, or state public");
+    }
+    return new FixSession(
+        row.required("member"),
+        row.required("comp_id"),
+        port(row),
+        link.authorities().isPresent() ? "" : fingerprint(row, CERTIFICATE, table),
+        row.text(NEXT_CERTIFICATE).isEmpty()
+            ? Optional.empty()
+            : Optional.of(fingerprint(row, NEXT_CERTIFICATE, table)),
+        new FixSession.Dialect(
+            sideOf(row),
+            counterpartyRole(row),
+            isPlain(row),
+            multiplier(row),
+            swapSide(row),
+            counterparty(row, members)),
+        venue(row),
+        ScheduleColumns.read(row),
+        link);
+  }
+
+  /** A cell as it is stored. One that names a file gets what the desk needs of that file. */
+  static String storedCell(Row row, String column, Path table) {
+    return switch (column) {
+      case CERTIFICATE, NEXT_CERTIFICATE ->
+          row.text(column).isEmpty() ? "" : fingerprint(row, column, table);
+      case AuthorityColumn.NAME ->
+          AuthorityColumn.read(row, table).map(AuthorityColumn::text).orElse("");
+      default -> row.text(column);
+    };
+  }
+
   /**
    * @param owners the members of the earlier rows, by fingerprint
    */
@@ -121,26 +141,19 @@ public final class FixSessionTable {
     }
   }
 
-  /** A warning for each bank with several sessions of which some state no venue. */
-  public static List<String> warnings(List<FixSession> sessions) {
-    Map<String, List<FixSession>> byMember =
-        sessions.stream()
-            .collect(Collectors.groupingBy(FixSession::member, TreeMap::new, Collectors.toList()));
-    List<String> warnings = new ArrayList<>();
-    byMember.forEach(
-        (member, own) -> {
-          List<String> unnamed =
-              own.stream()
-                  .filter(session -> session.statedVenue().isEmpty())
-                  .map(FixSession::compId)
-                  .toList();
-          if (own.size() > 1 && !unnamed.isEmpty()) {
-            warnings.add(
-                "warning: %s has several FIX sessions, and no venue is stated for %s. Each counts as a venue of its own, so a report that arrives on two of them is captured twice unless it is flagged as resent: fill in the column venue of %s"
-                    .formatted(member, String.join(", ", unnamed), TableFiles.FIX_SESSIONS));
+  /** The rules of a new table, which stored ones need not follow. */
+  static void checkNew(TableFiles files, Set<String> members) throws IOException {
+    Path table = files.file(TableFiles.FIX_SESSIONS);
+    files.read(
+        TableFiles.FIX_SESSIONS,
+        TableColumns.FIX_SESSIONS,
+        row -> {
+          FixSession session = session(row, table, members);
+          if (!session.unstated().isEmpty()) {
+            throw ProgramError.FIELD_MISSING.error(String.join(". ", session.unstated()));
           }
+          return session;
         });
-    return warnings;
   }
 
   private static Optional<String> venue(Row row) {
@@ -155,7 +168,7 @@ public final class FixSessionTable {
     return text.isEmpty() ? Optional.empty() : Optional.of(text);
   }
 
-  private static FixSession.Link link(Row row) {
+  private static FixSession.Link link(Row row, Path table) {
     Optional<String> version =
         optional(
             row,
@@ -167,17 +180,20 @@ public final class FixSessionTable {
         optional(
             row, "host", HOST.asMatchPredicate(), "a host name or an IP address, without a port"),
         optional(row, "own_comp_id", FixSessionTable::isCompId, "up to 64 of A-Z a-z 0-9 . _ -"),
-        LogonColumns.read(row));
+        LogonColumns.read(row),
+        AuthorityColumn.read(row, table),
+        SubscribeColumns.read(row));
   }
 
-  private static long multiplier(Row row) {
+  private static OptionalLong multiplier(Row row) {
     return optional(
             row,
             "multiplier",
             MULTIPLIER.asMatchPredicate(),
             "a power of ten, such as 1000000 if the venue counts in millions")
-        .map(Long::parseLong)
-        .orElse(1L);
+        .stream()
+        .mapToLong(Long::parseLong)
+        .findFirst();
   }
 
   private static Optional<FixSession.SwapSide> swapSide(Row row) {
@@ -247,7 +263,7 @@ public final class FixSessionTable {
   }
 
   /** The cell is a fingerprint, or names a PEM file relative to the table. */
-  static String fingerprint(Row row, String column, Path table) {
+  private static String fingerprint(Row row, String column, Path table) {
     String text = row.required(column);
     Matcher stated = FINGERPRINT.matcher(text);
     if (stated.matches()) {
@@ -265,9 +281,13 @@ public final class FixSessionTable {
 
   /** {@code sha256:} and 64 hex digits. */
   public static String fingerprint(X509Certificate certificate) {
+    byte[] bytes = encoded(certificate);
+    return PREFIX + HexFormat.of().formatHex(Sha256.of(bytes, 0, bytes.length).toBytes());
+  }
+
+  static byte[] encoded(X509Certificate certificate) {
     try {
-      byte[] bytes = certificate.getEncoded();
-      return PREFIX + HexFormat.of().formatHex(Sha256.of(bytes, 0, bytes.length).toBytes());
+      return certificate.getEncoded();
     } catch (CertificateEncodingException e) {
       throw CommonError.TLS_FILE_MALFORMED.error("the certificate cannot be encoded", e);
     }

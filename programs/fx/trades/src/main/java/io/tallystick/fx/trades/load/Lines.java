@@ -58,6 +58,10 @@ public final class Lines {
         column, value, "it is in the table twice: remove one of the rows");
   }
 
+  static TallystickException missing(String column, String remedy) {
+    return ProgramError.FIELD_MISSING.field(column, "", remedy);
+  }
+
   static TallystickException invalid(String column, String value, String rule) {
     return ProgramError.VALUE_INVALID.field(column, value, rule);
   }

@@ -1,9 +1,12 @@
 package io.tallystick.fx.trades.load;
 
 import io.tallystick.fx.trades.book.TradeId;
+import io.tallystick.fx.trades.error.DeskError;
 import io.tallystick.fx.trades.rates.Rates;
+import io.tallystick.program.currency.SwiftCurrency;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -30,14 +33,22 @@ public final class LoadRules {
    * @param before rates in force
    * @param ratesChecked whether an operator has confirmed unusual rates
    */
-  public void check(DeskTables now, Rates before, boolean ratesChecked, Instant moment)
+  public void check(DeskRules rules, Rates before, boolean ratesChecked, Instant moment)
       throws IOException {
+    DeskTables now = rules.tables();
     if (fresh.contains(TableFiles.MEMBERS)) {
       checkMembers();
     }
     if (fresh.contains(TableFiles.HOLIDAYS)) {
       DeskHolidays.requireKnown(files, now.instalments().keySet());
     }
+    if (fresh.contains(TableFiles.NOSTROS)) {
+      BankTableFiles.checkNewNostros(files, rules.scales(), !now.isClub());
+    }
+    if (fresh.contains(TableFiles.FIX_SESSIONS)) {
+      FixSessionTable.checkNew(files, now.members().keySet());
+    }
+    requireOneYuan(now, before, moment);
     RateRules rates = RateRules.read(files);
     if (fresh.contains("rates")) {
       rates.requireOneAtATime();
@@ -53,6 +64,18 @@ public final class LoadRules {
     }
     if (!ratesChecked) {
       rates.requireUsual(now.rates().changes(before));
+    }
+  }
+
+  /** A desk that already settles both may have balances in both, and could remove neither. */
+  private void requireOneYuan(DeskTables now, Rates before, Instant moment) {
+    List<String> both = List.of(SwiftCurrency.YUAN, SwiftCurrency.OFFSHORE_YUAN);
+    if (now.instalments().keySet().containsAll(both)
+        && both.stream().anyMatch(one -> before.find(one, moment).isEmpty())) {
+      throw TableFiles.refused(
+          DeskError.TABLE_MALFORMED,
+          files.fileName("currencies"),
+          "Swift's messages state both CNY and CNH as CNY: keep one of them, and settle the other at another desk");
     }
   }
 

@@ -3,6 +3,7 @@ package io.tallystick.fx.trades.load;
 import io.tallystick.base.TallystickException;
 import io.tallystick.fx.trades.load.FixSession.ResetFlag;
 import io.tallystick.tables.Row;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -38,13 +39,13 @@ final class LogonColumns {
       Pattern.compile(
           "(?i)(?=.{1,253}$)([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\\.)+[a-z][a-z0-9]{0,62}");
 
-  private static final Set<Integer> SET_BY_SESSION =
+  static final Set<Integer> SET_BY_SESSION =
       Set.of(8, 9, 10, 34, 35, 43, 49, 52, 56, 95, 97, 98, 108, 122, 141, 464, 789, 1137);
 
   private LogonColumns() {}
 
-  static FixSession.Logon read(Row row) {
-    for (String column : List.of(USER, TAGS, SNI, RESET)) {
+  static void requireHostAndNoSecret(Row row, List<String> columns) {
+    for (String column : columns) {
       if (SECRET.matcher(row.text(column)).find()) {
         throw refused(
             column,
@@ -54,6 +55,10 @@ final class LogonColumns {
         throw refused(column, "it is only for a session with a host");
       }
     }
+  }
+
+  static FixSession.Logon read(Row row) {
+    requireHostAndNoSecret(row, List.of(USER, TAGS, SNI, RESET));
     return new FixSession.Logon(
         tags(row),
         FixSessionTable.optional(
@@ -69,20 +74,29 @@ final class LogonColumns {
       }
       tags.put(USERNAME, row.text(USER));
     }
-    for (String field : row.text(TAGS).split("\\|", -1)) {
+    for (Map.Entry<Integer, String> field : fields(row, TAGS, "50=FX|57=DROP")) {
+      int tag = field.getKey();
+      if (SET_BY_SESSION.contains(tag) || tags.put(tag, field.getValue()) != null) {
+        throw refused(TAGS, "the logon already has tag " + tag + ", or the session controls it");
+      }
+    }
+    return Map.copyOf(tags);
+  }
+
+  /** The tags and values of a cell, in their order. */
+  static List<Map.Entry<Integer, String>> fields(Row row, String column, String example) {
+    List<Map.Entry<Integer, String>> fields = new ArrayList<>();
+    for (String field : row.text(column).split("\\|", -1)) {
       if (field.isBlank()) {
         continue;
       }
       Matcher stated = TAG.matcher(field.strip());
       if (!stated.matches() || stated.group(2).matches(".*[ ,;][0-9]+=.*")) {
-        throw refused(TAGS, "fields with a bar between them, such as 50=FX|57=DROP");
+        throw refused(column, "fields with a bar between them, such as " + example);
       }
-      int tag = Integer.parseInt(stated.group(1));
-      if (SET_BY_SESSION.contains(tag) || tags.put(tag, stated.group(2)) != null) {
-        throw refused(TAGS, "the logon already has tag " + tag + ", or the session controls it");
-      }
+      fields.add(Map.entry(Integer.parseInt(stated.group(1)), stated.group(2)));
     }
-    return Map.copyOf(tags);
+    return fields;
   }
 
   private static ResetFlag resetFlag(Row row) {
@@ -99,7 +113,7 @@ final class LogonColumns {
     return flag;
   }
 
-  private static TallystickException refused(String column, String rule) {
+  static TallystickException refused(String column, String rule) {
     return Lines.invalid(column, "***", rule);
   }
 }

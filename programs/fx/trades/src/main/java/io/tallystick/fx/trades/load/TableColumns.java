@@ -69,7 +69,7 @@ final class TableColumns {
           Column.name("member"),
           Column.name("comp_id"),
           Column.code("port"),
-          Column.text(FixSessionTable.CERTIFICATE),
+          Column.text(FixSessionTable.CERTIFICATE).optional(),
           Column.text("side_of"),
           Column.text("venue").optional(),
           Column.text("reset_at").optional(),
@@ -89,7 +89,10 @@ final class TableColumns {
           Column.text(LogonColumns.RESET).optional(),
           Column.text(LogonColumns.USER).optional(),
           Column.text(LogonColumns.TAGS).optional(),
-          Column.text(LogonColumns.SNI).optional());
+          Column.text(LogonColumns.SNI).optional(),
+          Column.text(AuthorityColumn.NAME).optional(),
+          Column.text(SubscribeColumns.SUBSCRIBE).optional(),
+          Column.text(SubscribeColumns.TAGS).optional());
 
   /**
    * By table, columns that are stored only if they have values, so that tables without them keep
@@ -133,7 +136,10 @@ final class TableColumns {
               LogonColumns.RESET,
               LogonColumns.USER,
               LogonColumns.TAGS,
-              LogonColumns.SNI));
+              LogonColumns.SNI,
+              AuthorityColumn.NAME,
+              SubscribeColumns.SUBSCRIBE,
+              SubscribeColumns.TAGS));
 
   private TableColumns() {}
 

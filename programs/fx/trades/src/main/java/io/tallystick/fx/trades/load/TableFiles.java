@@ -216,11 +216,8 @@ public final class TableFiles {
   }
 
   private String cell(String table, Row row, String column) {
-    boolean isCertificate =
-        column.equals(FixSessionTable.CERTIFICATE)
-            || column.equals(FixSessionTable.NEXT_CERTIFICATE);
-    return table.equals(FIX_SESSIONS) && isCertificate && !row.text(column).isEmpty()
-        ? FixSessionTable.fingerprint(row, column, file(table))
+    return table.equals(FIX_SESSIONS)
+        ? FixSessionTable.storedCell(row, column, file(table))
         : TableColumns.cell(row, column);
   }
 

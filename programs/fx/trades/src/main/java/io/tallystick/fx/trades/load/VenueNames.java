@@ -52,15 +52,20 @@ public record VenueNames(Map<String, Map<String, String>> byVenue) {
     return new VenueNames(byVenue);
   }
 
-  /** Members by the names that a session's venue has for them. */
+  /** Members by the names that a session's venue has for them. A row may also name the session. */
   public Map<String, String> of(FixSession session) {
-    return byVenue.getOrDefault(session.venue(), Map.of());
+    Map<String, String> members = new HashMap<>(byVenue.getOrDefault(session.name(), Map.of()));
+    members.putAll(byVenue.getOrDefault(session.venue(), Map.of()));
+    return members;
   }
 
   /** A warning for each venue that has no session. */
   public List<String> warnings(List<FixSession> sessions) {
     return byVenue.keySet().stream()
-        .filter(venue -> sessions.stream().noneMatch(session -> session.venue().equals(venue)))
+        .filter(
+            venue ->
+                sessions.stream()
+                    .noneMatch(one -> one.venue().equals(venue) || one.name().equals(venue)))
         .sorted()
         .map(
             venue ->

@@ -63,6 +63,13 @@ class FixSessionTableTest {
           logon_tags                        ; 141=Y                  ; tag 141
           user,logon_tags                   ; a,553=b                ; tag 553
           sni                               ; 10.0.0.1               ; a host name
+          subscribe                         ; always                 ; yes or no
+          subscribe_tags                    ; 448=A                  ; requires yes
+          subscribe,subscribe_tags          ; yes,554=hunter2        ; stored on the ledger
+          subscribe,subscribe_tags          ; yes,452=7|448=A        ; begins with tag 448
+          subscribe,subscribe_tags          ; yes,448=A|452=7|452=1  ; tag 452
+          subscribe,subscribe_tags          ; yes,779=20270101       ; tag 779
+          ca                                ; public                 ; replaces certificate
           reset_on_logon                    ; first                  ; requires reset_at
           reset_on_logon                    ; Y                      ; never, first or every
           reset_day                         ; Fri                    ; requires reset_at
@@ -86,6 +93,39 @@ class FixSessionTableTest {
   void aTableIsStoredWithoutTheOptionalColumnsThatItDoesNotUse() throws IOException {
     assertThat(table("", "").text(TableFiles.FIX_SESSIONS, SCALES).lines().findFirst())
         .contains("member,comp_id,port,certificate,side_of");
+  }
+
+  private TableFiles trusting(String host, String ca) throws IOException {
+    Files.writeString(
+        folder.resolve("fix-sessions.csv"),
+        "member,comp_id,port,side_of,host,ca\nA,a,9001,base,%s,%s\n".formatted(host, ca));
+    return TableFiles.of(folder, TableFiles.PLAIN);
+  }
+
+  @Test
+  void theStoredTableHasTheCertificateOfACa() throws IOException {
+    DevCertificates.withShortKeys().make(folder.resolve("tls"), 1, List.of());
+    Files.writeString(
+        folder.resolve("fix-sessions.csv"),
+        trusting("localhost", "tls/ca.crt").text(TableFiles.FIX_SESSIONS, SCALES));
+    Path moved = Files.move(folder.resolve("tls/ca.crt"), folder.resolve("moved.crt"));
+
+    FixSession stored =
+        FixSessionTable.read(TableFiles.of(folder, TableFiles.PLAIN), MEMBERS).get(0);
+    assertThat(stored.link().authorities().orElseThrow().certificates())
+        .isEqualTo(PemFiles.certificates(moved));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "localhost, '', name the PEM file of the CA",
+    "localhost, ca.crt, no such file",
+    "localhost, x509:AAAA, is damaged",
+    "'', public, only for a session with a host"
+  })
+  void aWrongCaIsRefused(String host, String ca, String remedy) {
+    assertThatThrownBy(() -> FixSessionTable.read(trusting(host, ca), MEMBERS))
+        .hasMessageContainingAll("line 2, ca", remedy);
   }
 
   @Test
