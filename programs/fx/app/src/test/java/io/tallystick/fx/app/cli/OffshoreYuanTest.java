@@ -98,7 +98,7 @@ class OffshoreYuanTest extends OwnDesk {
                 ":20:S\n:25:333333CNY\n:28C:1/1\n:60F:C270113CNY0,\n:61:270113D7000,NTRF%s\n:62F:D270113CNY7000,\n-\n"
                     .formatted(orders().get(0).name().instruction())));
     assertThat(items()).isEmpty();
-    assertThat(ok("bank order list")).contains("debited");
+    assertThat(ok("bank order list")).contains("executed");
   }
 
   @Test

@@ -127,7 +127,7 @@ final class BankApplication extends ApplicationAdapter {
   private void receive(FixFields fields, Session session) {
     TradeMessage message;
     try {
-      message = reader().read(fields);
+      message = read(fields);
     } catch (TallystickException refusal) {
       if (store(session).awaitFewerThan(1)) {
         if (!config.subscribes()) {
@@ -164,7 +164,7 @@ final class BankApplication extends ApplicationAdapter {
       if (!fault.isEmpty()) {
         throw ProgramError.VALUE_INVALID.error("the session cannot take the message: " + fault);
       }
-      report = new Received(session, fields, Optional.of(reader().read(fields)), Optional.empty());
+      report = new Received(session, fields, Optional.of(read(fields)), Optional.empty());
     } catch (TallystickException refusal) {
       report = new Received(session, fields, Optional.empty(), Optional.of(refusal));
     }
@@ -298,13 +298,16 @@ final class BankApplication extends ApplicationAdapter {
     }
   }
 
+  private TradeMessage read(FixFields report) {
+    TradeMessage message = reader().read(report);
+    return link.filter(one -> one.isLate(report)).isPresent() ? message.late() : message;
+  }
+
   private ReportReader reader() {
     DeskRules inForce = desk.rules();
     if (!inForce.versions().equals(readerVersions)) {
       readerVersions = inForce.versions();
-      reader =
-          new ReportReader(
-              config, inForce, report -> link.filter(one -> one.isLate(report)).isPresent());
+      reader = new ReportReader(config, inForce);
     }
     return reader;
   }

@@ -29,7 +29,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import quickfix.FixVersions;
 import quickfix.field.Account;
@@ -90,17 +89,9 @@ final class ReportReader {
   private final ReportParties parties;
   private final TradeRow rows;
   private final Set<String> venueNames;
-  private final Predicate<FixFields> isLate;
 
   ReportReader(FixSession session, DeskRules rules) {
-    this(session, rules, report -> false);
-  }
 
-  /**
-   * @param isLate see {@link Delivery#isLate}
-   */
-  ReportReader(FixSession session, DeskRules rules, Predicate<FixFields> isLate) {
-    this.isLate = isLate;
     this.session = session;
     this.rules = rules;
     this.parties = new ReportParties(session, rules);
@@ -316,7 +307,7 @@ final class ReportReader {
         isOtherProduct,
         isChange ? Optional.of(DropCopies.changedTradeDate(report)) : Optional.empty(),
         isChange && action == Action.CANCEL ? busted(report, pair) : List.of(),
-        isLate.test(report),
+        /* isLate= */ false,
         Optional.empty());
   }
 

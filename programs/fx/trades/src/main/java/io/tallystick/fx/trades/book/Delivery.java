@@ -54,6 +54,18 @@ public record Delivery(
     return new Delivery(report, venueNames, pair, isOtherProduct, tradeDate, busted, isLate, leg);
   }
 
+  Delivery late() {
+    return new Delivery(
+        report,
+        venueNames,
+        pair,
+        isOtherProduct,
+        tradeDate,
+        busted,
+        true,
+        farLeg.map(TradeMessage::late));
+  }
+
   /** Whether the report may be a copy of a trade with which it shares no id. */
   public boolean isSuspect() {
     return report.isResent() || report.isDropCopy() || hasOnlyDealId() || isLate;

@@ -127,6 +127,11 @@ public record TradeMessage(
     return via(how);
   }
 
+  /** The same report, of a trade that is older than the desk's connection to its venue. */
+  public TradeMessage late() {
+    return via(delivery().orElseThrow().late());
+  }
+
   /** This report as the near leg of a swap. The two legs are applied together or not at all. */
   public TradeMessage withFarLeg(TradeMessage far) {
     return via(delivery().orElseThrow().withFarLeg(Optional.of(far)));
