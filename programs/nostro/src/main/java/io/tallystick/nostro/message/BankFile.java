@@ -24,10 +24,6 @@ import java.util.regex.Pattern;
  * @param now decides the century of two-digit years
  */
 public record BankFile(Path file, ToIntFunction<String> scales, Set<String> currencies, Year now) {
-  /** A file whose currency codes are taken as they are. */
-  public BankFile(Path file, ToIntFunction<String> scales, Year now) {
-    this(file, scales, Set.of(), now);
-  }
 
   private static final int FIRST_BYTES = 4_096;
 
@@ -42,6 +38,11 @@ public record BankFile(Path file, ToIntFunction<String> scales, Set<String> curr
   private static final Set<String> CAMT =
       Set.of("BkToCstmrAcctRpt", "BkToCstmrStmt", "BkToCstmrDbtCdtNtfctn");
   private static final Set<String> PACS = Set.of("FIToFIPmtStsRpt", "PmtRtr");
+
+  /** A file whose currency codes are taken as they are. */
+  public BankFile(Path file, ToIntFunction<String> scales, Year now) {
+    this(file, scales, Set.of(), now);
+  }
 
   /**
    * Reads all messages; those of a ZIP archive in the order of its files' names. Can be called

@@ -222,6 +222,9 @@ final class BankApplication extends ApplicationAdapter {
         tasks.raise(refused);
         events.problem(
             config, "refused the " + refused.get(0).subject() + ": " + refused.get(0).reason());
+      } else if (refusal.isPresent() && config.subscribes()) {
+        // The task is the only trace of the report, so no limit applies.
+        tasks.raise(List.of(OwnDeskReports.heading(fields, config).refused(refusal.get())));
       } else if (refusal.isPresent() && (keepsRefusals() || mayBeReusedId(refusal.get()))) {
         tasks.raiseWithinLimit(OwnDeskReports.heading(fields, config).refused(refusal.get()));
       }

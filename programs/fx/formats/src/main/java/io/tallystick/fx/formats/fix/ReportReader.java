@@ -91,7 +91,6 @@ final class ReportReader {
   private final Set<String> venueNames;
 
   ReportReader(FixSession session, DeskRules rules) {
-
     this.session = session;
     this.rules = rules;
     this.parties = new ReportParties(session, rules);
