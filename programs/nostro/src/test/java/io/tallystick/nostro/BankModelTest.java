@@ -143,6 +143,7 @@ final class BankModelTest {
           828_625_274
         },
         ModelRun::withIntradayReports);
+    runSeeds(new int[] {454_485_045}, RecoveryRun::new);
   }
 
   private void runSeeds(int[] seeds, BiFunction<Integer, Path, Run> runs) {

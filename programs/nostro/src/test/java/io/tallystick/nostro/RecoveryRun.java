@@ -3,6 +3,7 @@ package io.tallystick.nostro;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.base.TallystickException;
+import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.money.Debts;
@@ -311,6 +312,7 @@ final class RecoveryRun implements BankModelTest.Run {
     isRecovering = false;
     deliver();
     books.ledger.approveAll();
+    decideDays();
     for (OpenItem item : books.items()) {
       end(item);
     }
@@ -319,6 +321,18 @@ final class RecoveryRun implements BankModelTest.Run {
     payOuts.update();
     payOuts.undecided().forEach(this::end);
     books.ledger.approveAll();
+  }
+
+  /** After a statement that nets to zero, only people can tell the next one from a correction. */
+  private void decideDays() throws IOException {
+    for (OpenItem item : books.items()) {
+      if (item.kind() == ItemKind.CONFLICT) {
+        books.approve(books.decisions().accept(item.name()));
+        for (Path file : archive) {
+          books.load(file);
+        }
+      }
+    }
   }
 
   private void end(OpenItem item) {
