@@ -1,6 +1,7 @@
 package io.tallystick.nostro.order;
 
 import io.tallystick.nostro.table.Instruction;
+import io.tallystick.program.currency.SwiftCurrency;
 import io.tallystick.program.file.CreditTransfer.Kind;
 import io.tallystick.program.file.XmlTree;
 import java.io.OutputStream;
@@ -96,7 +97,7 @@ public record RecallFile(
     xml.text("OrgnlUETR", name.uetr());
     xml.amount(
         "OrgnlIntrBkSttlmAmt",
-        order.payee().currency(),
+        SwiftCurrency.code(order.payee().currency()),
         BigDecimal.valueOf(order.amount(), order.scale()).toPlainString());
     xml.text("OrgnlIntrBkSttlmDt", settlementDay.toString());
     xml.text("CxlRsnInf/Rsn/Cd", REASON);

@@ -45,7 +45,8 @@ public final class FixSessionTasks {
             String.join(". ", session.unstated())
                 + ". The session keeps running. If its venue counts in millions, check the trades that it has captured.")
         .command("Export the table with", DeskActions.fx("table", "show", TableFiles.FIX_SESSIONS))
-        .command("Complete it, and load its folder with", DeskActions.fx("table", "import", "DIR"));
+        .command(
+            "Complete it, and load its folder with", DeskActions.fx("table", "import", "tables"));
   }
 
   private boolean isInTable(String label) {

@@ -62,8 +62,8 @@ class ReceiptMatchingTest extends OwnDesk {
           no  | 1000 | XT2              | /ORDP/CCCCDEFF             | names something else
           no  | 1000 | AAAAFF0125CCCCFF | XT2                        | names something else
           no  | 1001 | XT1              |                            | the amount differs
-          yes | 1000 | MM1              | /ORDP/CCCCDEFF/REMI/REPAID | the nostro is shared
-          yes | 1400 | NONREF           | /ORDP/CCCCDEFF             | the nostro is shared
+          yes | 1000 | MM1              | /ORDP/CCCCDEFF/REMI/REPAID | may have other business
+          yes | 1400 | NONREF           | /ORDP/CCCCDEFF             | may have other business
           """)
   void aCreditCountsOnlyIfItIsSureOrConfirmed(
       String shared, long euros, String reference, String information, String outcome)

@@ -72,6 +72,9 @@ class StoredRowsTest extends OwnDesk {
     assertThat(desk().rules().banks().nostros())
         .map(Nostro::statesShared)
         .containsExactly(true, false);
+    assertThat(tasksOnThePage())
+        .contains("whether USD-1 is shared")
+        .doesNotContain("whether EUR-1");
   }
 
   @Test

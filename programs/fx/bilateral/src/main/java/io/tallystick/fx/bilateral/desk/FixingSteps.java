@@ -163,7 +163,8 @@ public final class FixingSteps {
     // A match may leave a rest that another entry fits. After a recovery, trades may still be
     // missing.
     if (planned.isEmpty() && !rules.otherBusiness().isEmpty() && !desk.ledger().holdsPayOuts()) {
-      for (List<Posting> rows : desk.entries().toOtherBusiness(rules.otherBusiness(), key)) {
+      for (List<Posting> rows :
+          new EntryMoves(desk.entries()).toOtherBusiness(rules.otherBusiness(), key)) {
         if (!step.add(rows)) {
           break;
         }

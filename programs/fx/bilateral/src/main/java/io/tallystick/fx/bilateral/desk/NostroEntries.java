@@ -6,7 +6,6 @@ import io.tallystick.fx.bilateral.event.Amount;
 import io.tallystick.fx.bilateral.rules.BankDoubts;
 import io.tallystick.fx.bilateral.rules.UnappliedEntry;
 import io.tallystick.fx.bilateral.rules.UnappliedEntry.Trait;
-import io.tallystick.nostro.event.entry.EntryNote;
 import io.tallystick.nostro.event.entry.EntryNote.Wording;
 import io.tallystick.nostro.item.FundingMatches;
 import io.tallystick.nostro.match.BankPayment;
@@ -17,17 +16,11 @@ import io.tallystick.nostro.match.Placement;
 import io.tallystick.nostro.match.Report;
 import io.tallystick.nostro.money.BankBooks;
 import io.tallystick.nostro.money.MemberMoney;
-import io.tallystick.nostro.money.NostroAccount;
 import io.tallystick.nostro.reconcile.BankLedger;
-import io.tallystick.nostro.register.EntryRows;
 import io.tallystick.nostro.register.EntryWordings;
-import io.tallystick.nostro.register.MoneyRows;
 import io.tallystick.nostro.register.Register;
 import io.tallystick.nostro.register.Registers;
 import io.tallystick.nostro.table.Nostro;
-import io.tallystick.program.event.BankTrace;
-import io.tallystick.program.forgotten.ForgottenPayOuts;
-import io.tallystick.program.ledger.Posting;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -45,18 +38,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The entries of all nostro accounts as the desk last read them, and the rows that move one. Not
- * thread-safe.
- */
+/** The entries of all nostro accounts as the desk last read them. Not thread-safe. */
 public final class NostroEntries implements BankDoubts {
   /** Stored. Marks own money that no person has decided on, so that it is still matched. */
   private static final String OTHER_BUSINESS = "other business";
 
   /** Spares each order of a long run its own reading of every account. */
   private static final Duration FRESH = Duration.ofSeconds(1);
-
-  private static final int TEXT_MAX = 140;
 
   private final BilateralDesk desk;
   private final MemberMoney money;
@@ -73,7 +61,7 @@ public final class NostroEntries implements BankDoubts {
 
   private Instant staleAt = Instant.MIN;
 
-  private record Located(String name, Register register, BankPayment payment) {
+  record Located(String name, Register register, BankPayment payment) {
     Nostro nostro() {
       return register.account().nostro();
     }
@@ -262,11 +250,14 @@ public final class NostroEntries implements BankDoubts {
     Set<Trait> traits = EnumSet.noneOf(Trait.class);
     if (receipt.map(one -> one.rest().equals(one.amount()) && isOfCounterparty(at)).orElse(true)) {
       traits.add(Trait.MOVABLE);
-      if (at.nostro().receipts().isShared()
-          && receipt
-              .map(one -> one.carriedTo().isEmpty() && payment.place() == Place.PAID_IN)
-              .orElse(true)) {
-        traits.add(Trait.SHARED);
+      if (receipt
+          .map(one -> one.carriedTo().isEmpty() && payment.place() == Place.PAID_IN)
+          .orElse(true)) {
+        if (at.nostro().receipts().isShared()) {
+          traits.add(Trait.SHARED);
+        } else if (!at.nostro().statesShared()) {
+          traits.add(Trait.MAYBE_SHARED);
+        }
       }
     }
     if (confirmsFunding(at, payer.name(), funding.computeIfAbsent(at.nostro(), this::funding))) {
@@ -301,15 +292,15 @@ public final class NostroEntries implements BankDoubts {
   }
 
   /** Only people can tell a counterparty's loan from its payment for a trade. */
-  private boolean confirmsFunding(Located at, String payer, FundingMatches matches) {
+  boolean confirmsFunding(Located at, String payer, FundingMatches matches) {
     return isUnidentified(at)
         && (payer.equals(own().subject())
             || !desk.timetable().tables().members().containsKey(payer))
         && matches.confirmedBy(at.payment.amount(), at.day()).isPresent();
   }
 
-  private FundingMatches funding(Nostro nostro) {
-    return new FundingMatches(new BankLedger(money, nostro, desk.timetable().banks(), registers));
+  FundingMatches funding(Nostro nostro) {
+    return new FundingMatches(bank(nostro));
   }
 
   private Amount amount(Located entry) {
@@ -328,100 +319,29 @@ public final class NostroEntries implements BankDoubts {
     return entry.payment.placement().atOnce().equals(Placement.SUSPENSE);
   }
 
-  private boolean isOtherBusiness(Located entry) {
-    return entry.payment.placement().atOnce().equals(own().because(OTHER_BUSINESS));
+  boolean isOtherBusiness(Located entry) {
+    return entry.payment.placement().atOnce().equals(otherBusiness());
   }
 
-  private boolean isOfCounterparty(Located entry) {
+  boolean isOfCounterparty(Located entry) {
     return entry.payment.place().isOfMember()
         && !entry.payment.placement().subject().equals(own().subject());
   }
 
-  private Placement own() {
+  Placement own() {
     return Placement.of(Place.ASSIGNED, desk.timetable().ownBank().member());
   }
 
-  /**
-   * For each entry that is not booked as other business yet, the rows that do so, or that confirm
-   * recorded funding. A credit that only may be funding stays an open item.
-   */
-  List<List<Posting>> toOtherBusiness(List<UnappliedEntry> entries, String key) {
-    Map<Register, Predicate<BankPayment>> ofOrders = new HashMap<>();
-    Map<Nostro, FundingMatches> ofStep = new HashMap<>();
-    List<List<Posting>> all = new ArrayList<>();
-    for (UnappliedEntry one : entries) {
-      Located at = byName.get(one.name());
-      if (isOtherBusiness(at)
-          || ofOrders.computeIfAbsent(at.register, this::mayBeOfOrder).test(at.payment)) {
-        continue;
-      }
-      FundingMatches matches = ofStep.computeIfAbsent(at.nostro(), this::funding);
-      if (confirmsFunding(at, one.details().payer(), matches)
-          || (at.nostro().receipts().isShared() && !matches.mayBe(at.payment.amount()))) {
-        all.add(toOwn(one, own().because(OTHER_BUSINESS), matches, key));
-      }
-    }
-    return all;
+  Placement otherBusiness() {
+    return own().because(OTHER_BUSINESS);
   }
 
-  private List<Posting> toOwn(
-      UnappliedEntry entry, Placement place, FundingMatches matches, String key) {
-    Located at = byName.get(entry.name());
-    return matches.book(
-        at.payment.amount(), at.day(), place, (to, guard) -> move(entry, to, guard, key));
+  /** Where the last reading found an entry that it returned. */
+  Located locate(UnappliedEntry entry) {
+    return byName.get(entry.name());
   }
 
-  /** An entry may belong to an order that is under way, or to one that a recovery has lost. */
-  private Predicate<BankPayment> mayBeOfOrder(Register register) {
-    Nostro nostro = register.account().nostro();
-    BankLedger bank = new BankLedger(money, nostro, desk.timetable().banks(), registers);
-    Set<Long> underWay =
-        bank.inFlight(register.atNs()).stream()
-            .map(one -> one.amount())
-            .collect(Collectors.toSet());
-    ForgottenPayOuts forgotten = bank.orders().forgotten().payOuts();
-    forgotten.read();
-    Set<String> traced =
-        forgotten.traces().debitsIn(nostro.currency()).stream()
-            .map(BankTrace::entry)
-            .collect(Collectors.toSet());
-    return one -> underWay.contains(one.amount()) || traced.contains(one.key());
-  }
-
-  /**
-   * Books a movable entry to a counterparty, or for good to the bank itself. Empty if it is there.
-   */
-  List<Posting> assign(UnappliedEntry entry, String member, String key) {
-    Located at = byName.get(entry.name());
-    Placement place = Placement.of(Place.ASSIGNED, member);
-    return place.equals(own()) && (isOfCounterparty(at) || !at.payment.place().isOfMember())
-        ? toOwn(entry, place, funding(at.nostro()), key)
-        : move(entry, place, MoneyRows.Guard.NONE, key);
-  }
-
-  /** The rows fail if the entry has moved, or its receipt has changed, since they were made. */
-  private List<Posting> move(
-      UnappliedEntry entry, Placement place, MoneyRows.Guard guard, String key) {
-    Located at = byName.get(entry.name());
-    BankPayment payment = at.payment;
-    Placement from = payment.placement();
-    Placement to = place.from(from.valueDate());
-    if (from.equals(to)) {
-      return List.of();
-    }
-    NostroAccount account = at.register.account();
-    int number = at.register.nextMove(payment);
-    String stem = "match/%s/%d/%s/%s".formatted(entry.name(), number, to.subject(), key);
-    String text = EntryNote.line(entry.details().text(), TEXT_MAX);
-    MoneyRows transfers = new MoneyRows(account, money.debts(), guard);
-    Placement open = Placement.SUSPENSE.from(from.valueDate());
-    List<Posting> rows =
-        new ArrayList<>(List.of(new EntryRows(account).move(payment, number, to, "")));
-    entry.receipt().map(BilateralRows::claim).ifPresent(rows::add);
-    if (from.place().isOfMember()) {
-      rows.addAll(transfers.move(payment.key(), payment.amount(), from, open, stem + "/out", text));
-    }
-    rows.addAll(transfers.move(payment.key(), payment.amount(), open, to, stem, text));
-    return rows;
+  BankLedger bank(Nostro nostro) {
+    return new BankLedger(money, nostro, desk.timetable().banks(), registers);
   }
 }

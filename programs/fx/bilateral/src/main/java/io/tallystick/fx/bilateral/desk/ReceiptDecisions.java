@@ -92,7 +92,7 @@ public final class ReceiptDecisions {
               entry.rest(),
               "Entry %s: %s is our own money, and settles no trade."
                   .formatted(entry.name(), entry.describe()),
-              key -> desk.entries().assign(entry, own, key)));
+              key -> new EntryMoves(desk.entries()).assign(entry, own, key)));
     }
     return request("Book %d entries as our own money", parts);
   }
@@ -174,7 +174,7 @@ public final class ReceiptDecisions {
         new ArrayList<>(
             inPlace.isPresent()
                 ? List.of()
-                : desk.entries().assign(entry, match.counterparty(), version));
+                : new EntryMoves(desk.entries()).assign(entry, match.counterparty(), version));
     match.parts().forEach(part -> rows.add(part.posting(version)));
     match.claimed().ifPresent(claim -> rows.add(claim.posting(version)));
     rows.addAll(claims);

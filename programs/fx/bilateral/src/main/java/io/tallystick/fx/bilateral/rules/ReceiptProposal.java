@@ -16,7 +16,7 @@ public record ReceiptProposal(Reason reason, List<ReceiptMatch> choices) {
     SEVERAL_COUNTERPARTIES("its reference fits several counterparties"),
     OTHER_REFERENCE("its reference names something else"),
     OTHER_AMOUNT("the reference fits, but the amount differs"),
-    SHARED_NOSTRO("only the amount and the payer fit, and the nostro is shared"),
+    SHARED_NOSTRO("only the amount and the payer fit, and the nostro may have other business"),
     MANUAL_PAYMENT("treasury may have paid it manually");
 
     private final String text;

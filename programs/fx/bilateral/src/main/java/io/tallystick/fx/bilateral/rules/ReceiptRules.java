@@ -237,7 +237,7 @@ public final class ReceiptRules {
             .filter(
                 one ->
                     one.receipt().isPresent()
-                        && !one.is(Trait.SHARED)
+                        && !one.mayBeOtherBusiness()
                         && carriedTo(one).isEmpty()
                         && !namesAnything(one))
             .collect(
@@ -283,7 +283,7 @@ public final class ReceiptRules {
       if (entry.receipt().isEmpty() && !proposals.containsKey(entry.name())) {
         propose(entry, Reason.OTHER_AMOUNT, best, some -> some);
       }
-    } else if (entry.hasKnownPayer() && entry.is(Trait.SHARED)) {
+    } else if (entry.hasKnownPayer() && entry.mayBeOtherBusiness()) {
       propose(entry, Reason.SHARED_NOSTRO, fitting.isEmpty() ? ofPayer(entry) : fitting, exact);
     } else if (entry.receipt().isEmpty() && entry.rest().minor() < 0) {
       propose(entry, Reason.MANUAL_PAYMENT, equal, exact);

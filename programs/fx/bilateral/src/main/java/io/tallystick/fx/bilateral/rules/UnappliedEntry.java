@@ -36,6 +36,8 @@ public record UnappliedEntry(
   public enum Trait {
     /** On a shared account, and neither people nor a match have said whose it is. */
     SHARED,
+    /** As {@link #SHARED}, but the account's row does not state whether it is shared. */
+    MAYBE_SHARED,
     /** No part is used, so it can move to another account. */
     MOVABLE,
     /** Its payer is stated, and is no counterparty. */
@@ -45,6 +47,11 @@ public record UnappliedEntry(
 
   public boolean is(Trait trait) {
     return traits.contains(trait);
+  }
+
+  /** Payer and amount are then no proof that it pays for a trade. */
+  boolean mayBeOtherBusiness() {
+    return is(Trait.SHARED) || is(Trait.MAYBE_SHARED);
   }
 
   boolean isFrom(String counterparty) {

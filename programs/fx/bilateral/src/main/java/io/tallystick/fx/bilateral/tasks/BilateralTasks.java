@@ -18,6 +18,7 @@ import io.tallystick.fx.bilateral.rules.Timetable;
 import io.tallystick.fx.bilateral.rules.UnappliedEntry;
 import io.tallystick.fx.bilateral.rules.Wait;
 import io.tallystick.fx.trades.error.DeskError;
+import io.tallystick.nostro.table.Nostro;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -48,6 +49,9 @@ public final class BilateralTasks {
     all.tasks.addAll(TermsTasks.of(desk));
     all.tasks.addAll(RecallTasks.of(desk, waits.money()));
     all.tasks.addAll(StopTasks.of(desk, waits.outlook()));
+    desk.timetable().banks().nostros().stream()
+        .filter(one -> !one.statesShared())
+        .forEach(all::ofUnstated);
     desk.settlements().fixings().forEach(all::ofFixing);
     desk.orders()
         .open()
@@ -57,6 +61,20 @@ public final class BilateralTasks {
     receipts.doubts().forEach(all::ofReceipt);
     all.tasks.sort(Comparator.comparing(task -> task.deadline().orElse(Instant.MAX)));
     return all.tasks;
+  }
+
+  private void ofUnstated(Nostro nostro) {
+    String text =
+        "the table nostros does not state whether %s is shared with our bank's other business. Until it does, a credit without our reference needs two people. Add the column shared, and import the table"
+            .formatted(nostro.name());
+    tasks.add(
+        new BilateralTask(
+            DeskError.SHARED_UNSTATED.code(),
+            "",
+            nostro.name(),
+            text,
+            Optional.empty(),
+            List.of()));
   }
 
   private void ofFixing(Fixing fixing) {

@@ -144,6 +144,7 @@ public enum DeskError implements ErrorCode {
       UNPROCESSABLE, "Another payment run of the currency and value date waits for approval."),
   SETTLEMENT_DIFFERS(
       UNPROCESSABLE, "Task: a confirmation has other settlement terms than your tables."),
+  SHARED_UNSTATED(UNPROCESSABLE, "Task: a stored row of nostros does not state shared."),
   SHORT_POSITION_LIMIT(
       UNPROCESSABLE,
       "The trade waits, because the bank would exceed its short limit in one currency."),
