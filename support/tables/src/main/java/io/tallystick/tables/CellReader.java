@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 final class CellReader {
   private static final Pattern SHORTENED =
       Pattern.compile("[0-9]([.,][0-9]+)?[eE]\\+[0-9]+|[0-9][.,][0-9]{3,}[eE][0-9]+|#{3,}");
+  private static final Pattern THOUSANDS = Pattern.compile("[1-9][0-9]{0,2}[.,]000");
   private static final Pattern WHOLE_WITH_FRACTION = Pattern.compile("([0-9]+)[.,]0+");
 
   private static final String TOO_MANY_CELLS = "; enclose cells that contain a separator in quotes";
@@ -176,7 +177,8 @@ final class CellReader {
       return text;
     }
     String plain = Spaces.plain(text);
-    return isWholeWithFraction(plain)
+    // Three zeros may be thousands, so the reader of the code refuses them.
+    return isWholeWithFraction(plain) && !THOUSANDS.matcher(plain).matches()
         ? WHOLE_WITH_FRACTION.matcher(plain).replaceFirst("$1")
         : plain;
   }

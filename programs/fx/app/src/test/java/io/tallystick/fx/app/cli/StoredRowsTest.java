@@ -78,6 +78,12 @@ class StoredRowsTest extends OwnDesk {
   }
 
   @Test
+  void aMultiplierThatMayBeAThousandIsRefused() throws IOException {
+    table("fix-sessions", TITLES + ",venue,multiplier", SESSION + ",EBS,1.000");
+    assertThat(refusedImport()).contains("multiplier", "1.000");
+  }
+
+  @Test
   void aSessionThatConnectsOutStatesWhetherItSubscribes() throws IOException {
     table("fix-sessions", TITLES + ",venue,multiplier,host", SESSION + ",EBS,1,localhost");
     assertThat(refusedImport()).contains("line 2: The column subscribe is required");

@@ -50,12 +50,16 @@ final class Subscription {
 
   private final FixSession.Subscribe config;
   private final Cooldown retry = new Cooldown(RETRY);
+
+  /** No message ends a replay, so it is over once it has brought nothing for this time. */
+  private final Cooldown replay = new Cooldown(SessionHours.SLACK);
+
   private State state = State.DUE;
   private Optional<Request> request = Optional.empty();
   private Optional<Instant> received = Optional.empty();
 
-  /** {@link #received} at the logon. Resent reports may advance that before the request leaves. */
-  private Optional<Instant> atLogon = Optional.empty();
+  /** The latest stored report of this connection. It may have overtaken others of the replay. */
+  private Optional<Instant> latest = Optional.empty();
 
   /** The first reason since the last acceptance. Later ones may differ in a time or an id. */
   private Optional<String> refusal = Optional.empty();
@@ -64,7 +68,7 @@ final class Subscription {
     this.config = config;
   }
 
-  /** Empty before the session's first request. */
+  /** Empty before the session's first start. */
   synchronized Optional<Instant> received() {
     return received;
   }
@@ -75,9 +79,25 @@ final class Subscription {
     }
   }
 
+  /** The ledger has a report with this LastUpdateTime, and all that arrived before it. */
+  synchronized void stored(Instant time, Instant now) {
+    if (request.filter(one -> time.isBefore(one.at)).isPresent()) {
+      replay.begin(now);
+    }
+    latest = latest.filter(time::isBefore).or(() -> Optional.of(time));
+    if (hasReplayed(now)) {
+      latest.ifPresent(this::advance);
+    }
+  }
+
+  private boolean hasReplayed(Instant now) {
+    return state == State.ACCEPTED && replay.isOver(now);
+  }
+
   /** The venue has nothing to send. Without this, a month without trades would exceed the reach. */
   synchronized void idle(Instant now) {
-    if (state == State.ACCEPTED) {
+    if (hasReplayed(now)) {
+      latest.ifPresent(this::advance);
       advance(now.truncatedTo(ChronoUnit.DAYS).minus(DELAY_MAX));
     }
   }
@@ -86,7 +106,7 @@ final class Subscription {
   synchronized void restart() {
     state = State.DUE;
     request = Optional.empty();
-    atLogon = received;
+    latest = Optional.empty();
   }
 
   /** The request that is due. An unanswered one is not repeated, since CME refuses a duplicate. */
@@ -97,12 +117,7 @@ final class Subscription {
     if (received.isEmpty()) {
       advance(now);
     }
-    Instant wanted =
-        atLogon
-            .filter(any -> state == State.DUE)
-            .or(() -> received)
-            .orElseThrow()
-            .minus(SessionHours.SLACK);
+    Instant wanted = received.orElseThrow().minus(SessionHours.SLACK);
     Instant earliest = now.minus(REACH).truncatedTo(ChronoUnit.SECONDS);
     request =
         Optional.of(
@@ -111,6 +126,7 @@ final class Subscription {
                 wanted.isAfter(earliest) ? wanted : earliest,
                 now));
     state = State.REQUESTED;
+    replay.begin(now);
     return request.map(this::message);
   }
 

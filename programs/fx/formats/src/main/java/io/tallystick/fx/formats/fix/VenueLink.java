@@ -95,7 +95,7 @@ final class VenueLink {
     // A time in the future would skip the reports until then.
     Instant now = clock.instant();
     DropCopies.time(report, LastUpdateTime.FIELD)
-        .ifPresent(time -> subscription.orElseThrow().advance(time.isAfter(now) ? now : time));
+        .ifPresent(time -> subscription.orElseThrow().stored(time.isAfter(now) ? now : time, now));
   }
 
   /** The venue has sent a heartbeat of its own accord. */
@@ -178,9 +178,9 @@ final class VenueLink {
   }
 
   private boolean mayHaveLostFills(boolean hasResetFlag, Instant now) {
-    // A venue keeps no reports for a subscriber that is away, or has never been there.
-    if (received().isPresent() || (subscription.isPresent() && state.heard.isEmpty())) {
-      return received().isPresent();
+    // A venue keeps no reports for a subscriber that is away.
+    if (received().isPresent()) {
+      return true;
     }
     return hasResetFlag
         || (hasPeriodBegun(now)
@@ -329,6 +329,10 @@ final class VenueLink {
   private void recordProgress(Subscription own, DeskQueue desk, SessionStatus status) {
     Optional<Instant> stored = status.received().map(Received::until);
     stored.ifPresent(own::advance);
+    // Trades that are dealt while the first logon fails are requested too.
+    if (own.received().isEmpty() && state.heard.isEmpty()) {
+      own.advance(clock.instant());
+    }
     if (!progress.isDone()) {
       return;
     }

@@ -51,4 +51,24 @@ class SubscriptionTest {
     subscription.accepted(accepted.equals("this") ? FixBank.fields(request, 568) : accepted);
     assertThat(subscription.replays(new Gap("EBS", at(from), at(to)))).isEqualTo(isReplayed);
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    // each report's time and arrival, the start of the next request
+    "09:10:00@12:00:01 12:00:02@12:00:02,                   08:59:00",
+    "12:00:30@12:00:30 09:10:00@12:00:50 12:01:20@12:01:20, 08:59:00",
+    "12:00:30@12:00:30 09:10:00@12:00:50 12:01:55@12:01:55, 12:00:55",
+    "09:20:00@12:00:01 09:10:00@12:00:02,                   08:59:00"
+  })
+  void theStartMovesOnlyAfterTheReplay(String reports, String start) {
+    subscription.advance(at("11-10T09:00:00"));
+    subscription.accepted(FixBank.fields(subscription.next(NOW).orElseThrow(), 568));
+    for (String report : reports.split(" ", -1)) {
+      subscription.stored(
+          at("11-10T" + report.substring(0, 8)), at("11-10T" + report.substring(9)));
+    }
+    subscription.restart();
+    assertThat(FixBank.fields(subscription.next(NOW.plusSeconds(300)).orElseThrow(), 779))
+        .isEqualTo("20261110-" + start);
+  }
 }

@@ -71,6 +71,14 @@ class VenueSubscriptionTest extends DeskAtVenue {
     return time;
   }
 
+  private void untilReceived(Instant time) {
+    untilAfterSomeSeconds(
+        () -> {
+          venue.session().generateHeartbeat();
+          return status().received().map(Received::until).equals(Optional.of(time));
+        });
+  }
+
   private void untilAfterSomeSeconds(Callable<Boolean> condition) {
     until(
         () -> {
@@ -86,7 +94,7 @@ class VenueSubscriptionTest extends DeskAtVenue {
     deal("STRANGER");
     Instant last = deal("B");
     untilCaptured(1);
-    untilAfterSomeSeconds(() -> status().received().map(Received::until).equals(Optional.of(last)));
+    untilReceived(last);
     desk().refusedReports().dismiss(List.of(desk().refusedReports().open().get(0).id()));
     stopServer();
 
@@ -97,7 +105,7 @@ class VenueSubscriptionTest extends DeskAtVenue {
     jumpTo(now().plusSeconds(20));
     Instant live = deal("B");
     untilCaptured(3);
-    untilAfterSomeSeconds(() -> status().received().map(Received::until).equals(Optional.of(live)));
+    untilReceived(live);
 
     assertThat(starts).hasSize(2).endsWith(timestamp(last.minusSeconds(60)));
     assertThat(status().gap()).isEmpty();
@@ -137,6 +145,20 @@ class VenueSubscriptionTest extends DeskAtVenue {
   }
 
   @Test
+  void theFirstRequestReachesBackToTheFirstTryToConnect() throws Exception {
+    prepare("NonStopSession=Y AllowUnknownMsgFields=Y", CELLS);
+    venue.application = this::answer;
+    venue.session().logout();
+    startServer();
+    until(() -> status().received().isPresent());
+    deal("B");
+    jumpTo(now().plus(Duration.ofMinutes(10)));
+
+    venue.session().logon();
+    untilAfterSomeSeconds(() -> desk().captured() == 1);
+  }
+
+  @Test
   void aSubscriptionThatTheVenueEndsIsRequestedAgain() throws Exception {
     subscribe();
     String ended = subscriber;
@@ -157,7 +179,7 @@ class VenueSubscriptionTest extends DeskAtVenue {
 
   @Test
   void aRequestThatTheVenuesEngineRejectsIsAnAlarm() throws Exception {
-    prepare("NonStopSession=Y", CELLS);
+    prepare("NonStopSession=Y AllowUnknownMsgFields=N", CELLS);
     startServer();
     until(() -> alarms.contains("fix_session_unsubscribed"));
   }
@@ -174,8 +196,6 @@ class VenueSubscriptionTest extends DeskAtVenue {
     assertThat(starts.get(0)).isGreaterThan(timestamp(now().minus(Duration.ofDays(31))));
 
     // A quiet month must not put the next subscription out of reach.
-    venue.session().generateHeartbeat();
-    untilAfterSomeSeconds(
-        () -> status().received().orElseThrow().until().isAfter(now().minus(Duration.ofDays(9))));
+    untilReceived(now().truncatedTo(ChronoUnit.DAYS).minus(Duration.ofDays(7)));
   }
 }
