@@ -88,8 +88,8 @@ public final class TreasuryPages implements ConsolePages.Section {
             .number("At the bank", one -> amount(one, Reconciliation::closing))
             .number("In the books", one -> amount(one, Reconciliation::ours))
             .number("Difference", one -> amount(one, books -> books.closing() - books.ours()))
-            .number("Not yet available", one -> amount(one, TreasuryPages::forwardSum));
-    nostros.number("Manual pay-ins", this::manualPayIns);
+            .number("Not yet available", one -> amount(one, TreasuryPages::forwardSum))
+            .number(manualPayInsTitle(), this::manualPayIns);
     return page.row(
             nostros
                 .number("Open items", one -> Cell.count(one.items().size()))
@@ -135,8 +135,8 @@ public final class TreasuryPages implements ConsolePages.Section {
             .add("At the bank", amount(account, Reconciliation::closing).over(day))
             .add("In the books", amount(account, Reconciliation::ours))
             .add("Difference", amount(account, books -> books.closing() - books.ours()))
-            .add("Unexplained", amount(account, Reconciliation::unexplained));
-    tiles.add("Manual pay-ins", manualPayIns(account).over("Not yet on a statement"));
+            .add("Unexplained", amount(account, Reconciliation::unexplained))
+            .add(manualPayInsTitle(), manualPayIns(account).over("Not yet on a statement"));
     return new PageContent("Nostro " + name, clock)
         .subtitle(
             "Account " + nostro.account() + " at " + nostro.bic() + ", in " + nostro.currency())
@@ -154,6 +154,10 @@ public final class TreasuryPages implements ConsolePages.Section {
         .books()
         .map(books -> accounts.money(amount.applyAsLong(books), books.currency()))
         .orElse(Cell.text("Unknown"));
+  }
+
+  private String manualPayInsTitle() {
+    return accounts.terms().ownBank().isPresent() ? "Recorded funding" : "Manual pay-ins";
   }
 
   private Cell manualPayIns(Account account) {

@@ -62,7 +62,7 @@ public record OrderLine(
             ? "declined, expired or refused: repeat the pay-out with --again, or end it with bank order withdraw"
             : "";
     if (unpaid.stage() == Stage.APPROVED) {
-      remark = unpaid.isDue() ? "not paid yet" : "not paid in seven days: repeat the command";
+      remark = unpaid.hasLapsed() ? "not paid in seven days: repeat the command" : "not paid yet";
     }
     String state = unpaid.stage().text();
     boolean isOpen = unpaid.stage() != Stage.WITHDRAWN;

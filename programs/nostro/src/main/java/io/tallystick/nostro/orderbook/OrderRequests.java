@@ -69,6 +69,11 @@ public final class OrderRequests {
       return isDue || stage == Stage.AWAITING_APPROVAL;
     }
 
+    /** Whether its approval is too old for a server. A run's orders stay approved. */
+    public boolean hasLapsed() {
+      return stage == Stage.APPROVED && !isDue && run == OrderRequested.NO_RUN;
+    }
+
     private Unpaid in(Stage other) {
       return new Unpaid(order, name, other, requestedNs, /* isDue= */ false, run);
     }

@@ -1,6 +1,7 @@
 package io.tallystick.fx.app.cli;
 
 import io.tallystick.fx.app.event.FxEvents;
+import io.tallystick.nostro.order.RecallCase;
 import io.tallystick.program.event.Event;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -54,5 +55,14 @@ abstract class PayingDesk extends OwnDesk {
     return ledger.awaitingApproval().stream()
         .map(row -> FxEvents.read(row).map(Event::text).orElse(row.note()))
         .collect(Collectors.joining(" "));
+  }
+
+  /** Imports the nostro bank's camt.029 for the first order, and returns the output. */
+  String answerRecall(String status) throws IOException {
+    String answer =
+        "<Document><RsltnOfInvstgtn><Assgnmt><Id>1</Id><Assgnr><Agt><FinInstnId><BICFI>NOSTDEFFXXX</BICFI></FinInstnId></Agt></Assgnr></Assgnmt>"
+            + "<RslvdCase><Id>%s</Id></RslvdCase><Sts><Conf>%s</Conf></Sts></RsltnOfInvstgtn></Document>";
+    return ok(
+        "bank import " + file(answer.formatted(RecallCase.id(orders().get(0).name(), 1), status)));
   }
 }

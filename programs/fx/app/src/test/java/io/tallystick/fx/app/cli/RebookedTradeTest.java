@@ -52,6 +52,24 @@ class RebookedTradeTest extends PayingDesk {
   }
 
   @Test
+  void aDebitAfterTheCancellationHoldsTheNewTradeAndNoOther() throws IOException {
+    rebook();
+    approved(RECALL);
+    pay();
+    answerRecall("CNCL");
+    entry("USD", "D", 1250, orders().get(0).name().instruction());
+    confirmed("C", "T4", 400);
+
+    assertThat(pay()).containsExactly(FIRST, "C/USD/T4-1-C 500");
+    assertThat(tasks()).containsExactly("debit_unapplied C/T3-1 USD");
+    approved("bank order confirm C/USD/T1-1-C");
+    assertThat(pay()).hasSize(2);
+    assertThat(tasks()).containsExactly(HELD);
+    approved(SET_OFF);
+    assertThat(pay()).last().isEqualTo("C/USD/T3-1-C 10");
+  }
+
+  @Test
   void aRecallThatBringsNothingReopensItsTask() throws IOException {
     rebook();
     entry("USD", "D", 1250, orders().get(0).name().instruction());

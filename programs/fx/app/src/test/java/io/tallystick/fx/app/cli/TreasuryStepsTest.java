@@ -234,12 +234,9 @@ final class TreasuryStepsTest extends PayingDesk {
     String caseId = RecallCase.id(orders().get(0).name(), 1);
     assertThat(place().bank().resolve("out/recall-C-USD-" + caseId + ".xml")).exists();
 
-    String answer =
-        "<Document><RsltnOfInvstgtn><Assgnmt><Id>1</Id><Assgnr><Agt><FinInstnId><BICFI>NOSTDEFFXXX</BICFI></FinInstnId></Agt></Assgnr></Assgnmt>"
-            + "<RslvdCase><Id>%s</Id></RslvdCase><Sts><Conf>%s</Conf></Sts></RsltnOfInvstgtn></Document>";
-    assertThat(ok("bank import " + file(answer.formatted(caseId, "PDCR")))).contains("1 answer");
+    assertThat(answerRecall("PDCR")).contains("1 answer");
     assertThat(ok("bank order list")).contains("pending");
-    ok("bank import " + file(answer.formatted(caseId, "CNCL")));
+    answerRecall("CNCL");
     assertThat(rows(json("bank order list"), "state", "refunded", "recall"))
         .containsExactly("rejected 125000");
   }

@@ -4,6 +4,7 @@ import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.book.Receipt;
 import io.tallystick.fx.bilateral.event.Amount;
 import io.tallystick.fx.bilateral.rules.BankDoubts;
+import io.tallystick.fx.bilateral.rules.Rebookings;
 import io.tallystick.fx.bilateral.rules.UnappliedEntry;
 import io.tallystick.fx.bilateral.rules.UnappliedEntry.Trait;
 import io.tallystick.nostro.event.entry.EntryNote.Wording;
@@ -16,6 +17,7 @@ import io.tallystick.nostro.match.Placement;
 import io.tallystick.nostro.match.Report;
 import io.tallystick.nostro.money.BankBooks;
 import io.tallystick.nostro.money.MemberMoney;
+import io.tallystick.nostro.order.PaymentOrder;
 import io.tallystick.nostro.reconcile.BankLedger;
 import io.tallystick.nostro.register.EntryWordings;
 import io.tallystick.nostro.register.Register;
@@ -56,6 +58,8 @@ public final class NostroEntries implements BankDoubts {
   private final Map<Amount, String> heldNotices = new HashMap<>();
   private final Map<Nostro, FundingMatches> funding = new HashMap<>();
 
+  private final List<PaymentOrder> refundsInDoubt = new ArrayList<>();
+
   /** By the payment's key, since each name costs a digest. */
   private Map<String, String> names = Map.of();
 
@@ -95,6 +99,7 @@ public final class NostroEntries implements BankDoubts {
     unexplainedDebits.clear();
     heldNotices.clear();
     funding.clear();
+    refundsInDoubt.clear();
     long atNs = desk.ledger().newestNs();
     desk.timetable().banks().nostros().forEach(nostro -> read(registers.catchUp(nostro, atNs)));
     names =
@@ -103,6 +108,9 @@ public final class NostroEntries implements BankDoubts {
   }
 
   private void read(Register register) {
+    bank(register.account().nostro()).inFlight(register.atNs()).stream()
+        .filter(one -> one.progress().isRefundInDoubt())
+        .forEach(one -> refundsInDoubt.add(one.order().order()));
     Map<BankPayment, Long> inDoubt = register.disputed().credits();
     for (Finding finding : register.findings()) {
       if (finding.item().kind() == ItemKind.HELD_NOTICE) {
@@ -142,6 +150,19 @@ public final class NostroEntries implements BankDoubts {
     return unexplainedDebits.getOrDefault(payable, List.of()).stream()
         .filter(one -> !one.day().plusDays(UnappliedEntry.EARLY_DAYS_MAX).isBefore(valueDate))
         .map(Located::name)
+        .findFirst();
+  }
+
+  @Override
+  public Optional<String> paidAfterAll(String counterparty, Amount payable) {
+    read();
+    return refundsInDoubt.stream()
+        .filter(
+            one ->
+                one.payee().member().equals(counterparty)
+                    && one.payee().currency().equals(payable.currency()))
+        .filter(one -> Rebookings.isSimilar(one.amount(), payable.size()))
+        .map(PaymentOrder::payOut)
         .findFirst();
   }
 

@@ -15,4 +15,9 @@ public interface BankDoubts {
 
   /** The name of a notice of this amount that is held, because it may repeat another. */
   Optional<String> heldNotice(Amount receivable);
+
+  /**
+   * The reference of an order of about this amount that is refunded, although the bank has paid it.
+   */
+  Optional<String> paidAfterAll(String counterparty, Amount payable);
 }

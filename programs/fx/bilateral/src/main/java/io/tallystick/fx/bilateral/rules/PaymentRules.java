@@ -135,6 +135,13 @@ public final class PaymentRules {
           debit.get().rest().text(),
           fixing.name().counterparty());
     }
+    Optional<String> order = doubts.paidAfterAll(fixing.name().counterparty(), payable.open());
+    if (order.isPresent()) {
+      return Wait.of(
+          Wait.Reason.DEBIT_UNAPPLIED,
+          "the bank has debited the cancelled order %s of about this amount. If no return will come, run fx bank order confirm",
+          order.get());
+    }
     return doubts
         .equalDebit(payable.open(), fixing.valueDate())
         .flatMap(

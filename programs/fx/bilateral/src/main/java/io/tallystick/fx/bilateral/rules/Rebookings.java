@@ -61,13 +61,16 @@ public final class Rebookings {
     byCurrency.computeIfAbsent(money.amount.currency(), any -> new ArrayList<>()).add(money);
   }
 
+  /** Whether a payable may repeat a payment. Both are minor units of one currency. */
+  public static boolean isSimilar(long paid, long payable) {
+    return Math.abs(paid - payable) <= paid / 100.0 * SIMILAR_PERCENT;
+  }
+
   /** The payments that hold a payable, apart from those despite which two people released it. */
   List<Unreturned> holding(Fixing fixing, Leg payable) {
     long open = payable.open().size();
     return byCurrency.getOrDefault(payable.currency(), List.of()).stream()
-        .filter(
-            one ->
-                Math.abs(one.amount.size() - open) <= one.amount.size() / 100.0 * SIMILAR_PERCENT)
+        .filter(one -> isSimilar(one.amount.size(), open))
         .filter(
             one ->
                 one.paid.madeNs() < fixing.madeNs()

@@ -203,6 +203,12 @@ public final class BilateralTasks {
   }
 
   private List<BilateralTask.Remedy> debitRemedies(Fixing fixing, Leg payable) {
+    Optional<String> order =
+        desk.entries().paidAfterAll(fixing.name().counterparty(), payable.open());
+    if (order.isPresent()) {
+      return List.of(
+          BilateralTask.Remedy.of("no return will come", "bank", "order", "confirm", order.get()));
+    }
     return desk.entries()
         .equalDebit(payable.open(), fixing.valueDate())
         .map(
