@@ -101,4 +101,26 @@ class DisputedNetTest extends PayingDesk {
 
     assertThat(legs()).contains("B/T2-1 USD -500 void", "B/N270113-3 USD -500 fixing_unagreed");
   }
+
+  @Test
+  void aRebookedTradeOfAPaidNetWaitsUntilItsMoneyIsBack() throws IOException {
+    advice("ADV1", "", 1400, -1750);
+    receive("B", "EUR", 1400, "ADV1");
+    assertThat(pay()).hasSize(1);
+
+    ours("B", "T3", 400, "cancel,T2");
+    confirmed("B", "T4", 404);
+    ok("fixing run");
+    advice("ADV2", "", 404, -505);
+    assertThat(pay()).hasSize(1);
+    assertThat(tasks()).contains("possibly_rebooked B/N270113-2 USD");
+
+    theirs("B", "T3", 400, "cancel,T2");
+    ok("fixing run");
+    advice("ADV3", "", -400, 500);
+    assertThat(pay()).noneMatch(order -> order.contains("N270113-2"));
+
+    receive("B", "USD", 500, "ADV3");
+    assertThat(pay()).contains("B/USD/N270113-2-B 505");
+  }
 }

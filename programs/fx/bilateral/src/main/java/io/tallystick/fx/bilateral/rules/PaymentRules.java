@@ -107,7 +107,7 @@ public final class PaymentRules {
             one ->
                 Wait.of(
                     Wait.Reason.POSSIBLY_REBOOKED,
-                    "it may rebook the trade of %s, which has changed since we paid, and whose %s has not come back",
+                    "it may rebook a trade of %s, which has changed since we paid, and whose %s has not come back",
                     one.paid().name(),
                     one.amount().text()));
   }
@@ -117,7 +117,11 @@ public final class PaymentRules {
     return rebookings
         .computeIfAbsent(
             fixing.name().counterparty(),
-            any -> new Rebookings(book(fixing), one -> fixings.pendingChange(one).isPresent()))
+            any ->
+                new Rebookings(
+                    book(fixing),
+                    one -> fixings.pendingChange(one).isPresent(),
+                    net -> fixings.unreturnedIn(net, scales)))
         .holding(fixing, payable);
   }
 

@@ -10,7 +10,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Finds the payments to one counterparty that a newer payable may repeat. A trade that is cancelled
@@ -25,19 +27,27 @@ public final class Rebookings {
   private final Map<String, List<Unreturned>> byCurrency = new HashMap<>();
 
   /**
-   * Money that we have paid on a gross trade.
+   * Money that we have paid on a trade.
    *
    * @param paid the fixing that it was paid for
-   * @param refund the fixing by which it is owed back; empty until both banks confirm a change
+   * @param refund the fixing by which it is owed back; empty until both banks confirm a change, and
+   *     for a net
    */
   public record Unreturned(Fixing paid, Amount amount, Optional<FixingName> refund) {}
 
   /**
    * @param isChanging whether either bank has asked to change a fixing's trade
+   * @param changedIn what a net has paid for trades that have changed
    */
-  Rebookings(CounterpartyBook book, Predicate<Fixing> isChanging) {
+  Rebookings(
+      CounterpartyBook book,
+      Predicate<Fixing> isChanging,
+      Function<Fixing, Stream<Amount>> changedIn) {
     this.isChanging = isChanging;
     for (Fixing fixing : book.fixings()) {
+      if (fixing.isNet() && fixing.isPaidOut()) {
+        changedIn.apply(fixing).forEach(one -> add(new Unreturned(fixing, one, Optional.empty())));
+      }
       for (Leg leg : fixing.legs()) {
         if (fixing.isGross() && leg.paidOut() > 0) {
           add(new Unreturned(fixing, leg.amount().sized(leg.paidOut()), Optional.empty()));
@@ -74,10 +84,12 @@ public final class Rebookings {
         .filter(
             one ->
                 one.paid.madeNs() < fixing.madeNs()
-                    && !one.paid.name().series().equals(fixing.name().series()))
+                    && (one.paid.isNet()
+                        || !one.paid.name().series().equals(fixing.name().series())))
         .filter(
             one ->
                 one.refund.isPresent()
+                    || one.paid.isNet()
                     || changing.computeIfAbsent(one.paid.name(), any -> isChanging.test(one.paid)))
         .filter(
             one ->

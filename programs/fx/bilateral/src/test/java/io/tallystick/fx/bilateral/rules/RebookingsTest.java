@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tallystick.fx.bilateral.book.BookScript;
 import io.tallystick.fx.bilateral.book.CounterpartyBook;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -38,7 +39,7 @@ class RebookingsTest {
             .run("fix NEW-1 EUR 800 USD -" + dollars)
             .run(steps)
             .book;
-    Rebookings rebookings = new Rebookings(book, any -> isAsked);
+    Rebookings rebookings = new Rebookings(book, any -> isAsked, net -> Stream.empty());
 
     assertThat(
             book.fixings().stream()

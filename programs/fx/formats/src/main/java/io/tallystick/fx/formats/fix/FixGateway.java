@@ -5,6 +5,7 @@ import io.tallystick.base.tls.PeerCertificates;
 import io.tallystick.client.Retries.Pause;
 import io.tallystick.fx.trades.desk.Desk;
 import io.tallystick.fx.trades.event.SessionEvent.NumbersSet;
+import io.tallystick.fx.trades.event.SessionEvent.Received;
 import io.tallystick.fx.trades.history.SessionStatus;
 import io.tallystick.fx.trades.load.DeskRules;
 import io.tallystick.fx.trades.load.FixSession;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -183,9 +185,22 @@ public final class FixGateway implements Closeable {
         link.apply(order.get(), store, () -> term.orElseThrow().stores.commit(store));
       }
     }
+    if (status.received().isEmpty()) {
+      link.subscription().ifPresent(own -> predecessor(session).ifPresent(own::advance));
+    }
     link.record(desk, status);
     link.alarm(status).ifPresent(alarm -> events.alarm(session, alarm.code(), alarm.text()));
     return !link.isStopped() && status.stop().isEmpty();
+  }
+
+  /** A session under a new comp id continues where its venue's removed sessions have ended. */
+  private Optional<Instant> predecessor(FixSession session) {
+    List<String> current = desk.rules().fixSessions().stream().map(FixSession::label).toList();
+    return desk.sessions().orElse(Map.of()).values().stream()
+        .flatMap(one -> one.received().stream())
+        .filter(one -> one.venue().equals(session.venue()) && !current.contains(one.session()))
+        .map(Received::until)
+        .max(Comparator.naturalOrder());
   }
 
   private VenueLink link(FixSession session) throws IOException {

@@ -341,7 +341,8 @@ final class VenueLink {
       progress =
           desk.record(new Replayed(config.label(), replayed.get().from(), replayed.get().to()));
     } else if (!own.received().equals(stored) && progressPause.tryBegin(clock.instant())) {
-      progress = desk.record(new Received(config.label(), own.received().orElseThrow()));
+      progress =
+          desk.record(new Received(config.label(), own.received().orElseThrow(), config.venue()));
     }
   }
 

@@ -159,6 +159,19 @@ class VenueSubscriptionTest extends DeskAtVenue {
   }
 
   @Test
+  void aRenamedSessionContinuesWhereItsVenuesLastOneEnded() throws Exception {
+    Instant last = now().truncatedTo(ChronoUnit.SECONDS).minus(Duration.ofHours(2));
+    prepare("NonStopSession=Y AllowUnknownMsgFields=Y", CELLS);
+    desk().sessionTasks().write(new Received("FORMER", last, "EBS"));
+    desk().sessionTasks().write(new Received("OTHER", last.plusSeconds(600), "FXALL"));
+    venue.application = this::answer;
+    startServer();
+
+    until(() -> starts.size() == 1);
+    assertThat(starts).containsExactly(timestamp(last.minusSeconds(60)));
+  }
+
+  @Test
   void aSubscriptionThatTheVenueEndsIsRequestedAgain() throws Exception {
     subscribe();
     String ended = subscriber;
@@ -188,7 +201,7 @@ class VenueSubscriptionTest extends DeskAtVenue {
   void anOutageBeyondTheVenuesMemoryOpensATask() throws Exception {
     Instant last = now().truncatedTo(ChronoUnit.SECONDS).minus(Duration.ofDays(40));
     prepare("NonStopSession=Y AllowUnknownMsgFields=Y", CELLS);
-    desk().sessionTasks().write(new Received("EBS", last));
+    desk().sessionTasks().write(new Received("EBS", last, "EBS"));
     venue.application = this::answer;
     startServer();
     until(() -> status().gap().isPresent());

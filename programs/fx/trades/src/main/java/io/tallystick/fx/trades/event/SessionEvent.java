@@ -36,7 +36,7 @@ public sealed interface SessionEvent extends Event {
       case "gap" -> new Gap(session, time, Instant.parse(words[3]));
       case "compared" -> new Compared(session, time, Instant.parse(words[3]));
       case "replayed" -> new Replayed(session, time, Instant.parse(words[3]));
-      case "received" -> new Received(session, time);
+      case "received" -> new Received(session, time, words[3]);
       default -> throw new IllegalArgumentException("unknown event of a FIX session: " + words[0]);
     };
   }
@@ -155,10 +155,10 @@ public sealed interface SessionEvent extends Event {
   }
 
   /** The time from which the next subscription continues. */
-  record Received(String session, Instant until) implements SessionEvent {
+  record Received(String session, Instant until, String venue) implements SessionEvent {
     @Override
     public String note() {
-      return "received " + session + ' ' + until;
+      return "received " + session + ' ' + until + ' ' + venue;
     }
 
     @Override
