@@ -70,6 +70,25 @@ class RebookedTradeTest extends PayingDesk {
   }
 
   @Test
+  void theApproverOfAnotherPaymentReadsOfTheRefund() throws IOException {
+    rebook();
+    confirmed("C", "T4", 500);
+    round();
+    assertThat(requests()).contains("Warning: C has yet to refund USD 1,250.00");
+  }
+
+  @Test
+  void aRunWhoseOrdersHaveEndedPostponesNoOther() throws IOException {
+    confirmed("C", "T2", 400);
+    round();
+    confirmed("C", "T3", 400, "cancel,T2");
+    confirmed("C", "T4", 200);
+    round();
+    assertThat(tasks()).containsExactly("awaiting_approval C/T4-1 USD");
+    assertThat(pay()).containsExactly(FIRST, "C/USD/T4-1-C 250");
+  }
+
+  @Test
   void aRecallThatBringsNothingReopensItsTask() throws IOException {
     rebook();
     entry("USD", "D", 1250, orders().get(0).name().instruction());

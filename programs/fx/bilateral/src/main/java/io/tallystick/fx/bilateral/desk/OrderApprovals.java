@@ -38,6 +38,7 @@ public final class OrderApprovals {
   private final OrderRequests requests;
   private final Map<String, Deque<RunBook.Run>> runsByDigest = new HashMap<>();
   private final Map<RunEvent.Approved, RunRequest.State> states = new HashMap<>();
+  private final Map<RunEvent.Approved, Boolean> payingRuns = new HashMap<>();
   private final Lazy<Set<Id>> waitingAlone = new Lazy<>(this::readWaiting);
 
   public enum Stage {
@@ -166,13 +167,22 @@ public final class OrderApprovals {
     return requests.wasRequested(payable.payOut().key());
   }
 
-  /** The one run of a currency and value date that waits for approval. */
+  /** The one run of a currency and value date that waits for approval, and still has an order. */
   public Optional<RunBook.Run> waitingRun(String currency, LocalDate valueDate) {
     return desk.settlements()
         .runs()
         .latest(currency, valueDate)
         .filter(
-            run -> state(run) == RunRequest.State.UNSENT || state(run) == RunRequest.State.WAITING);
+            run -> state(run) == RunRequest.State.UNSENT || state(run) == RunRequest.State.WAITING)
+        .filter(run -> payingRuns.computeIfAbsent(run.terms(), any -> paysAnything(run)));
+  }
+
+  private boolean paysAnything(RunBook.Run run) {
+    Set<String> digests = Set.copyOf(run.orders());
+    return desk.orders().open().stream()
+        .filter(one -> one.fixing().valueDate().equals(run.terms().valueDate()))
+        .flatMap(one -> order(one).stream())
+        .anyMatch(order -> digests.contains(KeyedIds.hex(OrderNote.digest(order))));
   }
 
   /** The run of a currency and value date that a person has begun, but not signed. */

@@ -1,6 +1,7 @@
 package io.tallystick.fx.bilateral.desk;
 
 import io.tallystick.fx.bilateral.book.Fixing;
+import io.tallystick.fx.bilateral.book.Leg;
 import io.tallystick.fx.bilateral.desk.OrderApprovals.Stage;
 import io.tallystick.fx.bilateral.desk.OrderSteps.Payable;
 import io.tallystick.fx.bilateral.event.Amount;
@@ -19,6 +20,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -82,7 +84,21 @@ final class RunRemarks {
                 "Warning: changed instruction. The last order went to %s%s."
                     .formatted(member, OrderNote.route(last)));
           }
+          refundsOwed(member, nostro.currency())
+              .ifPresent(
+                  owed ->
+                      lines.add(
+                          "Warning: %s has yet to refund %s that we paid on changed trades."
+                              .formatted(member, owed.text())));
         });
+  }
+
+  private Optional<Amount> refundsOwed(String member, String currency) {
+    return desk.settlements().of(member).fixings().stream()
+        .flatMap(one -> one.leg(currency).stream())
+        .filter(Leg::isRefundOwed)
+        .map(Leg::open)
+        .reduce(Amount::plus);
   }
 
   private void addOverrides() {

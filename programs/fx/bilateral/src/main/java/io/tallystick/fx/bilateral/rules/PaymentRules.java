@@ -160,7 +160,7 @@ public final class PaymentRules {
     return payable.orders().isSpent()
         ? Wait.of(
             Wait.Reason.ORDER_ENDED,
-            "the order %s has come back or was withdrawn: check the settlement instructions, and order it again",
+            "money has come back, or the order %s was withdrawn. Check that it is owed and its settlement instructions, and order it again",
             new OrderReference(fixing.name(), payable.orders().attempt()))
         : Optional.empty();
   }

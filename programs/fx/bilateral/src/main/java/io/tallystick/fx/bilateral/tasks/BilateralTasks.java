@@ -5,7 +5,9 @@ import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.book.Leg;
 import io.tallystick.fx.bilateral.book.Receipt;
 import io.tallystick.fx.bilateral.desk.BilateralDesk;
+import io.tallystick.fx.bilateral.desk.OrderApprovals;
 import io.tallystick.fx.bilateral.desk.OrderSteps;
+import io.tallystick.fx.bilateral.desk.Outlook;
 import io.tallystick.fx.bilateral.event.FixingName;
 import io.tallystick.fx.bilateral.rules.FixingRules;
 import io.tallystick.fx.bilateral.rules.NetDifferences;
@@ -33,18 +35,20 @@ public final class BilateralTasks {
   private final Timetable timetable;
   private final FixingRules fixingRules;
   private final PaymentRules rules;
+  private final OrderApprovals approvals;
   private final List<BilateralTask> tasks = new ArrayList<>();
 
-  private BilateralTasks(BilateralDesk desk, PaymentRules rules) {
+  private BilateralTasks(BilateralDesk desk, Outlook outlook) {
     this.desk = desk;
-    this.rules = rules;
+    this.rules = outlook.rules();
+    this.approvals = outlook.approvals();
     this.timetable = desk.timetable();
     this.fixingRules = desk.fixingRules();
   }
 
   /** Earliest deadline first. */
   public static List<BilateralTask> of(BilateralDesk desk, PayableWaits waits) {
-    BilateralTasks all = new BilateralTasks(desk, waits.outlook().rules());
+    BilateralTasks all = new BilateralTasks(desk, waits.outlook());
     all.tasks.addAll(TradeTasks.of(desk));
     all.tasks.addAll(TermsTasks.of(desk));
     all.tasks.addAll(RecallTasks.of(desk, waits.money()));
@@ -156,13 +160,15 @@ public final class BilateralTasks {
     List<BilateralTask.Remedy> remedies =
         switch (wait.reason()) {
           case NOT_REQUESTED ->
-              List.of(
-                  BilateralTask.Remedy.of(
-                      "it is to be requested now",
-                      "payment",
-                      "request",
-                      leg.currency(),
-                      fixing.valueDate()));
+              approvals.waitingRun(leg.currency(), fixing.valueDate()).isPresent()
+                  ? List.of()
+                  : List.of(
+                      BilateralTask.Remedy.of(
+                          "it is to be requested now",
+                          "payment",
+                          "request",
+                          leg.currency(),
+                          fixing.valueDate()));
           case ORDER_ENDED ->
               List.of(
                   BilateralTask.Remedy.of(
