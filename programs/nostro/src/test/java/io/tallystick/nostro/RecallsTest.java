@@ -365,7 +365,7 @@ final class RecallsTest {
 
   @Test
   void aRecallOutlastsItsOrdersRecords() throws IOException {
-    order(TestBank.droppingOrders(folder), "other");
+    order(TestBank.droppingOrders(folder), "other/bank");
     ResolutionFile answer = send();
     report(answer, "debit");
     bank.ledger.pass(BankBooks.KEPT.plusDays(1));
