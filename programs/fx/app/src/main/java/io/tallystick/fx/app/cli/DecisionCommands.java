@@ -11,11 +11,13 @@ import io.tallystick.fx.trades.load.DeskRules;
 import io.tallystick.program.cli.ProgramJson;
 import io.tallystick.program.cli.RequestOptions;
 import io.tallystick.program.ledger.PaymentOutcome;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -228,19 +230,23 @@ final class DecisionCommands {
       description = {"Write off the open rest of receivables or payables.", APPROVED},
       footer = {"", "Example:", "  ./${COMMAND-FULL-NAME} B/N260107-1 EUR C/T17-1 USD"})
   static final class WriteOff extends Decision {
-    @Parameters(
-        arity = "1..*",
-        paramLabel = "FIXING CURRENCY",
-        description = "A pair for each amount.")
-    List<String> words;
+    @Parameters(index = "0", paramLabel = "FIXING", description = FIXING)
+    String fixing;
+
+    @Parameters(index = "1", paramLabel = "CURRENCY", description = "The currency of its amount.")
+    String currency;
+
+    @Parameters(index = "2..*", paramLabel = "MORE", description = "Further such pairs.")
+    List<String> more = new ArrayList<>();
 
     @Override
     PaymentOutcome decide(Desk desk, Decisions decisions) {
-      require(words.size() % 2 == 0, "name a currency after each fixing, as in B/N260107-1 EUR");
+      require(more.size() % 2 == 0, "name a currency after each fixing, as in B/N260107-1 EUR");
       return decisions.writeOffs().ofLegs(legs());
     }
 
     private List<Map.Entry<FixingName, String>> legs() {
+      List<String> words = Stream.concat(Stream.of(fixing, currency), more.stream()).toList();
       return IntStream.range(0, words.size() / 2)
           .mapToObj(
               at ->

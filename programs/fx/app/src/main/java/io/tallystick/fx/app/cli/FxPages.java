@@ -28,8 +28,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -130,11 +128,9 @@ final class FxPages {
   }
 
   private DeskDay.Reading reading() {
-    // A bank's own desk has no matching time, and its tasks state UTC.
-    ZoneId zone = desk.rules().tables().isClub() ? desk.rules().matching().zone() : ZoneOffset.UTC;
     return new DeskDay.Reading(
         nostros,
-        new PageClock(clock.instant(), zone),
+        new PageClock(clock.instant(), desk.rules().matching().zone()),
         new DeskDay.Folder(folderOption(), downloads()));
   }
 
