@@ -21,6 +21,7 @@ import java.util.StringJoiner;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pages of a bank's own desk, and their buttons. They show Central European Time. */
 class BilateralPagesTest extends OwnDesk {
@@ -175,6 +176,19 @@ class BilateralPagesTest extends OwnDesk {
     assertThat(run("table import " + folder.resolve("tables"))).isEqualTo(4);
     assertThat(ledger.awaitingApproval().get(1).note())
         .contains("The exposure limit of B changes from USD 0.00 to 1500.00.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"confirm", "dismiss"})
+  void aProposalShowsThatItsDecisionWaits(String step) throws IOException {
+    confirmed("C", "T1", 1000);
+    ok("fixing run");
+    entry("EUR", "C", 1000, "NONREF");
+    assertThat(page("now")).contains("Receipt proposed").doesNotContain("proposed|Awaits approval");
+
+    request("receipt " + step + ' ' + item());
+
+    assertThat(page("now")).contains("Receipt proposed|Awaits approval");
   }
 
   @Test

@@ -1,72 +1,92 @@
 package io.tallystick.fx.bilateral.tasks;
 
-import io.tallystick.fx.bilateral.event.BilateralEvent;
 import io.tallystick.fx.bilateral.event.BilateralEvents;
 import io.tallystick.fx.bilateral.event.CounterpartyEvent;
 import io.tallystick.fx.bilateral.event.FixingEvent;
 import io.tallystick.fx.bilateral.event.PaymentEvent;
+import io.tallystick.fx.bilateral.event.ReceiptEvent;
 import io.tallystick.fx.bilateral.event.TermsEvent;
 import io.tallystick.fx.bilateral.event.TradeAffirmed;
+import io.tallystick.nostro.event.BankEvents;
+import io.tallystick.nostro.event.BankIds;
+import io.tallystick.nostro.event.entry.EntryMoved;
+import io.tallystick.nostro.event.order.OrderChanged;
+import io.tallystick.nostro.event.order.RecallChanged;
+import io.tallystick.program.event.Event;
+import io.tallystick.program.event.EventReader;
 import io.tallystick.program.ledger.WaitingRow;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** The remedies that wait for their approval. */
 public final class RequestedSteps {
-  /** Each as the first words of its command, such as {@code fixing agree B/N260107-1}. */
+  /**
+   * Each as the first words of its command, such as {@code fixing agree B/N260107-1}. Any step on
+   * an entry or order counts for all its remedies, as in {@code receipt ITEM}.
+   */
   private final Set<String> steps = new HashSet<>();
 
-  /** Of all waiting rows. Other modules' requests name their entry, refusal or order in these. */
-  private final List<String> notes = new ArrayList<>();
+  /** The differences in settlement terms that are to be accepted. */
+  private final List<String> differences = new ArrayList<>();
 
-  public RequestedSteps(List<WaitingRow> waiting) {
-    for (WaitingRow row : waiting) {
-      BilateralEvents.read(row).ifPresent(event -> steps(event).forEach(steps::add));
-      notes.add(row.note());
-    }
+  private final BankIds ids;
+
+  public RequestedSteps(List<WaitingRow> waiting, BankIds ids) {
+    this.ids = ids;
+    EventReader reader =
+        EventReader.tolerant(
+            EventReader.anyOf(
+                row -> BilateralEvents.read(row).map(Event.class::cast), BankEvents::read));
+    waiting.forEach(row -> reader.read(row).ifPresent(this::add));
   }
 
-  private static Stream<String> steps(BilateralEvent event) {
+  private void add(Event event) {
     if (event instanceof CounterpartyEvent.Released released) {
-      return released.payables().stream().map(name -> "fixing release " + name);
+      released.payables().forEach(name -> steps.add("fixing release " + name));
     } else if (event instanceof CounterpartyEvent.Resumed resumed) {
-      return Stream.of("payment resume " + resumed.counterparty());
+      steps.add("payment resume " + resumed.counterparty());
     } else if (event instanceof FixingEvent.Agreed agreed) {
-      return Stream.of("fixing agree " + agreed.fixing());
+      steps.add("fixing agree " + agreed.fixing());
     } else if (event instanceof FixingEvent.Voided voided) {
-      return Stream.of("fixing void " + voided.fixing());
+      steps.add("fixing void " + voided.fixing());
     } else if (event instanceof PaymentEvent.SetOff setOff) {
-      return Stream.of("fixing set-off " + setOff.fixing());
+      steps.add("fixing set-off " + setOff.fixing());
     } else if (event instanceof PaymentEvent.WrittenOff off) {
-      return Stream.of("fixing write-off " + off.fixing());
+      steps.add("fixing write-off " + off.fixing());
     } else if (event instanceof TermsEvent.Routed route) {
-      return Stream.of("trade route " + route.side());
+      steps.add("trade route " + route.side());
     } else if (event instanceof TradeAffirmed affirmed) {
-      return Stream.of("trade affirm " + affirmed.trade());
+      steps.add("trade affirm " + affirmed.trade());
+    } else if (event instanceof TermsEvent.Accepted accepted) {
+      differences.add(accepted.difference());
+    } else if (event instanceof ReceiptEvent.Applied applied) {
+      steps.add("receipt " + applied.receipt());
+    } else if (event instanceof ReceiptEvent.Repaid repaid) {
+      steps.add("receipt " + repaid.receipt());
+    } else if (event instanceof ReceiptEvent.WrittenOff off) {
+      steps.add("receipt " + off.receipt());
+    } else if (event instanceof EntryMoved moved) {
+      steps.add("receipt " + ids.itemName(moved.entry()));
+    } else if (event instanceof RecallChanged recall) {
+      steps.add("order " + recall.payOut());
+    } else if (event instanceof OrderChanged order) {
+      steps.add("order " + order.payOut());
     }
-    return Stream.empty();
   }
 
   /** Whether any of a task's remedies waits. */
   public boolean covers(BilateralTask task) {
-    return task.remedies().stream()
-        .map(BilateralTask.Remedy::words)
-        .anyMatch(
-            words ->
-                switch (words.get(1)) {
-                  case "receipt", "refusal" -> isMentioned(words.get(3));
-                  case "bank" -> isMentioned(words.get(4));
-                  default ->
-                      steps.contains(String.join(" ", words.subList(1, 4)))
-                          || (words.get(2).equals("accept")
-                              && isMentioned(task.text().split("[;.] ", 2)[0]));
-                });
+    return differences.stream().anyMatch(task.text()::startsWith)
+        || task.remedies().stream().map(one -> step(one.words())).anyMatch(steps::contains);
   }
 
-  private boolean isMentioned(String text) {
-    return notes.stream().anyMatch(note -> note.contains(text));
+  private static String step(List<String> words) {
+    return switch (words.get(1)) {
+      case "receipt" -> "receipt " + words.get(3);
+      case "bank" -> "order " + words.get(4);
+      default -> String.join(" ", words.subList(1, 4));
+    };
   }
 }

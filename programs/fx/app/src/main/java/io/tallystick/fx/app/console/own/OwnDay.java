@@ -30,7 +30,11 @@ public final class OwnDay extends DeskDay {
     super(reading);
     this.desk = desk;
     this.waits = new Lazy<>(() -> new PayableWaits(desk, nostros().memberMoney()));
-    this.requested = new Lazy<>(() -> new RequestedSteps(desk.ledger().awaitingApproval()));
+    this.requested =
+        new Lazy<>(
+            () ->
+                new RequestedSteps(
+                    desk.ledger().awaitingApproval(), nostros().memberMoney().ids()));
     this.tasks = new Lazy<>(() -> BilateralTasks.of(desk, waits()));
   }
 
