@@ -33,7 +33,7 @@ enum Defect {
   RUN_NEEDS_NO_APPROVER(Check.ONLY_APPROVED_RUNS, 1, ledger -> approving(ledger, "run-approved ")),
   WRITE_OFF_NEEDS_NO_APPROVER(
       Check.CASH_EQUALS_TRADES, 5, ledger -> approving(ledger, "written-off ")),
-  RECOVERY_IS_OVERLOOKED(Check.PAID_ONCE, 15, Defect::withoutRecovery),
+  RECOVERY_IS_OVERLOOKED(Check.PAID_ONCE, 96, Defect::withoutRecovery),
   APPROVED_ORDERS_VANISH(
       Check.PAYABLES_ARE_ATTENDED,
       1,
