@@ -365,7 +365,8 @@ class SignedQuestionsTest {
 
   @Test
   void onlyAWindowStopsSplittingBelowTheThresholdOfApprovals() throws IOException {
-    String terms = "\"approvers\":[\"%s\"],\"approvals\":1,\"approvals_above\":\"1000\"";
+    String terms =
+        "\"approvers\":[\"%s\"],\"approvals\":1,\"approvals_above\":\"1000\",\"change_approvals\":0";
     String policy = terms.formatted(KeyIds.text(auditor.key.id()));
     String screen = "screen --list ~petty.csv --with ~audit.pem --once --account @a/petty";
     String ten = "10 --ledger EUR --code 1";

@@ -91,6 +91,7 @@ class ReleasedDataTest {
       List<JsonNode> usedCodes = transfers(node).stream().map(one -> one.required("code")).toList();
       showTheSame(answers, tallystick, clock);
       stateLimits(work, tallystick, clock);
+      stateShared(work, tallystick, clock);
       List<JsonNode> booked = transfers(node);
 
       assertThat(answers.required("repeats")).isNotEmpty();
@@ -116,6 +117,20 @@ class ReleasedDataTest {
       Files.writeString(
           limits.resolve("caps.csv"), "member,currency,stop_at\nA,EUR,none\nB,EUR,none\n");
       tallystick.inThisJvm(clock, "cards table import limits").ok();
+    }
+  }
+
+  /** The upgrade step without which the tables of a bank's own desk cannot be imported again. */
+  private static void stateShared(Path work, Launcher tallystick, Clock clock) throws IOException {
+    Path nostros = work.resolve("tables/nostros.csv");
+    if (Files.exists(work.resolve("tables/own-bank.csv"))
+        && !Files.readString(nostros).contains("shared")) {
+      Files.write(
+          nostros,
+          Files.readAllLines(nostros).stream()
+              .map(line -> line + (line.startsWith("nostro,") ? ",shared" : ",no"))
+              .toList());
+      tallystick.inThisJvm(clock, "fx table import tables").ok();
     }
   }
 
