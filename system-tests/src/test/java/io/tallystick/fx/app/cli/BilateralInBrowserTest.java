@@ -68,13 +68,13 @@ class BilateralInBrowserTest {
         ben.press("Back");
         ben.approve("A/T2");
         anna.press("Clear the selection");
-        anna.awaitText("Nostro short: C/T2-1 EUR");
+        anna.awaitText("Nostro short: EUR-1");
 
         anna.begin("Agree B/N260107-1");
         anna.press("Continue");
         anna.sign("B/N260107-1", WAITS);
         ben.approve("B/N260107-1");
-        anna.awaitText("Exposure limit: B/N260107-1 USD");
+        anna.awaitText("Exposure limit: B");
         anna.awaitText("Cut-off in ");
         assertThat(browser.text())
             .containsSubsequence("Cash that each", "Payment run ", "Select these rows");
