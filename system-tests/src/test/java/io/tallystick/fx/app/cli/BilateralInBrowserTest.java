@@ -75,7 +75,7 @@ class BilateralInBrowserTest {
         anna.sign("B/N260107-1", WAITS);
         ben.approve("B/N260107-1");
         anna.awaitText("Exposure limit: B");
-        anna.awaitText("Cut-off in ");
+        anna.awaitText("Cut-off: 2026-11-19 00:59 CET");
         assertThat(browser.text())
             .containsSubsequence("Cash that each", "Payment run ", "Select these rows");
 
