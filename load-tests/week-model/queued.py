@@ -36,7 +36,8 @@ class QueueWeek:
         self.settled += 1
         self.compare('the payment has settled')
         yield 'settled'
-        self.machine.run('fx', 'queue', 'pay-out', 'EAST', 'EUR', '70.00', '--reference', f'out-{number}')
+        # Each day pays the same amount out.
+        self.machine.run('fx', 'queue', 'pay-out', 'EAST', 'EUR', '70.00', '--reference', f'out-{number}', '--further')
         self.balance['EAST'] = 0
         self.compare('paid out')
         yield 'paid out'
