@@ -51,7 +51,7 @@ final class Offsets {
         && earlier.orders().total() + earlier.applied() > 0;
   }
 
-  /** The minor units for which a set-off holds: no more than is open on both sides. */
+  /** A set-off's amount in minor units, capped at the smaller of the two open amounts. */
   static long size(PaymentEvent.SetOff setOff, Fixing payable, Fixing receivable) {
     String currency = setOff.amount().currency();
     return Math.min(

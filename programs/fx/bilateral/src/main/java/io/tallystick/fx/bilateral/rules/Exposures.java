@@ -1,5 +1,6 @@
 package io.tallystick.fx.bilateral.rules;
 
+import io.tallystick.base.Lazy;
 import io.tallystick.fx.bilateral.book.CounterpartyBook;
 import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.book.Leg;
@@ -28,6 +29,8 @@ final class Exposures {
   private final String counterparty;
   private final Timetable timetable;
   private final Instant now;
+  private final Lazy<Map<String, List<Amount>>> unfixed;
+  private final Set<String> fixedGross = new HashSet<>();
   private final Map<String, List<Amount>> owed = new HashMap<>();
   private final Map<String, List<Amount>> writtenOff = new HashMap<>();
   private final Map<String, Amount> overdue = new HashMap<>();
@@ -42,17 +45,22 @@ final class Exposures {
     private final Map<String, Amount> totals = new HashMap<>();
 
     void add(String deal) {
-      if (owed.containsKey(deal) && deals.add(deal)) {
-        owed.get(deal).forEach(one -> totals.merge(one.currency(), one, Amount::plus));
+      if (deals.add(deal)) {
+        owedOn(deal).forEach(one -> totals.merge(one.currency(), one, Amount::plus));
       }
     }
 
     SettlementRisk with(Collection<String> ordering) {
       // Otherwise giving up a receipt would release the payment that waits for it.
-      List<Amount> givenUp = amounts(writtenOff, ordering.stream()).toList();
+      List<Amount> givenUp =
+          ordering.stream()
+              .flatMap(deal -> writtenOff.getOrDefault(deal, List.of()).stream())
+              .toList();
       List<Amount> exposed = new ArrayList<>(totals.values());
       exposed.addAll(givenUp);
-      amounts(owed, ordering.stream().filter(one -> !deals.contains(one))).forEach(exposed::add);
+      ordering.stream()
+          .filter(one -> !deals.contains(one))
+          .forEach(one -> exposed.addAll(owedOn(one)));
       return SettlementRisk.of(
           counterparty,
           exposed,
@@ -68,15 +76,19 @@ final class Exposures {
    */
   Exposures(
       CounterpartyBook book,
-      Map<String, List<Amount>> unfixed,
+      Lazy<Map<String, List<Amount>>> unfixed,
       Map<Receipt, Long> disputed,
       Timetable timetable,
       Instant now) {
     this.counterparty = book.counterparty();
     this.timetable = timetable;
     this.now = now;
+    this.unfixed = unfixed;
     Collection<Fixing> fixings = book.fixings();
     for (Fixing fixing : fixings) {
+      if (!fixing.isNet()) {
+        fixedGross.add(fixing.name().series());
+      }
       for (Leg leg : fixing.legs()) {
         if (leg.unreceived().minor() > 0 && !leg.isClaim()) {
           addReceivable(fixing, leg);
@@ -84,9 +96,8 @@ final class Exposures {
       }
     }
     disputed.forEach((credit, lost) -> addDisputed(book, credit, lost));
-    unfixed.forEach((deal, amounts) -> amounts.forEach(one -> addOwed(owed, deal, one)));
     for (Fixing fixing : fixings) {
-      if (owed.containsKey(fixing.name().series()) && fixing.isPaidOut()) {
+      if (fixing.isPaidOut()) {
         add(fixing.name().series(), !fixing.releases().isEmpty());
       }
     }
@@ -125,8 +136,15 @@ final class Exposures {
     }
   }
 
-  private static Stream<Amount> amounts(Map<String, List<Amount>> byDeal, Stream<String> deals) {
-    return deals.flatMap(deal -> byDeal.getOrDefault(deal, List.of()).stream());
+  /** No draft belongs to a fixed gross deal, and finding the drafts reads every trade. */
+  private List<Amount> owedOn(String deal) {
+    List<Amount> fixed = owed.getOrDefault(deal, List.of());
+    return fixedGross.contains(deal)
+        ? fixed
+        : Stream.concat(
+                fixed.stream(),
+                unfixed.get().getOrDefault(deal, List.of()).stream().filter(one -> one.minor() > 0))
+            .toList();
   }
 
   /** Counts an order as booked. */

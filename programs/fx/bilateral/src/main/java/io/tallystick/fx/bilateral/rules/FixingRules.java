@@ -1,9 +1,7 @@
 package io.tallystick.fx.bilateral.rules;
 
 import io.tallystick.fx.bilateral.book.BilateralBook;
-import io.tallystick.fx.bilateral.book.FixedTrades;
 import io.tallystick.fx.bilateral.book.Fixing;
-import io.tallystick.fx.bilateral.event.Amount;
 import io.tallystick.fx.bilateral.event.FixingEvent;
 import io.tallystick.fx.bilateral.event.FixingName;
 import io.tallystick.fx.trades.book.RefusedReport;
@@ -13,7 +11,6 @@ import io.tallystick.fx.trades.book.TradeBook;
 import io.tallystick.fx.trades.book.TradeId;
 import io.tallystick.fx.trades.book.TradeState;
 import io.tallystick.fx.trades.book.TradeView;
-import io.tallystick.fx.trades.currency.Scales;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
@@ -322,35 +319,12 @@ public final class FixingRules {
     return Stream.of(changed, disputed, takenOut).flatMap(reasons -> reasons).findFirst();
   }
 
-  /** What a paid net has paid for trades that have changed since, and that has not come back. */
-  Stream<Amount> unreturnedIn(Fixing net, Scales scales) {
-    return book.trades().of(net.name()).stream()
-        .filter(line -> line.sign() > 0)
-        .flatMap(line -> unreturned(line, scales).stream());
+  TradeView version(TradeId id) {
+    return versions.apply(id);
   }
 
-  private Optional<Amount> unreturned(FixedTrades.Line fixed, Scales scales) {
-    TradeView view = versions.apply(fixed.trade());
-    String currency = view.trade().paidCurrency();
-    if (!fixed.covers(currency)
-        || (view.state() != TradeState.CANCELLED && dispute(view).isEmpty())) {
-      return Optional.empty();
-    }
-    Amount paid = new Amount(currency, view.trade().paidAmount(), scales.of(currency));
-    if (book.trades().count(view.id(), currency) > 0) {
-      return Optional.of(paid);
-    }
-    // The net that took the trade out owes us at most its open receivable.
-    return book.trades()
-        .history(view.id())
-        .filter(line -> line.sign() < 0 && line.covers(currency))
-        .flatMap(line -> book.get(line.fixing()).leg(currency).stream())
-        .filter(leg -> leg.open().minor() > 0 && !leg.isClaim())
-        .map(leg -> paid.sized(Math.min(paid.size(), leg.open().size())))
-        .findFirst();
-  }
-
-  private Optional<String> dispute(TradeView view) {
+  /** Why a live trade's terms are in doubt: a change that one bank has not confirmed. */
+  Optional<String> dispute(TradeView view) {
     Trade ours = view.trade();
     if (view.state().isEnd()) {
       return Optional.empty();

@@ -95,7 +95,8 @@ public final class PaymentRules {
           opposite.get().leg(payable.currency()).orElseThrow().unreceived().text(),
           opposite.get().name());
     }
-    return debitFor(fixing, payable)
+    return suspectDebit(fixing, payable)
+        .map(debit -> new Wait(Wait.Reason.DEBIT_UNAPPLIED, debit.text()))
         .or(() -> rebooked(fixing, payable))
         .or(() -> endedOrder(fixing, payable));
   }
@@ -121,39 +122,45 @@ public final class PaymentRules {
                 new Rebookings(
                     book(fixing),
                     one -> fixings.pendingChange(one).isPresent(),
-                    net -> fixings.unreturnedIn(net, scales)))
+                    new ChangedNets(fixings, scales)::unreturnedIn))
         .holding(fixing, payable);
   }
 
-  private Optional<Wait> debitFor(Fixing fixing, Leg payable) {
+  public Optional<SuspectDebit> suspectDebit(Fixing fixing, Leg payable) {
+    String counterparty = fixing.name().counterparty();
     Optional<Receipt> debit =
         book(fixing)
             .openReceipts()
             .filter(one -> one.fits(payable) && !book(fixing).isCharges(one))
             .findFirst();
     if (debit.isPresent()) {
-      return Wait.of(
-          Wait.Reason.DEBIT_UNAPPLIED,
-          "the debit %s of %s may have paid %s already: end that open item first",
-          debit.get().name(),
-          debit.get().rest().text(),
-          fixing.name().counterparty());
+      return debit.map(
+          one ->
+              new SuspectDebit(
+                  SuspectDebit.Kind.UNAPPLIED,
+                  one.name(),
+                  "the debit %s of %s may have paid %s already: end that open item first"
+                      .formatted(one.name(), one.rest().text(), counterparty)));
     }
-    Optional<String> order = doubts.paidAfterAll(fixing.name().counterparty(), payable.open());
+    Optional<String> order = doubts.paidAfterAll(counterparty, payable.open());
     if (order.isPresent()) {
-      return Wait.of(
-          Wait.Reason.DEBIT_UNAPPLIED,
-          "the bank has debited the cancelled order %s of about this amount. If no return will come, run fx bank order confirm",
-          order.get());
+      return order.map(
+          name ->
+              new SuspectDebit(
+                  SuspectDebit.Kind.CANCELLED_ORDER,
+                  name,
+                  "the bank has debited the cancelled order %s of about this amount. If no return will come, run fx bank order confirm"
+                      .formatted(name)));
     }
     return doubts
         .equalDebit(payable.open(), fixing.valueDate())
-        .flatMap(
-            entry ->
-                Wait.of(
-                    Wait.Reason.DEBIT_UNAPPLIED,
-                    "the debit %s has the same amount, so treasury may have paid it: run fx receipt apply or fx receipt dismiss",
-                    entry));
+        .map(
+            name ->
+                new SuspectDebit(
+                    SuspectDebit.Kind.EQUAL_AMOUNT,
+                    name,
+                    "the debit %s has the same amount, so treasury may have paid it: run fx receipt apply or fx receipt dismiss"
+                        .formatted(name)));
   }
 
   private static Optional<Wait> endedOrder(Fixing fixing, Leg payable) {
@@ -224,29 +231,27 @@ public final class PaymentRules {
     return exposures(counterparty).after(Set.of());
   }
 
-  /** Drafts count only beside a net that is fixed, and finding them reads every trade. */
   private Exposures exposures(String counterparty) {
-    return exposures.computeIfAbsent(
-        counterparty,
-        any ->
-            newExposures(
-                counterparty,
-                fixings.book().of(counterparty).fixings().stream().anyMatch(Fixing::isNet)
-                    ? drafts()
-                    : List.of()));
+    return exposures.computeIfAbsent(counterparty, this::newExposures);
   }
 
-  private Exposures newExposures(String counterparty, List<Draft> all) {
-    Map<String, List<Amount>> unfixed = new HashMap<>();
-    all.stream()
-        .filter(one -> one.counterparty().equals(counterparty))
-        .forEach(
-            one ->
-                unfixed
-                    .computeIfAbsent(one.deal(), any -> new ArrayList<>())
-                    .addAll(one.amounts(scales)));
+  private Exposures newExposures(String counterparty) {
     return new Exposures(
-        fixings.book().of(counterparty), unfixed, disputed(counterparty), fixings.timetable(), now);
+        fixings.book().of(counterparty),
+        new Lazy<>(() -> unfixed(counterparty)),
+        disputed(counterparty),
+        fixings.timetable(),
+        now);
+  }
+
+  /** The amounts of a counterparty's drafts, by deal. */
+  private Map<String, List<Amount>> unfixed(String counterparty) {
+    return drafts().stream()
+        .filter(one -> one.counterparty().equals(counterparty))
+        .collect(
+            Collectors.groupingBy(
+                Draft::deal,
+                Collectors.flatMapping(one -> one.amounts(scales).stream(), Collectors.toList())));
   }
 
   /**
@@ -266,7 +271,7 @@ public final class PaymentRules {
                       Payment.of(
                           draft, amount, timetable, now, stop(draft.counterparty()).isPresent())));
     }
-    return new PaymentProjection(all, funds, counterparty -> newExposures(counterparty, drafts()));
+    return new PaymentProjection(all, funds, this::newExposures);
   }
 
   private CounterpartyBook book(Fixing fixing) {

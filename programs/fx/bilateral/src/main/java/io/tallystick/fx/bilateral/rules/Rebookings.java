@@ -1,5 +1,6 @@
 package io.tallystick.fx.bilateral.rules;
 
+import io.tallystick.base.Lazy;
 import io.tallystick.fx.bilateral.book.CounterpartyBook;
 import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.book.Leg;
@@ -22,8 +23,6 @@ public final class Rebookings {
   /** A corrected rate changes an amount by less. */
   private static final int SIMILAR_PERCENT = 5;
 
-  private final Predicate<Fixing> isChanging;
-  private final Map<FixingName, Boolean> changing = new HashMap<>();
   private final Map<String, List<Unreturned>> byCurrency = new HashMap<>();
 
   /**
@@ -32,29 +31,50 @@ public final class Rebookings {
    * @param paid the fixing that it was paid for
    * @param refund the fixing by which it is owed back; empty until both banks confirm a change, and
    *     for a net
+   * @param isChanged whether the trade has changed, or a bank has asked for that
    */
-  public record Unreturned(Fixing paid, Amount amount, Optional<FixingName> refund) {}
+  public record Unreturned(
+      Fixing paid, Amount amount, Optional<FixingName> refund, Lazy<Boolean> isChanged) {
+    /** A gross trade's own later fixings are offset instead. A net's series has many trades. */
+    boolean holds(Fixing fixing, Leg payable) {
+      return isSimilar(amount.size(), payable.open().size())
+          && paid.madeNs() < fixing.madeNs()
+          && (paid.isNet() || !paid.name().series().equals(fixing.name().series()))
+          && isChanged.get()
+          && fixing.releases().stream().noneMatch(one -> one.despite().contains(paid.name()));
+    }
+  }
 
   /**
    * @param isChanging whether either bank has asked to change a fixing's trade
-   * @param changedIn what a net has paid for trades that have changed
+   * @param changedIn the unreturned amounts of a paid net's changed trades
    */
   Rebookings(
       CounterpartyBook book,
       Predicate<Fixing> isChanging,
       Function<Fixing, Stream<Amount>> changedIn) {
-    this.isChanging = isChanging;
+    Lazy<Boolean> always = new Lazy<>(() -> true);
     for (Fixing fixing : book.fixings()) {
       if (fixing.isNet() && fixing.isPaidOut()) {
-        changedIn.apply(fixing).forEach(one -> add(new Unreturned(fixing, one, Optional.empty())));
+        changedIn
+            .apply(fixing)
+            .forEach(one -> add(new Unreturned(fixing, one, Optional.empty(), always)));
       }
       for (Leg leg : fixing.legs()) {
         if (fixing.isGross() && leg.paidOut() > 0) {
-          add(new Unreturned(fixing, leg.amount().sized(leg.paidOut()), Optional.empty()));
+          add(
+              new Unreturned(
+                  fixing,
+                  leg.amount().sized(leg.paidOut()),
+                  Optional.empty(),
+                  new Lazy<>(() -> isChanging.test(fixing))));
         } else if (leg.isRefundOwed()) {
           add(
               new Unreturned(
-                  firstPaid(book, fixing, leg.currency()), leg.open(), Optional.of(fixing.name())));
+                  firstPaid(book, fixing, leg.currency()),
+                  leg.open(),
+                  Optional.of(fixing.name()),
+                  always));
         }
       }
     }
@@ -78,23 +98,8 @@ public final class Rebookings {
 
   /** The payments that hold a payable, apart from those despite which two people released it. */
   List<Unreturned> holding(Fixing fixing, Leg payable) {
-    long open = payable.open().size();
     return byCurrency.getOrDefault(payable.currency(), List.of()).stream()
-        .filter(one -> isSimilar(one.amount.size(), open))
-        .filter(
-            one ->
-                one.paid.madeNs() < fixing.madeNs()
-                    && (one.paid.isNet()
-                        || !one.paid.name().series().equals(fixing.name().series())))
-        .filter(
-            one ->
-                one.refund.isPresent()
-                    || one.paid.isNet()
-                    || changing.computeIfAbsent(one.paid.name(), any -> isChanging.test(one.paid)))
-        .filter(
-            one ->
-                fixing.releases().stream()
-                    .noneMatch(release -> release.despite().contains(one.paid.name())))
+        .filter(one -> one.holds(fixing, payable))
         .toList();
   }
 }

@@ -42,7 +42,7 @@ public record Wait(Reason reason, String text) {
     }
   }
 
-  static Optional<Wait> of(Reason reason, String format, Object... values) {
+  public static Optional<Wait> of(Reason reason, String format, Object... values) {
     return Optional.of(new Wait(reason, format.formatted(values)));
   }
 

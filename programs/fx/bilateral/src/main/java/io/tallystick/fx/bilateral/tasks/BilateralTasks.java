@@ -16,6 +16,7 @@ import io.tallystick.fx.bilateral.rules.ReceiptMatch;
 import io.tallystick.fx.bilateral.rules.ReceiptProposal;
 import io.tallystick.fx.bilateral.rules.ReceiptRules;
 import io.tallystick.fx.bilateral.rules.SettlementRisk;
+import io.tallystick.fx.bilateral.rules.SuspectDebit;
 import io.tallystick.fx.bilateral.rules.Timetable;
 import io.tallystick.fx.bilateral.rules.UnappliedEntry;
 import io.tallystick.fx.bilateral.rules.Wait;
@@ -209,22 +210,21 @@ public final class BilateralTasks {
   }
 
   private List<BilateralTask.Remedy> debitRemedies(Fixing fixing, Leg payable) {
-    Optional<String> order =
-        desk.entries().paidAfterAll(fixing.name().counterparty(), payable.open());
-    if (order.isPresent()) {
-      return List.of(
-          BilateralTask.Remedy.of("no return will come", "bank", "order", "confirm", order.get()));
-    }
-    return desk.entries()
-        .equalDebit(payable.open(), fixing.valueDate())
-        .map(
-            debit ->
-                List.of(
-                    BilateralTask.Remedy.of(
-                        "treasury has paid it manually", "receipt", "apply", debit, fixing.name()),
-                    BilateralTask.Remedy.of(
-                        "the debit is other business of our bank", "receipt", "dismiss", debit)))
-        .orElse(List.of());
+    SuspectDebit debit = rules.suspectDebit(fixing, payable).orElseThrow();
+    return switch (debit.kind()) {
+      // The debit has a task of its own.
+      case UNAPPLIED -> List.of();
+      case CANCELLED_ORDER ->
+          List.of(
+              BilateralTask.Remedy.of(
+                  "no return will come", "bank", "order", "confirm", debit.name()));
+      case EQUAL_AMOUNT ->
+          List.of(
+              BilateralTask.Remedy.of(
+                  "treasury has paid it manually", "receipt", "apply", debit.name(), fixing.name()),
+              BilateralTask.Remedy.of(
+                  "the debit is other business of our bank", "receipt", "dismiss", debit.name()));
+    };
   }
 
   private List<BilateralTask.Remedy> rebookingRemedies(Fixing fixing, Leg payable) {

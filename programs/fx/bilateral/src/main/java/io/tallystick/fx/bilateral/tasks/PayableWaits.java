@@ -76,23 +76,25 @@ public final class PayableWaits {
   private Optional<Wait> instruction(PayOut payOut) {
     return desk.timetable().banks().findInstruction(payOut.member(), payOut.currency()).isPresent()
         ? Optional.empty()
-        : waits(
+        : Wait.of(
             Wait.Reason.SETTLEMENT_INSTRUCTION_MISSING,
-            "the table settlement-instructions has no row for %s in %s"
-                .formatted(payOut.member(), payOut.currency()));
+            "the table settlement-instructions has no row for %s in %s",
+            payOut.member(),
+            payOut.currency());
   }
 
   private Optional<Wait> approval(OrderSteps.Payable payable, boolean canBeRequested) {
-    String order = "the order " + payable.payOut().reference();
+    String order = payable.payOut().reference();
     return switch (approvals.of(payable)) {
       case UNREQUESTED -> canBeRequested ? unrequested(payable) : Optional.empty();
-      case WAITING -> waits(Wait.Reason.AWAITING_APPROVAL, order + " waits for a second person");
+      case WAITING ->
+          Wait.of(Wait.Reason.AWAITING_APPROVAL, "the order %s waits for a second person", order);
       case DECLINED ->
-          waits(
+          Wait.of(
               Wait.Reason.REQUEST_DECLINED,
-              order
-                  + " was left out of its run or declined, or its request has expired or was not signed");
-      case WITHDRAWN -> waits(Wait.Reason.ORDER_ENDED, order + " was withdrawn");
+              "the order %s was left out of its run or declined, or its request has expired or was not signed",
+              order);
+      case WITHDRAWN -> Wait.of(Wait.Reason.ORDER_ENDED, "the order %s was withdrawn", order);
       case APPROVED -> Optional.empty();
     };
   }
@@ -102,13 +104,14 @@ public final class PayableWaits {
     String currency = payable.leg().currency();
     Optional<RunBook.Run> waiting = approvals.waitingRun(currency, payable.fixing().valueDate());
     if (waiting.isPresent()) {
-      return waits(
+      return Wait.of(
           Wait.Reason.NOT_REQUESTED,
-          "it is not in the payment run %s, which has to be approved or declined first"
-              .formatted(waiting.get().terms().name()));
+          "it is not in the payment run %s, which has to be approved or declined first",
+          waiting.get().terms().name());
     }
     if (approvals.wasRequested(payable)) {
-      return waits(Wait.Reason.NOT_REQUESTED, "its order has changed, and needs a new payment run");
+      return Wait.of(
+          Wait.Reason.NOT_REQUESTED, "its order has changed, and needs a new payment run");
     }
     Instant deadline = desk.timetable().deadline(payable.fixing(), currency);
     return desk.timetable()
@@ -119,11 +122,7 @@ public final class PayableWaits {
         .filter(next -> !next.isBefore(deadline))
         .flatMap(
             next ->
-                waits(
+                Wait.of(
                     Wait.Reason.NOT_REQUESTED, "no further payment run is set before its cut-off"));
-  }
-
-  private static Optional<Wait> waits(Wait.Reason reason, String text) {
-    return Optional.of(new Wait(reason, text));
   }
 }

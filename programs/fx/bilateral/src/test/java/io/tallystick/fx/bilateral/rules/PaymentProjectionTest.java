@@ -2,6 +2,7 @@ package io.tallystick.fx.bilateral.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.base.Lazy;
 import io.tallystick.fx.bilateral.book.BookScript;
 import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.event.Amount;
@@ -116,7 +117,9 @@ class PaymentProjectionTest {
             .mapToObj(at -> payment(fixing("T" + (at + 1) + "-1"), all.get(at)))
             .toList(),
         Map.of("USD", funds),
-        any -> new Exposures(script.book, Map.of(), Map.of(), timetable, BookScript.MORNING));
+        any ->
+            new Exposures(
+                script.book, new Lazy<>(Map::of), Map.of(), timetable, BookScript.MORNING));
   }
 
   private static Payment payment(Fixing fixing, String[] words) {

@@ -185,9 +185,7 @@ public final class FixGateway implements Closeable {
         link.apply(order.get(), store, () -> term.orElseThrow().stores.commit(store));
       }
     }
-    if (status.received().isEmpty()) {
-      link.subscription().ifPresent(own -> predecessor(session).ifPresent(own::advance));
-    }
+    link.startSubscription(status, () -> predecessor(session));
     link.record(desk, status);
     link.alarm(status).ifPresent(alarm -> events.alarm(session, alarm.code(), alarm.text()));
     return !link.isStopped() && status.stop().isEmpty();

@@ -114,9 +114,6 @@ final class Subscription {
     if (state != State.DUE && (state != State.REFUSED || !retry.isOver(now))) {
       return Optional.empty();
     }
-    if (received.isEmpty()) {
-      advance(now);
-    }
     Instant wanted = received.orElseThrow().minus(SessionHours.SLACK);
     Instant earliest = now.minus(REACH).truncatedTo(ChronoUnit.SECONDS);
     request =

@@ -21,6 +21,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import quickfix.MessageStore;
 import quickfix.field.LastUpdateTime;
 import quickfix.field.TransactTime;
@@ -80,6 +81,26 @@ final class VenueLink {
 
   Optional<Subscription> subscription() {
     return subscription;
+  }
+
+  /**
+   * Sets the time from which the venue replays. It is set before the first logon, so trades that
+   * are dealt while that fails are requested too.
+   *
+   * @param predecessor where the venue's removed sessions have ended
+   */
+  synchronized void startSubscription(
+      SessionStatus status, Supplier<Optional<Instant>> predecessor) {
+    subscription.ifPresent(
+        own ->
+            own.advance(
+                status
+                    .received()
+                    .map(Received::until)
+                    .or(own::received)
+                    .or(predecessor)
+                    .or(() -> state.heard)
+                    .orElse(clock.instant())));
   }
 
   /** The venue has refused or ended the subscription. */
@@ -328,11 +349,6 @@ final class VenueLink {
   /** Only the ledger keeps it, so that a recovery sets it back together with the trades. */
   private void recordProgress(Subscription own, DeskQueue desk, SessionStatus status) {
     Optional<Instant> stored = status.received().map(Received::until);
-    stored.ifPresent(own::advance);
-    // Trades that are dealt while the first logon fails are requested too.
-    if (own.received().isEmpty() && state.heard.isEmpty()) {
-      own.advance(clock.instant());
-    }
     if (!progress.isDone()) {
       return;
     }

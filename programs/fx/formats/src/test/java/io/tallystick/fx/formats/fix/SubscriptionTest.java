@@ -24,13 +24,12 @@ class SubscriptionTest {
   @ParameterizedTest
   @CsvSource({
     // the reports' times, the request's start
-    "'',                            20261110-11:59:00",
     "11-10T09:00:30.900,            20261110-08:59:30",
     "11-10T09:00:00 11-09T09:00:00, 20261110-08:59:00",
     "09-01T09:00:00,                20261011-12:00:00"
   })
   void aRequestStartsAMinuteBeforeTheLatestReport(String times, String start) {
-    for (String time : times.isEmpty() ? new String[0] : times.split(" ", -1)) {
+    for (String time : times.split(" ", -1)) {
       subscription.advance(at(time));
     }
     assertThat(FixBank.fields(subscription.next(NOW).orElseThrow(), 779)).isEqualTo(start);
