@@ -10,7 +10,7 @@ enum Incident {
   CHARGE("H", "fixing write-off"),
   /** It pays the day's euros in one sum, without a reference. */
   LUMP_SUM("I", "receipt apply"),
-  /** One payment comes a day late. */
+  /** One payment comes a day late. Each working day on which it is overdue counts. */
   LATE_PAYMENT("J", "fixing release"),
   /** Its book lacks a deal, so its MT370 differ. It agrees our net by telephone. */
   WRONG_ADVICE("C", "fixing agree"),

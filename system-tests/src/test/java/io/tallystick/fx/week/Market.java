@@ -231,6 +231,11 @@ final class Market {
         credits.add(one.plus(-CHARGE_CENTS));
       } else if (isExposed && strikes(Incident.LATE_PAYMENT, one.bank())) {
         delayed.add(one);
+        // It is overdue on the dollar holiday too. A release covers only the payables that its
+        // approver saw.
+        if (currency.dayAfter(day).isAfter(Currency.EUR.dayAfter(day))) {
+          incidents.add(Incident.LATE_PAYMENT);
+        }
         credits.add(one.on(currency.dayAfter(day)));
       } else {
         credits.add(one.quoting(ourNettings.getOrDefault(one.reference(), one.reference())));
