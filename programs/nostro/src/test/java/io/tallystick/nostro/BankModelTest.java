@@ -115,7 +115,8 @@ final class BankModelTest {
           810_000_477,
           810_006_588,
           810_013_107,
-          1_027_266_425
+          1_027_266_425,
+          999_955_743
         },
         ModelRun::new);
     runSeeds(
@@ -140,7 +141,8 @@ final class BankModelTest {
           731_002_755,
           110_001_621,
           473_955_676,
-          828_625_274
+          828_625_274,
+          999_952_812
         },
         ModelRun::withIntradayReports);
     runSeeds(new int[] {454_485_045}, RecoveryRun::new);

@@ -274,14 +274,14 @@ final class DayDecisionsTest {
   }
 
   @Test
-  void anUndatedLineThatIsBookedOnTwoDaysIsAGapUntilTheWholeDayIsNamed() throws IOException {
+  void undatedLinesThatMayRepeatAnEarlierDayAreHeldUntilTheWholeDayIsNamed() throws IOException {
     bank.passTo(1);
     bank.load(statement("0", 100, 157, "0 C7 NORTH", "0 C50 NORTH"));
     bank.load(
         TestBank.withoutBookingDates(
             statement("0-1", 100, 166, "0 C50 NORTH", "0 C7 NORTH", "1 C9 NORTH")));
     bank.load("950\n" + statement("1", 157, 166, "1 C9 NORTH"));
-    assertState(123, "GAP 1");
+    assertState(57, "CONFLICT 1");
 
     String day =
         bank.money.ids().itemName(TestBank.NOSTRO.name() + "/day/" + TestBank.DAY.plusDays(1));

@@ -107,7 +107,9 @@ final class ModelOperator {
       assertThat(returns.giveBack(item.name(), Counterparty.UNKNOWN, "anna").outcome())
           .isEqualTo(PaymentOutcome.WAITING);
     } catch (TallystickException refusal) {
-      assertThat(refusal.code()).isEqualTo("nostro_short");
+      boolean hasOpenDay = items.list().stream().anyMatch(SweptOperator::isAboutDay);
+      assertThat(refusal.code())
+          .matches(hasOpenDay ? "nostro_short|credit_disputed" : "nostro_short");
       return;
     }
     books.ledger.approveAll();

@@ -87,12 +87,13 @@ public final class BookingDays {
             days,
             nostro.habits(),
             past.isPresent() ? Optional.empty() : Optional.of(nostro.from()));
-    days.values().forEach(day -> decide(day, books));
+    UndatedRepeats repeats = new UndatedRepeats(days, opening);
+    days.values().forEach(day -> decide(day, books, repeats));
     this.balances = DayBalance.of(days, opening, day -> faults.containsKey(day.date()));
     addGaps();
   }
 
-  private void decide(BookingDay day, NostroBooks books) {
+  private void decide(BookingDay day, NostroBooks books, UndatedRepeats repeats) {
     LocalDate date = day.date();
     Statement first = day.parts().get(0).statement();
     List<List<StoredLine>> approved =
@@ -101,12 +102,17 @@ public final class BookingDays {
                 .flatMap(part -> part.lines().stream())
                 .filter(line -> books.decided().isApproved(line) || isHalfBooked(line)));
     List<List<StoredLine>> surplus = byStatement(day.surplus().stream());
-    Optional<Question> late =
+    Optional<Question> hold =
         surplus.stream()
             .filter(lines -> gaps.isDeclaredEmpty(date, lines))
             .findFirst()
-            .map(lines -> late(day, lines.get(0).statement()));
-    List<List<StoredLine>> toBook = approved.isEmpty() && late.isEmpty() ? surplus : approved;
+            .map(lines -> late(day, lines.get(0).statement()))
+            .or(
+                () ->
+                    surplus.stream()
+                        .flatMap(lines -> repeats.question(day, lines).stream())
+                        .findFirst());
+    List<List<StoredLine>> toBook = approved.isEmpty() && hold.isEmpty() ? surplus : approved;
     toBook.forEach(lines -> due.add(new Due(day, lines, gaps.isAssigned(date, lines))));
     if (!toBook.isEmpty() || books.decided().toReverse().containsValue(date)) {
       String what =
@@ -115,7 +121,7 @@ public final class BookingDays {
               : "stored entries are not booked yet";
       faults.put(date, new Fault(ItemKind.INCOMPLETE, what + ": run bank import", first));
     } else {
-      late.or(day::question)
+      hold.or(day::question)
           .or(() -> FormatChange.question(day, missing))
           .ifPresent(
               question -> {

@@ -1,0 +1,90 @@
+package io.tallystick.nostro.match;
+
+import io.tallystick.base.Lazy;
+import io.tallystick.nostro.match.BookingDay.Question;
+import java.time.LocalDate;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Holds lines without a booking date that may repeat those of an earlier day. The question ends by
+ * itself if a further statement dates the lines, or links theirs to the previous day's balance.
+ */
+final class UndatedRepeats {
+  private final NavigableMap<LocalDate, BookingDay> days;
+  private final Lazy<NavigableMap<LocalDate, DayBalance>> balances;
+
+  /**
+   * @param opening the balance before the first day, in minor units
+   */
+  UndatedRepeats(NavigableMap<LocalDate, BookingDay> days, long opening) {
+    this.days = days;
+    this.balances = new Lazy<>(() -> DayBalance.of(days, opening, any -> false));
+  }
+
+  /**
+   * @param lines of one statement, which the day would book
+   */
+  Optional<Question> question(BookingDay day, List<StoredLine> lines) {
+    Statement statement = lines.get(0).statement();
+    DayPart part =
+        day.parts().stream().filter(one -> one.statement() == statement).findFirst().orElseThrow();
+    return earlierDayWith(lines, day.date())
+        .filter(any -> !reachedBalances(day).contains(part.opening()))
+        .map(
+            earlier ->
+                Question.about(
+                    part,
+                    "is not booked: it does not continue the balance, and its entries without a booking date may repeat those of "
+                        + earlier));
+  }
+
+  private Optional<LocalDate> earlierDayWith(List<StoredLine> lines, LocalDate date) {
+    Map<Long, List<StoredLine>> undated =
+        lines.stream()
+            .filter(line -> line.earliestDay() < date.toEpochDay())
+            .filter(line -> line.report().bookingDay() == Report.UNDATED)
+            .collect(Collectors.groupingBy(StoredLine::amountAndValueDay));
+    long first =
+        undated.values().stream()
+            .flatMap(List::stream)
+            .mapToLong(StoredLine::earliestDay)
+            .min()
+            .orElse(date.toEpochDay());
+    return days.subMap(LocalDate.ofEpochDay(first), date).values().stream()
+        .filter(
+            earlier ->
+                earlier.booked().stream()
+                    .anyMatch(
+                        booked ->
+                            undated.getOrDefault(booked.amountAndValueDay(), List.of()).stream()
+                                .anyMatch(line -> mayRepeat(line, booked))))
+        .map(BookingDay::date)
+        .findFirst();
+  }
+
+  private static boolean mayRepeat(StoredLine line, StoredLine booked) {
+    return line.statement() != booked.statement() && !line.report().contradicts(booked.report());
+  }
+
+  /** The previous day's closing balance, and those to which the day's statements lead from it. */
+  private Set<Long> reachedBalances(BookingDay day) {
+    Set<Long> reached =
+        new HashSet<>(Set.of(balances.get().lowerEntry(day.date()).getValue().closing()));
+    for (int before = 0; before < reached.size(); ) {
+      before = reached.size();
+      for (DayPart part : day.parts()) {
+        if (reached.contains(part.opening())) {
+          IntStream.rangeClosed(1, part.size()).forEach(at -> reached.add(part.balance(at)));
+        }
+      }
+    }
+    return reached;
+  }
+}
