@@ -199,13 +199,17 @@ final class BuildScriptTest {
     Files.writeString(
         Files.createDirectories(project.resolve("docs/operate/upgrade")).resolve("README.md"),
         """
-        | 0.1 | `00000001` | 1 |
-        | 0.2.0 | `00000002` | 2 |
+        | 0.7.0 | `00000004` | 6 |
+        | 0.8.0 | `00000001` | 6 |
+        | 0.10.0 | `00000002` | 7 |
 
         | 2 | `00000003` | a format, not a release |
         """);
     start("upgrade").waitFor();
-    assertThat(output).content().contains("00000001", "00000002").doesNotContain("00000003");
+    assertThat(output)
+        .content()
+        .contains("00000001", "00000002")
+        .doesNotContain("00000003", "00000004");
     start("upgrade", "--from", "last").waitFor();
     assertThat(output).content().contains("00000002").doesNotContain("00000001", "00000003");
   }

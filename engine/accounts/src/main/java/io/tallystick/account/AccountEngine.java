@@ -28,16 +28,6 @@ public interface AccountEngine {
     return submit(body, deadlineNanos);
   }
 
-  /**
-   * Converts a body to a form that all nodes of the group can read, since the actor of a guarded
-   * account may run on any of them.
-   *
-   * @throws io.tallystick.base.TallystickException as {@link Body#withoutAnnotations}
-   */
-  default Body readable(Body body) {
-    return body;
-  }
-
   /** Whether all nodes of the group can read a format. */
   default boolean allows(int format) {
     return true;

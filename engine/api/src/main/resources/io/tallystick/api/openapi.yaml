@@ -3582,7 +3582,7 @@ components:
         commit: {type: string, description: The commit from which this node was built; missing if the build does not know.}
         members:
           type: array
-          description: The members of a cluster. A commit is missing for an earlier release, and until a node has reported it.
+          description: The members of a cluster. A commit is missing until a node has reported it.
           items:
             type: object
             additionalProperties: true
@@ -3595,8 +3595,8 @@ components:
           items: {type: integer}
           description: |
             Nodes that still run an earlier release, or are down and have not reported a newer one; missing once the
-            upgrade is complete. Until then, notes are refused with upgrade_unfinished, and names of transfers are not
-            stored.
+            upgrade is complete. Until then, new participants, partial reversals and blocks of guarded accounts are
+            refused with upgrade_unfinished.
         group: {type: string}
         epoch: {type: integer, format: int64}
         term: {type: integer, format: int64}

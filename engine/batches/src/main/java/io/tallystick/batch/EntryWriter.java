@@ -114,14 +114,9 @@ public final class EntryWriter {
    * @param key its number, from 1
    */
   public void addSubmitter(int key) {
-    addSubmitterOfEntry(key);
-    annotated |= lastBodyKind == EntryLayout.TRANSFERS;
-  }
-
-  /** Like {@link #addSubmitter}, but sealed batches omit the key, as in the first release. */
-  public void addSubmitterOfEntry(int key) {
     putInt(submitter, 0, key);
     addSide(SideKind.SUBMITTER, 0, submitter, 0, SideKind.SUBMITTER_BYTES);
+    annotated |= lastBodyKind == EntryLayout.TRANSFERS;
   }
 
   /** Adds a side item for a row of the last body, in ascending order of (row, kind). */
@@ -129,11 +124,6 @@ public final class EntryWriter {
     side.add(kind, eventOf(row), value, offset, valueBytes);
     annotated |= kind == SideKind.NOTE;
     rowsVersion = Math.max(rowsVersion, BatchFormat.ofValue(kind, value, offset, valueBytes));
-  }
-
-  /** Whether its content requires a version that has a salt. */
-  public boolean requiresSalt() {
-    return rowsVersion >= BatchFormat.SALTED;
   }
 
   /** Sets the salt, at any time before {@link #finish}. */
@@ -170,7 +160,8 @@ public final class EntryWriter {
     Checks.inRange(stampNs, BatchStamps.stampMin(eventCount), Long.MAX_VALUE, "stamp");
     Checks.that((flags & ~BatchFlags.KNOWN_IN_ENTRIES) == 0, "batch flags are known");
     Checks.inRange(pendingsMax, 0, LedgerLimits.PENDINGS_MAX_MAX, "pendingsMax of a batch");
-    Checks.that(salt != null || !requiresSalt(), "an entry has a salt from version 6 on");
+    Checks.that(
+        salt != null || rowsVersion < BatchFormat.SALTED, "an entry has a salt from version 6 on");
     int total = entryBytes();
     ensure(total);
     if (salt != null) {
@@ -192,7 +183,7 @@ public final class EntryWriter {
     return total;
   }
 
-  /** The lowest version that the content allows, so that older releases can read them. */
+  /** The lowest version that the content allows. */
   private int version() {
     return Math.max(rowsVersion, annotated ? BatchFormat.ANNOTATED : BatchFormat.FIRST);
   }

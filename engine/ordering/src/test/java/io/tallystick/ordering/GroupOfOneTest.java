@@ -154,16 +154,15 @@ class GroupOfOneTest {
 
   /** A learner that never heard from a leader announces itself as new, also to a later leader. */
   @Test
-  void aRemovalInTheFirstFormatIsKnownAfterReopening() {
+  void aRemovalIsKnownAfterReopening() {
     ReplicaId learner = new ReplicaId(2, 1);
     try (Ordering ordering = start(0, new Unreachable())) {
       await().until(() -> ordering.status().commitIndex() > 0);
       for (Step step : List.of(Step.ADD_LEARNER, Step.REMOVE)) {
-        ordering.change(new MembershipChange(step, learner, false)).toCompletableFuture().join();
+        ordering.change(new MembershipChange(step, learner)).toCompletableFuture().join();
       }
     }
     try (Ordering again = start(0)) {
-      assertThat(again.membership().version()).isEqualTo(1);
       assertThat(again.membershipWithDepartures().hasLeft(learner)).isTrue();
     }
   }

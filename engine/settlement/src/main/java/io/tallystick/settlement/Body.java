@@ -72,39 +72,6 @@ public record Body(
     this(kind, rows, records, names, balances, List.of(), Submitter.NOBODY);
   }
 
-  /**
-   * Whether the first release could not read the body: it has notes or names of transfers, or names
-   * with characters which that release does not support.
-   */
-  public boolean isAnnotated() {
-    return kind == BodyKind.TRANSFERS ? !names.isEmpty() || hasNotes() : hasNewNames();
-  }
-
-  private boolean hasNotes() {
-    return values.stream().anyMatch(value -> value.kind == SideKind.NOTE);
-  }
-
-  private boolean hasNewNames() {
-    return names.stream().anyMatch(name -> name != null && !Id.isEarlyName(name));
-  }
-
-  /**
-   * The body for a group in which a member still runs the first release: without the names of
-   * transfers, which can still be found by name through their ids.
-   *
-   * @throws TallystickException UNAVAILABLE ({@code upgrade_unfinished}) if this would lose
-   *     information: a note, or the name of an account
-   */
-  public Body withoutAnnotations() {
-    if (!isAnnotated()) {
-      return this;
-    }
-    if (kind != BodyKind.TRANSFERS || hasNotes()) {
-      throw upgradeUnfinished(kind == BodyKind.TRANSFERS ? "notes" : "names with these characters");
-    }
-    return new Body(kind, rows, records, List.of(), balances, values, submitter);
-  }
-
   /** The format that its rows require, see {@link BatchFormat#ofRows}. */
   public int rowsFormat() {
     int format = BatchFormat.ofRows(kind.wireNumber(), rows, records, 0);
@@ -118,13 +85,7 @@ public record Body(
   /** The refusal of this body while a member of the group cannot read {@link #rowsFormat}. */
   public TallystickException rowsUnreadable() {
     return upgradeUnfinished(
-        switch (rowsFormat()) {
-          case BatchFormat.RESTRICTED -> "restricted accounts";
-          case BatchFormat.CONTRACTS -> "escrows, issued ledgers and private ledgers";
-          case BatchFormat.LIMITS -> "limited keys and net debit caps";
-          case BatchFormat.SALTED -> "limits to own accounts";
-          default -> kind == BodyKind.TRANSFERS ? "blocks of guarded accounts" : "new participants";
-        });
+        kind == BodyKind.TRANSFERS ? "blocks of guarded accounts" : "new participants");
   }
 
   /** The refusal of something that a member of the group cannot read yet. */

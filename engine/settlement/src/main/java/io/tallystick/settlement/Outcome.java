@@ -58,16 +58,9 @@ public record Outcome(
   /** No balance is reported. */
   public static final long NO_BALANCE = -1;
 
-  /** A copy with other times; null for nodes up to 0.6, which cannot read them. */
+  /** A copy with other times; null for the plain layout, which has none. */
   public Outcome withTimes(StageTimes other) {
     return new Outcome(
         height, results, timestamps, firstResults, firstTimestamps, amounts, balances, other);
-  }
-
-  /** A copy without amounts, for nodes of the first release. */
-  public Outcome withoutAmounts() {
-    return amounts == null
-        ? this
-        : new Outcome(height, results, timestamps, firstResults, firstTimestamps, balances);
   }
 }

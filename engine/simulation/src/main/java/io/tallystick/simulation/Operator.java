@@ -47,27 +47,6 @@ final class Operator {
   }
 
   /**
-   * The step that docs/operate/upgrade/earlier.md requires in a group that still runs release 0.1.
-   * That release deletes its record of a removal with its log, and a replica without entries does
-   * not know that it was a member. No later release can then tell it from a new node.
-   */
-  void retireForgotten() {
-    members
-        .unstoredRemovals()
-        .forEach(
-            (replica, index) -> {
-              SimulatedNode node = nodeOf(replica);
-              if (node.replicaId().equals(replica)
-                  && !node.isOutside()
-                  && node.hasNoEntry()
-                  && nodes.stream().anyMatch(each -> each.firstReleaseDeleted(index))) {
-                wanted.remove(replica);
-                node.retire();
-              }
-            });
-  }
-
-  /**
    * The restart that docs/operate/cluster.md requires after a large correction of a majority's
    * clocks. A sole voter is such a majority.
    */

@@ -44,9 +44,6 @@ public final class Simulation {
   /** Minimum time for which that leader is then observed. */
   private static final long QUIET_NANOS = 1_000 * MS;
 
-  /** One in this many seeds upgrades its group node by node. */
-  private static final int UPGRADE_EVERY = 3;
-
   private static final int[] APPEND_BYTES = {1_024, 4_096, 32_768};
 
   private final long seed;
@@ -92,7 +89,6 @@ public final class Simulation {
             new UUID(random.nextLong(), random.nextLong()),
             members.newest(),
             APPEND_BYTES[random.nextInt(APPEND_BYTES.length)],
-            seed % UPGRADE_EVERY == 0,
             schedule,
             network,
             trace,
@@ -224,7 +220,6 @@ public final class Simulation {
     boolean more = true;
     while (more && !findings.any()) {
       more = schedule.step(nanos);
-      operator.retireForgotten();
     }
   }
 

@@ -19,7 +19,6 @@ import io.tallystick.cluster.outbox.Outboxes;
 import io.tallystick.cluster.wire.OwnAddress;
 import io.tallystick.cluster.wire.WireErrors;
 import io.tallystick.ledger.guard.GuardView;
-import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.participant.MemberDirectory;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.Id;
@@ -72,7 +71,6 @@ final class ActorNode implements AccountEngine, Connectivity {
                   .withFallback(ConfigFactory.parseResources("tallystick-cluster.conf"))));
   final AccountActorStats stats = new AccountActorStats();
   final TestLedger.Node engine;
-  volatile int format = GroupFormat.NEWEST;
   volatile boolean forwards = true;
   volatile Set<Address> silent = Set.of();
   final PeerLinks links = new PeerLinks(this, Outboxes.onReplica(system, peer -> true));
@@ -139,11 +137,6 @@ final class ActorNode implements AccountEngine, Connectivity {
   @Override
   public boolean reachesAll() {
     return silent.isEmpty();
-  }
-
-  @Override
-  public boolean allows(int version) {
-    return version <= format;
   }
 
   @Override

@@ -19,10 +19,8 @@ import io.tallystick.account.actor.OrdinaryAccounts;
 import io.tallystick.account.cluster.TransferBundle.Item;
 import io.tallystick.account.cluster.TransferBundle.Transfer;
 import io.tallystick.account.guard.GuardSettings;
-import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.protocol.Id;
 import io.tallystick.settlement.Outcome;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -323,20 +321,6 @@ class ShardedTransfersTest {
         ShardedTransfers.NAME,
         Props.empty());
     return received;
-  }
-
-  @Test
-  void untilTheLastNodeIsUpgradedTransfersAreSubmittedDirectlyAndNoBundleIsSent() {
-    ActorNode node = add(SHARDED, 1_000);
-    node.format = GroupFormat.LIMITS;
-    List<TransferBundle> received = addListener();
-
-    Awaitility.await().during(Duration.ofSeconds(1)).until(received::isEmpty);
-    payFromEveryAccount(node);
-    assertThat(node.stats.bypassed()).isEqualTo(ACCOUNTS);
-
-    node.format = GroupFormat.NEWEST;
-    await(() -> !received.isEmpty());
   }
 
   @Test

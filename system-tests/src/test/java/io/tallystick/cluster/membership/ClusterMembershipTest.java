@@ -56,7 +56,6 @@ final class ClusterMembershipTest {
     /** How often the ordering does not respond to it. */
     private final AtomicInteger refusals = new AtomicInteger();
 
-    private volatile boolean hasEarlierPeer;
     private volatile Optional<Address> leader = Optional.empty();
 
     /** Its view of a peer while it leads; by default a voter that responds. */
@@ -101,7 +100,6 @@ final class ClusterMembershipTest {
               () -> addresses,
               () -> raft(addresses),
               peer -> true,
-              () -> !hasEarlierPeer,
               () ->
                   refusals.getAndDecrement() > 0
                       ? CompletableFuture.failedStage(new IllegalStateException("no leader"))
@@ -306,7 +304,7 @@ final class ClusterMembershipTest {
   }
 
   @Test
-  void aMemberThatIsCutOffFromTheLeaderRestartsOnlyIfAPeerRunsAnEarlierRelease() throws Exception {
+  void aMemberThatIsCutOffFromTheLeaderGoesOn() {
     joinBoth();
     led(Optional.empty());
     second.system.terminate();
@@ -315,9 +313,6 @@ final class ClusterMembershipTest {
         .until(() -> !Cluster.get(first.system).state().getUnreachable().isEmpty());
     first.awaitLooks();
     assertThat(first.goesOn()).isTrue();
-
-    first.hasEarlierPeer = true;
-    assertThat(first.givesItselfUp()).isTrue();
   }
 
   @Test

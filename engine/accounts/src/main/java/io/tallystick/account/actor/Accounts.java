@@ -43,11 +43,6 @@ public interface Accounts {
     return CompletableFuture.completedStage(RequestState.NONE);
   }
 
-  /** Whether every node of the group runs a release after 0.5.0. */
-  default boolean allowsFormatSix() {
-    return true;
-  }
-
   /** Whether every node of the group counts partial reversals. */
   default boolean allowsPartialReversals() {
     return true;

@@ -20,7 +20,6 @@ import io.tallystick.account.guard.ApprovedChains;
 import io.tallystick.account.guard.GuardedAccount;
 import io.tallystick.account.guard.JournalIds;
 import io.tallystick.account.journal.EntityJournal;
-import io.tallystick.base.TallystickException;
 import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.member.KeyLimit;
@@ -135,14 +134,10 @@ public final class NodeAccounts implements Accounts {
    */
   @Override
   public CompletionStage<AccountAnswer> submit(Body body, long deadlineNanos) {
-    try {
-      return submitReadable(engine.readable(body), deadlineNanos);
-    } catch (TallystickException unfinished) {
-      return CompletableFuture.failedFuture(unfinished);
+    // The actor of a guarded account may run on any node.
+    if (!engine.allows(body.rowsFormat())) {
+      return CompletableFuture.failedFuture(body.rowsUnreadable());
     }
-  }
-
-  private CompletionStage<AccountAnswer> submitReadable(Body body, long deadlineNanos) {
     if (body.submitter().isLimited() && !isWithinLimits(body)) {
       // The ledger refuses it, so it must not wait for approvals or use a policy's window.
       return engine.submit(body, deadlineNanos).thenApply(AccountAnswer::settled);
@@ -179,9 +174,6 @@ public final class NodeAccounts implements Accounts {
   }
 
   private CompletionStage<RequestState> inquire(Set<Id> guarded, byte[] rows) {
-    if (!guarded.isEmpty() && !engine.allows(GroupFormat.SALTED)) {
-      return CompletableFuture.failedFuture(Body.upgradeUnfinished("the states of requests"));
-    }
     CompletionStage<RequestState> all = CompletableFuture.completedStage(RequestState.NONE);
     for (Id account : guarded) {
       FutureReply reply = replies.create();
@@ -191,11 +183,6 @@ public final class NodeAccounts implements Accounts {
               reply.answer(), (others, one) -> others.and(RequestState.read(one.document())));
     }
     return all;
-  }
-
-  @Override
-  public boolean allowsFormatSix() {
-    return engine.allows(GroupFormat.SALTED);
   }
 
   @Override
@@ -211,13 +198,6 @@ public final class NodeAccounts implements Accounts {
   @Override
   public CompletionStage<AccountAnswer> setPolicy(
       Id account, Policy policy, long ifVersion, Id maker) {
-    if (policy.distinctParticipants() && !engine.allows(GroupFormat.CONTRACTS)) {
-      return CompletableFuture.failedFuture(
-          Body.upgradeUnfinished("policies with distinct_participants"));
-    }
-    if (!policy.keyNames().isEmpty() && !engine.allows(GroupFormat.SALTED)) {
-      return CompletableFuture.failedFuture(Body.upgradeUnfinished("policies with key_names"));
-    }
     FutureReply reply = replies.create();
     guards.deliver(account, new AccountCommand.SetPolicy(policy, ifVersion, maker, reply));
     return reply.answer();
@@ -240,9 +220,6 @@ public final class NodeAccounts implements Accounts {
 
   @Override
   public CompletionStage<AccountAnswer> past(Id account, WaitingCursor before, int limit) {
-    if (!engine.allows(GroupFormat.SALTED)) {
-      return CompletableFuture.failedFuture(Body.upgradeUnfinished("lists of past requests"));
-    }
     FutureReply reply = replies.create();
     guards.deliver(account, new AccountCommand.ShowPast(before, limit, reply));
     return reply.answer();
@@ -271,12 +248,6 @@ public final class NodeAccounts implements Accounts {
   @Override
   public CompletionStage<AccountAnswer> decline(
       Id account, Id what, Id key, byte[] signature, String reason) {
-    if (!engine.allows(GroupFormat.CONTRACTS)) {
-      return CompletableFuture.failedFuture(Body.upgradeUnfinished("declines"));
-    }
-    if (!reason.isEmpty() && !engine.allows(GroupFormat.SALTED)) {
-      return CompletableFuture.failedFuture(Body.upgradeUnfinished("declines with a reason"));
-    }
     FutureReply reply = replies.create();
     guards.deliver(account, new AccountCommand.Decline(what, key, signature, reason, reply));
     return reply.answer();

@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 
 /** Provides a node's engine to account actors. */
 public final class RingAccountEngine implements AccountEngine {
@@ -36,7 +35,6 @@ public final class RingAccountEngine implements AccountEngine {
   private final int node;
   private final Intake intake;
   private final GroupFormat format;
-  private final BooleanSupplier readsTimes;
   private final Pipelines pipelines;
   private final Queries queries;
 
@@ -44,16 +42,9 @@ public final class RingAccountEngine implements AccountEngine {
    * @param node number of this node
    * @param intake accepts bodies on any node
    * @param format the format that all nodes of the group can read
-   * @param readsTimes whether they can all read the times in an outcome
    */
   public RingAccountEngine(
-      int node,
-      Intake intake,
-      GroupFormat format,
-      BooleanSupplier readsTimes,
-      Pipelines pipelines,
-      Queries queries) {
-    this.readsTimes = readsTimes;
+      int node, Intake intake, GroupFormat format, Pipelines pipelines, Queries queries) {
     this.node = node;
     this.intake = intake;
     this.format = format;
@@ -63,34 +54,12 @@ public final class RingAccountEngine implements AccountEngine {
 
   @Override
   public CompletionStage<Outcome> submit(Body body, long deadlineNanos) {
-    return readable(intake.submit(body, deadlineNanos));
+    return intake.submit(body, deadlineNanos);
   }
 
   @Override
   public CompletionStage<Outcome> submit(Body body, long deadlineNanos, ReturnPath path) {
-    return readable(intake.submit(body, deadlineNanos, path));
-  }
-
-  /** The transfer may come from another node, which must be able to read the outcome. */
-  private CompletionStage<Outcome> readable(CompletionStage<Outcome> outcome) {
-    if (!isAnnotated()) {
-      return outcome.thenApply(settled -> settled.withoutAmounts().withTimes(null));
-    }
-    return readsTimes.getAsBoolean()
-        ? outcome
-        : outcome.thenApply(settled -> settled.withTimes(null));
-  }
-
-  private boolean isAnnotated() {
-    return format.allows(GroupFormat.ANNOTATED);
-  }
-
-  @Override
-  public Body readable(Body body) {
-    if (!allows(body.rowsFormat())) {
-      throw body.rowsUnreadable();
-    }
-    return isAnnotated() ? body : body.withoutAnnotations();
+    return intake.submit(body, deadlineNanos, path);
   }
 
   @Override

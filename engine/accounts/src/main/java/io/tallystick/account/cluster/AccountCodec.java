@@ -29,12 +29,11 @@ import java.util.concurrent.TimeUnit;
  * describes).
  *
  * <pre>
- * kinds 1 … 4, 16, 17, 20, 21, 23 … 28, commands: i64 sequence, text of the actor that takes the answer; then
+ * kinds 1 … 4, 17, 20, 21, 23 … 28, commands: i64 sequence, text of the actor that takes the answer; then
  *   1 submit:     i32 remaining ms, body
  *   2 set policy: i64 if version, maker (two i64: high, low), i32 and bytes of the policy
  *   3 show
  *   4 approve:    what, key (two i64 each), i32 and bytes of the signature
- *  16 grant rows, as earlier releases ask: as 20 without the digest; no approvals count for it
  *  17 waiting:    u8 whether after a place; then i64 opened at, what (two i64); i32 limit
  *  20 grant rows: i32 remaining ms, chain (two i64), i32 rows, 128 bytes each, 32 bytes of the
  *                 whole chain's digest
@@ -69,7 +68,6 @@ final class AccountCodec implements WireCodec<AccountMessage> {
   private static final int PROBLEM = 7;
   private static final int WHERE = 8;
   private static final int HERE = 9;
-  private static final int EARLIER_GRANT_ROWS = 16;
   private static final int SHOW_WAITING = 17;
   private static final int GRANTED = 18;
   private static final int CONCLUDE = 19;
@@ -354,11 +352,11 @@ final class AccountCodec implements WireCodec<AccountMessage> {
       case SHOW_PAST ->
           new AccountCommand.ShowPast(new WaitingCursor(in.i64(), id(in)), in.i32(), reply);
       case INQUIRE -> new AccountCommand.Inquire(rows(in), reply);
-      case EARLIER_GRANT_ROWS, GRANT_ROWS -> {
+      case GRANT_ROWS -> {
         long deadline = deadlineNanos(in);
         Id chain = id(in);
         byte[] rows = rows(in);
-        byte[] whole = kind == GRANT_ROWS ? in.bytes(Sha256.BYTES) : new byte[Sha256.BYTES];
+        byte[] whole = in.bytes(Sha256.BYTES);
         yield new AccountCommand.GrantRows(chain, whole, rows, deadline, reply);
       }
       case LET_WAIT, LET_ANNOTATED_WAIT -> {

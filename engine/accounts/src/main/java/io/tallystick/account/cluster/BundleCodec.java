@@ -19,7 +19,7 @@ import java.util.List;
 
 /**
  * Bytes of a {@link TransferBundle} (little-endian, behind the head that {@code cluster.wire}
- * describes). Releases up to 0.5.0 cannot read them.
+ * describes).
  *
  * <pre>
  * text of the sender's address, i64 run, i64 the receiver's run, i64 sent at, u8 whether it accepts

@@ -32,7 +32,6 @@ import io.tallystick.cluster.outbox.Bundler;
 import io.tallystick.cluster.outbox.RoundPace;
 import io.tallystick.cluster.outbox.Wait;
 import io.tallystick.cluster.wire.WireErrors;
-import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.protocol.Id;
 import io.tallystick.settlement.ReturnPath;
 import java.security.SecureRandom;
@@ -50,9 +49,9 @@ import java.util.concurrent.CompletableFuture;
  * its own shard region. It runs on its senders' threads, as that region and its actors do.
  *
  * <p>These actors have no authority, so a transfer never waits for one. This node submits it itself
- * unless all nodes are upgraded, the shard has responded and is not moving, and the shard's node is
- * neither silent, stopping nor cut off from the leader. A transfer that was sent is never submitted
- * here: its caller gets the actor's response, or {@code sent_to_actor}.
+ * unless the shard has responded and is not moving, and the shard's node is neither silent,
+ * stopping nor cut off from the leader. A transfer that was sent is never submitted here: its
+ * caller gets the actor's response, or {@code sent_to_actor}.
  */
 final class ShardedTransfers extends AbstractBehavior<Message> {
   /** The same on every node, like {@link #REPLIES}. */
@@ -159,11 +158,6 @@ final class ShardedTransfers extends AbstractBehavior<Message> {
     return this;
   }
 
-  /** Nodes up to 0.5.0 have no such shards, and cannot read bundles. */
-  private boolean isUpgraded() {
-    return parts.engine.allows(GroupFormat.SALTED);
-  }
-
   private void onDeliver(Deliver delivery) {
     Submit transfer = delivery.transfer;
     int shard = parts.shards.of(delivery.account);
@@ -204,7 +198,7 @@ final class ShardedTransfers extends AbstractBehavior<Message> {
   private boolean acceptsTransfers(Address node) {
     Peer peer = peers.get(node);
     boolean there = node.equals(address) ? accepts : peer != null && peer.acceptsTransfers();
-    return there && !watch.hasLeft() && isUpgraded();
+    return there && !watch.hasLeft();
   }
 
   private static void respond(AccountReply caller, AccountAnswer answer, Throwable problem) {
@@ -307,7 +301,7 @@ final class ShardedTransfers extends AbstractBehavior<Message> {
             parts.replies.lost(node);
           }
         });
-    if (parts.settings.sharded() && isUpgraded()) {
+    if (parts.settings.sharded()) {
       watch.askAll();
     }
     if (ticks % TICKS_PER_HEARTBEAT == 0) {
@@ -319,9 +313,6 @@ final class ShardedTransfers extends AbstractBehavior<Message> {
   }
 
   private void sendHeartbeats() {
-    if (!isUpgraded()) {
-      return;
-    }
     for (Member member : cluster.state().getMembers()) {
       if (member.hasRole(ShardedAccounts.ROLE) && !member.address().equals(address)) {
         actorAt(member.address(), NAME).tell(bundle(0, List.of()));

@@ -15,7 +15,6 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.wire.WireErrors;
 import io.tallystick.ledger.format.SideKind;
 import io.tallystick.ledger.guard.GuardView;
-import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.TransferResult;
@@ -297,7 +296,7 @@ final class GuardCommandHandler {
   }
 
   byte[] snapshot() {
-    return GuardSnapshot.write(state, engine.allows(GroupFormat.SALTED));
+    return GuardSnapshot.write(state);
   }
 
   byte[] document() {

@@ -16,11 +16,8 @@ final class GuardSnapshot {
 
   private GuardSnapshot() {}
 
-  /**
-   * @param withPast false while a node of the group cannot read past requests
-   */
-  static byte[] write(GuardState state, boolean withPast) {
-    List<GuardEvent> events = new ArrayList<>(withPast ? state.past().all() : List.of());
+  static byte[] write(GuardState state) {
+    List<GuardEvent> events = new ArrayList<>(state.past().all());
     events.addAll(state.summary());
     return write(events);
   }

@@ -17,12 +17,9 @@ import io.tallystick.account.WaitingCursor;
 import io.tallystick.account.chain.Chain;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
-import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -87,20 +84,6 @@ class AccountCodecTest {
     assertThat(read.chain()).isEqualTo(ROUND);
     assertThat(read.rows()).isEqualTo(rows);
     assertThat(read.whole()).isEqualTo(whole);
-  }
-
-  @Test
-  void aRequestOfAnEarlierReleaseIsReadAndNoApprovalsCountForIt() {
-    byte[] bytes = serializer.toBinary(ask());
-    byte[] earlier = Arrays.copyOf(bytes, bytes.length - DIGEST_BYTES);
-    earlier[1] = 16;
-    CRC32C crc = new CRC32C();
-    crc.update(earlier, 0, 4);
-    crc.update(earlier, 8, earlier.length - 8);
-    ByteBuffer.wrap(earlier).order(ByteOrder.LITTLE_ENDIAN).putInt(4, (int) crc.getValue());
-    GrantRows read = (GrantRows) serializer.fromBinary(earlier, "");
-    assertThat(read.rows()).isEqualTo(rows);
-    assertThat(read.whole()).isEqualTo(new byte[DIGEST_BYTES]);
   }
 
   @Test

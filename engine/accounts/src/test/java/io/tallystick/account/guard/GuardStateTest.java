@@ -23,7 +23,7 @@ class GuardStateTest {
 
   private GuardState fromSnapshot() {
     GuardState read = new GuardState(new Id(0, 7));
-    GuardSnapshot.read(GuardSnapshot.write(state, /* withPast= */ true)).forEach(read::on);
+    GuardSnapshot.read(GuardSnapshot.write(state)).forEach(read::on);
     return read;
   }
 
@@ -46,7 +46,7 @@ class GuardStateTest {
   }
 
   @Test
-  void pastRequestsAreBoundedAndLeftOutForEarlierReleases() {
+  void pastRequestsAreBounded() {
     int requests = PastRequests.BYTES_MAX / 50;
     for (int id = 1; id <= requests; id++) {
       ends(new Id(0, id), Approval.Kind.TRANSFER, End.EXPIRED, TransferResult.CREATED);
@@ -54,8 +54,6 @@ class GuardStateTest {
     List<GuardEvent.Past> kept = fromSnapshot().past().all();
     assertThat(kept).hasSameSizeAs(state.past().all()).hasSizeBetween(requests / 4, requests - 1);
     assertThat(kept.get(kept.size() - 1).request().what()).isEqualTo(new Id(0, requests));
-    assertThat(GuardSnapshot.read(GuardSnapshot.write(state, /* withPast= */ false)))
-        .noneMatch(GuardEvent.Past.class::isInstance);
   }
 
   @Test

@@ -1,7 +1,6 @@
 package io.tallystick.api.decode;
 
 import io.tallystick.participant.Submitter;
-import io.tallystick.protocol.Id;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.BodyKind;
 import java.util.List;
@@ -34,22 +33,6 @@ public record DecodedRows(
 
   /** A ledger code that was unknown when the row was decoded. */
   public record UnknownLedger(int row, String code) {}
-
-  /** Whether an account's UUID or number is to be stored as its name. */
-  public boolean hasAccountNumbers() {
-    return kind == BodyKind.ACCOUNTS && names.stream().anyMatch(DecodedRows::isNumber);
-  }
-
-  /** A copy in which such accounts have no name. */
-  public DecodedRows withoutAccountNumbers() {
-    List<String> kept = names.stream().map(name -> isNumber(name) ? null : name).toList();
-    return new DecodedRows(
-        kind, rows, records, ids, kept, single, internalIdRows, unknownLedgers, values);
-  }
-
-  private static boolean isNumber(String name) {
-    return name != null && Id.isNumberOrUuid(name);
-  }
 
   /** Converts the rows for the engine, which takes ownership of the records. */
   public Body toBody(boolean balances, Submitter submitter) {

@@ -20,9 +20,7 @@ import java.util.List;
  *
  * <pre>
  * u8   kind (BodyKind's wire number)
- * u8   flags: 1 balances are wanted, 2 notes or names stand beside transfers,
- *      4 the rows require format 3, 8 they require format 4, 16 format 5, 32 format 6,
- *      64 format 7
+ * u8   flags: 1 balances are wanted, 64 the rows require format 7; 2 … 32 are ignored
  * i32  rows, 1 … 8190
  *      rows × 128 bytes, the request records as they are
  * i32  names; each: i32 row (ascending), u8 length 1 … 64, that many bytes of UTF-8
@@ -31,18 +29,16 @@ import java.util.List;
  *      values; each: i32 row (ascending, then by kind), u8 kind, u16 length 1 … 1024, the bytes
  * </pre>
  *
- * <p>An earlier release refuses flags that it does not know, and with them a body whose notes it
- * would lose or whose rows it would misjudge.
+ * <p>A node refuses flags that it does not know, and with them a body whose rows it would misjudge.
  *
  * <p>Of who submits, the key's number alone travels: it is all that is ordered.
  */
 final class BodyCodec {
   private static final int BALANCES = 1;
-  private static final int ANNOTATED = 2;
-  private static final int RESTRICTED = 4;
-  private static final int CONTRACTS = 8;
-  private static final int LIMITS = 16;
-  private static final int SALTED = 32;
+
+  /** 0.8 sets these for the formats 2 to 6, which every node reads. */
+  private static final int IGNORED = 2 | 4 | 8 | 16 | 32;
+
   private static final int CAPPED = 64;
   private static final int FIXED_BYTES = 2 + 3 * Integer.BYTES;
   private static final int NAME_HEAD_BYTES = Integer.BYTES + 1;
@@ -87,13 +83,8 @@ final class BodyCodec {
   }
 
   static void write(WireWriter out, Body body) {
-    int flags = (body.balances() ? BALANCES : 0) | (body.isAnnotated() ? ANNOTATED : 0);
-    int format = body.rowsFormat();
-    flags |= format >= BatchFormat.RESTRICTED ? RESTRICTED : 0;
-    flags |= format >= BatchFormat.CONTRACTS ? CONTRACTS : 0;
-    flags |= format >= BatchFormat.LIMITS ? LIMITS : 0;
-    flags |= format >= BatchFormat.SALTED ? SALTED : 0;
-    flags |= format >= BatchFormat.CAPPED ? CAPPED : 0;
+    int flags =
+        (body.balances() ? BALANCES : 0) | (body.rowsFormat() >= BatchFormat.CAPPED ? CAPPED : 0);
     out.u8(body.kind().wireNumber()).u8(flags).i32(body.rows());
     out.bytes(body.records(), 0, body.rows() * Body.RECORD_BYTES);
     List<String> names = body.names();
@@ -119,8 +110,7 @@ final class BodyCodec {
   static Body read(WireReader in) throws Unknown {
     BodyKind kind = kind(in.u8());
     int flags = in.u8();
-    if ((flags & ~(BALANCES | ANNOTATED | RESTRICTED | CONTRACTS | LIMITS | SALTED | CAPPED))
-        != 0) {
+    if ((flags & ~(BALANCES | IGNORED | CAPPED)) != 0) {
       throw new Unknown("a body with the unknown flags " + flags);
     }
     int rows = in.count(1, Body.ROWS_MAX, "rows of a body");

@@ -21,7 +21,7 @@ sealed interface ForwardMessage extends ForwarderCommand {
    * @param address the sender's Akka address, for the response
    * @param history the history of the intended group
    * @param remainingMs time until its deadline
-   * @param trace null in the first layout, which is all that releases up to 0.6 can read
+   * @param trace null in the plain layout, which gateways use
    */
   record Forward(
       long sender,
@@ -32,7 +32,7 @@ sealed interface ForwardMessage extends ForwarderCommand {
       Body body,
       Trace trace)
       implements ForwardMessage {
-    /** In the first layout. */
+    /** In the plain layout. */
     Forward(long sender, long sequence, String address, long history, int remainingMs, Body body) {
       this(sender, sequence, address, history, remainingMs, body, null);
     }
@@ -65,8 +65,8 @@ sealed interface ForwardMessage extends ForwarderCommand {
       implements ForwardMessage {}
 
   /**
-   * Messages that travel together, at least one. Releases up to 0.5.0 cannot read it, so only a
-   * body that came in a bundle gets its response in one.
+   * Messages that travel together, at least one. Only a body that came in a bundle gets its
+   * response in one; a gateway of 0.8 sends none.
    */
   record Bundle(List<ForwardMessage> messages) implements ForwardMessage {
     @Override

@@ -23,7 +23,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 
 /** Sends numbered bodies and waits for their responses. */
 final class Forwarder extends AbstractBehavior<ForwarderCommand> {
@@ -32,7 +31,6 @@ final class Forwarder extends AbstractBehavior<ForwarderCommand> {
 
   private final ForwardSettings settings;
   private final LeaderView leaders;
-  private final BooleanSupplier bundles;
   private final Outboxes outboxes;
   private final TimerScheduler<ForwarderCommand> timers;
   private final ActorRefResolver resolver;
@@ -49,30 +47,24 @@ final class Forwarder extends AbstractBehavior<ForwarderCommand> {
       TimerScheduler<ForwarderCommand> timers,
       ForwardSettings settings,
       LeaderView leaders,
-      BooleanSupplier bundles,
       Outboxes outboxes) {
     super(context);
     this.outboxes = outboxes;
     this.settings = settings;
     this.leaders = leaders;
-    this.bundles = bundles;
     this.timers = timers;
     this.resolver = ActorRefResolver.get(context.getSystem());
     this.ownAddress = OwnAddress.of(context.getSystem()).toString();
     this.outstanding = new Outstanding(settings.leaderLostGraceMs());
   }
 
-  /**
-   * @param bundles whether every possible leader can read bundles
-   */
   static Behavior<ForwarderCommand> create(
-      ForwardSettings settings, LeaderView leaders, BooleanSupplier bundles, Outboxes outboxes) {
+      ForwardSettings settings, LeaderView leaders, Outboxes outboxes) {
     Behavior<ForwarderCommand> forwarder =
         Behaviors.setup(
             context ->
                 Behaviors.withTimers(
-                    timers ->
-                        new Forwarder(context, timers, settings, leaders, bundles, outboxes)));
+                    timers -> new Forwarder(context, timers, settings, leaders, outboxes)));
     return Behaviors.supervise(forwarder).onFailure(SupervisorStrategy.restart());
   }
 
@@ -127,8 +119,7 @@ final class Forwarder extends AbstractBehavior<ForwarderCommand> {
               outboxes.to(intake, Lane.LARGE),
               intake,
               ForwardCodec::bytesMax,
-              bodies ->
-                  bundles.getAsBoolean() ? List.of(new ForwardMessage.Bundle(bodies)) : bodies);
+              bodies -> List.of(new ForwardMessage.Bundle(bodies)));
       target = address;
     }
     return toIntake;

@@ -10,7 +10,7 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.forward.LeaderView.Leader;
 import io.tallystick.cluster.outbox.Outboxes;
 import io.tallystick.cluster.outbox.RoundPace;
-import io.tallystick.ledger.format.BatchFormat;
+import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.ordering.transport.PeerAddresses;
 import io.tallystick.ordering.transport.SendersThread;
 import io.tallystick.settlement.Body;
@@ -24,7 +24,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
-import java.util.function.BooleanSupplier;
 
 /**
  * Accepts bodies on any node: if this node leads, they go into its own ring, otherwise to the
@@ -49,9 +48,6 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
   private final AtomicLong sent = new AtomicLong();
   private final AtomicLong confirmed = new AtomicLong();
 
-  /** The last leader that could not read names and notes of transfers; null for none. */
-  private volatile Leader olderLeader;
-
   private volatile boolean closed;
 
   /**
@@ -67,7 +63,6 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
       Intake local,
       LeaderView leaders,
       PeerAddresses addresses,
-      BooleanSupplier bundles,
       BiPredicate<Integer, Integer> isTooNewFor,
       Outboxes outboxes) {
     this.isTooNewFor = isTooNewFor;
@@ -78,7 +73,7 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
     this.addresses = addresses;
     this.forwarder =
         system.systemActorOf(
-            Forwarder.create(settings, leaders, bundles, outboxes),
+            Forwarder.create(settings, leaders, outboxes),
             settings.answersName(),
             SendersThread.dispatcher());
     // The receiver's name determines the lane of a message, so large responses require a separate
@@ -103,7 +98,6 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
    * Starts forwarding on a node with its own ring.
    *
    * @param local this node's ring
-   * @param bundles whether all nodes of the group can read bundles of bodies
    * @param isTooNewFor whether a node is known not to read a format
    */
   public static ForwardingIntake onReplica(
@@ -112,16 +106,14 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
       Intake local,
       LeaderView leaders,
       PeerAddresses addresses,
-      BooleanSupplier bundles,
       BiPredicate<Integer, Integer> isTooNewFor,
       Outboxes outboxes) {
-    return new ForwardingIntake(
-        system, settings, local, leaders, addresses, bundles, isTooNewFor, outboxes);
+    return new ForwardingIntake(system, settings, local, leaders, addresses, isTooNewFor, outboxes);
   }
 
   /**
    * Starts forwarding on a node without a ring, which never leads. It does not know the group's
-   * format, so it sends no bundles or packets.
+   * format, and sends no packets.
    */
   public static ForwardingIntake onGateway(
       ActorSystem<?> system,
@@ -137,7 +129,6 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
         none,
         leaders,
         addresses,
-        () -> false,
         (node, format) -> false,
         Outboxes.onGateway(system));
   }
@@ -163,41 +154,19 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
     }
     Route route = new Route(leader, address, deadlineNanos, path);
     int format = body.rowsFormat();
-    if (format > BatchFormat.FIRST) {
-      // The leader's refusal could be lost, which would leave the outcome unknown. Other members
-      // are left to the leader, since it may have reports that this node lacks.
-      if (isTooNewFor.test(leader.node(), format)) {
-        return CompletableFuture.failedFuture(body.rowsUnreadable());
-      }
-      return send(body, route)
-          .exceptionallyCompose(
-              problem ->
-                  CompletableFuture.failedStage(
-                      ForwardErrors.isUnreadable(problem) ? body.rowsUnreadable() : problem));
-    }
-    if (!body.isAnnotated()) {
+    if (format <= GroupFormat.OLDEST) {
       return send(body, route);
     }
-    return leader.equals(olderLeader)
-        ? sendPlain(body, route)
-        : send(body, route)
-            .exceptionallyCompose(
-                problem -> {
-                  if (!ForwardErrors.isUnreadable(problem)) {
-                    return CompletableFuture.failedStage(problem);
-                  }
-                  olderLeader = leader;
-                  return sendPlain(body, route);
-                });
-  }
-
-  /** Sends a body to a leader with an earlier release; fails if information would be lost. */
-  private CompletionStage<Outcome> sendPlain(Body body, Route route) {
-    try {
-      return send(body.withoutAnnotations(), route);
-    } catch (TallystickException unfinished) {
-      return CompletableFuture.failedFuture(unfinished);
+    // The leader's refusal could be lost, which would leave the outcome unknown. Other members are
+    // left to the leader, since it may have reports that this node lacks.
+    if (isTooNewFor.test(leader.node(), format)) {
+      return CompletableFuture.failedFuture(body.rowsUnreadable());
     }
+    return send(body, route)
+        .exceptionallyCompose(
+            problem ->
+                CompletableFuture.failedStage(
+                    ForwardErrors.isUnreadable(problem) ? body.rowsUnreadable() : problem));
   }
 
   private TallystickException refusal(Address address, long deadlineNanos) {

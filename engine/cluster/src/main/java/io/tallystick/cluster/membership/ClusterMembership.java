@@ -13,7 +13,6 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import akka.cluster.Cluster;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.SelfRemoved;
-import akka.cluster.typed.SelfUp;
 import akka.cluster.typed.Subscribe;
 import akka.remote.UniqueAddress;
 import io.tallystick.cluster.internals.ClusterInternals;
@@ -27,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -41,17 +39,11 @@ import org.slf4j.LoggerFactory;
  * JoinTargets}), and its leader removes members ({@link Removals}). A leader that is no full member
  * yet acts through a follower that is.
  *
- * <p>Only a new actor system can join again, so a member restarts if
- *
- * <ul>
- *   <li>it learns that it was removed;
- *   <li>its leader is in another cluster, since two clusters never merge;
- *   <li>it has been cut off from the leader for long while a peer runs 0.6, which removes it
- *       without notice.
- * </ul>
+ * <p>Only a new actor system can join again, so a member restarts if it learns that it was removed,
+ * or if its leader is in another cluster, since two clusters never merge.
  *
  * <p>Every request to another node is a {@link UniqueAddress}, whose meaning depends on the actor
- * that receives it. A node of 0.6 thus ignores the requests that it does not know.
+ * that receives it.
  */
 public final class ClusterMembership {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterMembership.class);
@@ -65,11 +57,7 @@ public final class ClusterMembership {
   /** Receives a run that must leave the cluster, which may be this node's. */
   private static final String REMOVALS = "removals";
 
-  /** Exists while this node is a full member; nodes of 0.6 check it on their leader. */
-  private static final String IN_CLUSTER = "in-cluster";
-
   private static final int VIEW_VALID_TICKS = 4;
-  private static final int CUT_OFF_TICKS_MAX = 80;
 
   /** For the first peer. Each further one waits as long again, so that they restart in turn. */
   private static final int APART_TICKS_MAX = 30;
@@ -94,7 +82,6 @@ public final class ClusterMembership {
 
   /**
    * @param reaches whether all lanes to a node respond
-   * @param notifiesOfRemoval false while a peer is known to run 0.6 or earlier
    * @param ordered completes once the node has started and a majority has confirmed a read barrier;
    *     called until it succeeds. The node joins only then
    * @param downed called if this node is removed while it runs
@@ -103,7 +90,6 @@ public final class ClusterMembership {
       ClusterMembers peers,
       Supplier<RaftView> raft,
       Predicate<Address> reaches,
-      BooleanSupplier notifiesOfRemoval,
       Supplier<? extends CompletionStage<?>> ordered,
       Runnable downed) {}
 
@@ -133,7 +119,6 @@ public final class ClusterMembership {
   private List<Address> asked = List.of();
   private boolean mayJoin;
   private long ticks;
-  private int cutOffTicks;
   private int apartTicks;
 
   private ClusterMembership(
@@ -163,7 +148,6 @@ public final class ClusterMembership {
 
   private Behavior<Object> begin() {
     var subscriptions = akka.cluster.typed.Cluster.get(context.getSystem()).subscriptions();
-    subscriptions.tell(new Subscribe<>(context.getSelf().narrow(), SelfUp.class));
     subscriptions.tell(new Subscribe<>(context.getSelf().narrow(), SelfRemoved.class));
     receive(VIEWS, ViewWanted::new);
     receive(REMOVALS, Remove::new);
@@ -179,7 +163,6 @@ public final class ClusterMembership {
         .onMessage(
             ClusterView.class,
             view -> after(() -> views.put(view.viewer().address(), new Received(view, ticks))))
-        .onMessage(SelfUp.class, up -> after(() -> context.spawn(Behaviors.ignore(), IN_CLUSTER)))
         .onMessage(SelfRemoved.class, this::ended)
         .build();
   }
@@ -236,13 +219,12 @@ public final class ClusterMembership {
             });
     if (own.has(self)) {
       notifyRemoved(own);
-      checkCutOff(raft, own);
       checkApart(own, deciding);
     } else {
       peers().stream()
           .filter(peer -> !peer.equals(self.address()))
           .forEach(peer -> send(peer, NAME, self));
-      join(joinTargets.tick(raft, deciding));
+      join(joinTargets.seeds(raft, deciding));
     }
   }
 
@@ -315,14 +297,6 @@ public final class ClusterMembership {
         .collect(Collectors.toSet());
   }
 
-  private void checkCutOff(RaftView raft, ClusterView own) {
-    boolean isCutOff = raft.leader().isEmpty() && !own.brokenLinks().isEmpty();
-    cutOffTicks = isCutOff && !parts.notifiesOfRemoval().getAsBoolean() ? cutOffTicks + 1 : 0;
-    if (cutOffTicks == CUT_OFF_TICKS_MAX) {
-      leave("is cut off from the leader");
-    }
-  }
-
   private void checkApart(ClusterView own, Optional<ClusterView> deciding) {
     Optional<ClusterView> without =
         deciding.filter(view -> view.viewerIs(Status.UP) && !view.has(self));
@@ -336,13 +310,9 @@ public final class ClusterMembership {
       // unknown nodes.
       ClusterInternals.joinAgain(cluster, member.address());
     } else if (apartTicks == APART_TICKS_MAX * (1 + Math.max(0, peers().indexOf(self.address())))) {
-      leave("is in a different Akka cluster than its leader");
+      LOG.warn("this node is in a different Akka cluster than its leader");
+      remove(self);
     }
-  }
-
-  private void leave(String reason) {
-    LOG.warn("this node {}", reason);
-    remove(self);
   }
 
   /** In the same order on all nodes. */

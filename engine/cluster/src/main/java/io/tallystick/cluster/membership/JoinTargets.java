@@ -17,14 +17,9 @@ import java.util.stream.Stream;
  * nodes that follow it: after a recovery, other peers may still run in the epoch that has ended.
  */
 final class JoinTargets {
-  /**
-   * How long to wait for the view of a leader that responds to probes. A node of 0.6 sends none.
-   */
-  static final int VIEW_TICKS_MAX = 4;
 
   private final Address self;
   private final Predicate<Address> reaches;
-  private int ticksWithoutView;
 
   JoinTargets(Address self, Predicate<Address> reaches) {
     this.self = self;
@@ -32,18 +27,17 @@ final class JoinTargets {
   }
 
   /**
-   * Counts a tick; returns Akka's seed nodes, or none if this node must wait.
+   * Returns Akka's seed nodes, or none if this node must wait.
    *
    * @param view on a follower the leader's; on the leader that of a follower that is a full member
    */
-  List<Address> tick(RaftView raft, Optional<ClusterView> view) {
+  List<Address> seeds(RaftView raft, Optional<ClusterView> view) {
     if (raft.isLedBy(self)) {
       return raft.hasMajority() ? ofLeader(raft, view) : List.of();
     }
-    Optional<Address> leader = raft.leader().filter(reaches);
-    ticksWithoutView = leader.isPresent() && view.isEmpty() ? ticksWithoutView + 1 : 0;
-    boolean joins = view.map(this::reachesAllMembers).orElse(ticksWithoutView > VIEW_TICKS_MAX);
-    return joins ? leader.stream().toList() : List.of();
+    return view.filter(this::reachesAllMembers).isPresent()
+        ? raft.leader().filter(reaches).stream().toList()
+        : List.of();
   }
 
   private List<Address> ofLeader(RaftView raft, Optional<ClusterView> view) {

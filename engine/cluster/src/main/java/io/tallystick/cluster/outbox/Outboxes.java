@@ -107,7 +107,7 @@ public final class Outboxes {
 
   /**
    * Whether a peer can read packets, {@link io.tallystick.settlement.ReturnPath return paths} and
-   * {@link io.tallystick.settlement.StageTimes times}, and no member is known to lack that.
+   * {@link io.tallystick.settlement.StageTimes times}: every replica, but no gateway.
    */
   public boolean isCurrent(Address peer) {
     return readsPackets.test(peer);

@@ -4,7 +4,7 @@ import io.tallystick.settlement.ClockReading;
 import java.util.List;
 
 /**
- * One round of messages on the ordinary lane. Releases up to 0.6 cannot read it.
+ * One round of messages on the ordinary lane. Gateways get none.
  *
  * @param from the sender's address
  * @param parts at least one

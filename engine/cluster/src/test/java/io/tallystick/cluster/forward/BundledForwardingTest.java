@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Bodies and responses travel in bundles, but never to a node that cannot read them. */
+/** Bodies and responses travel in bundles, except those of a gateway of 0.8. */
 class BundledForwardingTest extends ForwardingCase {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
@@ -48,18 +48,14 @@ class BundledForwardingTest extends ForwardingCase {
     assertThat(ring1.submitted).map(Body::rows).isEqualTo(rows);
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aBodyIsBundledOnlyIfAllNodesCanReadThat(boolean upgraded) {
-    bundles = upgraded;
+  @Test
+  void aBodyIsBundled() {
     leaderNode = 3;
     CompletableFuture<ForwardMessage> received = listen(system3, settings.intakeName());
 
     node2.submit(body(1), inMs(20_000));
 
-    assertThat(received)
-        .succeedsWithin(PATIENCE)
-        .isInstanceOf(upgraded ? ForwardMessage.Bundle.class : ForwardMessage.Forward.class);
+    assertThat(received).succeedsWithin(PATIENCE).isInstanceOf(ForwardMessage.Bundle.class);
   }
 
   @ParameterizedTest

@@ -62,7 +62,7 @@ class DirectAnswersTest extends ForwardingCase {
   }
 
   @Test
-  void beforeAllNodesAreUpgradedNeitherPathsNorTimesTravel() {
+  void beforeTheLeaderHasReportedNeitherPathsNorTimesTravel() {
     current = false;
     assertThat(join(submit()).times()).isNull();
     assertThat(direct).isEmpty();

@@ -10,11 +10,7 @@ import io.tallystick.cluster.forward.ForwardMessage.Forward;
 import io.tallystick.cluster.forward.ForwardMessage.Refusal;
 import io.tallystick.cluster.forward.ForwardMessage.Unreadable;
 import io.tallystick.participant.Submitter;
-import io.tallystick.protocol.AccountFlags;
-import io.tallystick.protocol.AccountRequest;
-import io.tallystick.protocol.member.KeyLimit;
 import io.tallystick.protocol.member.ParticipantRequest;
-import io.tallystick.protocol.member.ValueKind;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.BodyKind;
 import io.tallystick.settlement.Outcome;
@@ -229,30 +225,6 @@ class ForwardCodecTest {
     assertThat(came.address()).isEqualTo(ADDRESS);
   }
 
-  /** Without the flag, a leader of an earlier release would answer {@code reserved_flag}. */
-  @Test
-  void aRestrictedAccountIsMarkedWithAFlagThatEarlierReleasesRefuse() {
-    byte[] account = new byte[Body.RECORD_BYTES];
-    Body body = new Body(BodyKind.ACCOUNTS, 1, account, List.of(), false);
-    int flagsAt = 24 + 4 + ADDRESS.length() + 8 + 4 + 1;
-    assertThat(bytes(new Forward(3, 4, ADDRESS, 0x1122, 1_000, body))[flagsAt]).isZero();
-
-    AccountRequest.flags(account, 0, AccountFlags.RESTRICTED);
-    assertThat(bytes(new Forward(3, 4, ADDRESS, 0x1122, 1_000, body))[flagsAt]).isEqualTo((byte) 4);
-  }
-
-  @Test
-  void aConfinedLimitHasAFlagThatEarlierReleasesRefuse() {
-    byte[] limits = KeyLimit.write(List.of(KeyLimit.parse("hold:1:1:1:own")));
-    Body body =
-        new Body(BodyKind.KEYS, 1, new byte[Body.RECORD_BYTES], List.of(), false)
-            .with(List.of(new Body.Value(0, ValueKind.LIMITS, limits)));
-    int flagsAt = 24 + 4 + ADDRESS.length() + 8 + 4 + 1;
-    byte[] bytes = bytes(new Forward(3, 4, ADDRESS, 0x1122, 1_000, body));
-    assertThat(bytes[flagsAt] & 32).isEqualTo(32);
-    assertThat(read(bytes)).isInstanceOf(Forward.class);
-  }
-
   @Test
   void aNewParticipantHasAFlagThatEarlierReleasesRefuse() {
     byte[] row = new byte[Body.RECORD_BYTES];
@@ -278,11 +250,13 @@ class ForwardCodecTest {
   }
 
   @Test
-  void aBodyWithNotesHasAFlagThatEarlierReleasesRefuse() {
+  void theFlagsThatAnEarlierReleaseSetsForFormatsTwoToSixAreIgnored() {
     Body noted = Samples.transfers(2).with(List.of(new Body.Value(1, 7, new byte[] {0x51})));
     byte[] bytes = bytes(new Forward(3, 4, ADDRESS, 0x1122, 1_000, noted));
-    assertThat(bytes[24 + 4 + ADDRESS.length() + 8 + 4 + 1] & 2).isEqualTo(2);
-    assertThat(((Forward) read(bytes)).body()).usingRecursiveComparison().isEqualTo(noted);
+    bytes[24 + 4 + ADDRESS.length() + 8 + 4 + 1] |= 2 | 4 | 8 | 16 | 32;
+    assertThat(((Forward) read(resummed(bytes))).body())
+        .usingRecursiveComparison()
+        .isEqualTo(noted);
   }
 
   private static Body submitted() {

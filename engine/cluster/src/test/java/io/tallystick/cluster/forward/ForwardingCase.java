@@ -50,7 +50,6 @@ abstract class ForwardingCase {
   final GroupFormat formats2 = new GroupFormat(2, () -> null);
   volatile int leaderNode = 1;
   volatile long term = 1;
-  volatile boolean bundles = true;
   ForwardingIntake node1;
   ForwardingIntake node2;
   ForwardingIntake gateway;
@@ -108,7 +107,6 @@ abstract class ForwardingCase {
             ring1,
             view(1),
             addresses::get,
-            () -> bundles,
             (node, format) -> false,
             links1.outboxes());
     node2 =
@@ -118,7 +116,6 @@ abstract class ForwardingCase {
             ring2,
             view(2),
             addresses::get,
-            () -> bundles,
             formats2::isTooNewFor,
             links2.outboxes());
     gateway = ForwardingIntake.onGateway(system3, settings, view(3), addresses::get);

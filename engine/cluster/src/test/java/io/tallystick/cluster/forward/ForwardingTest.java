@@ -9,10 +9,8 @@ import akka.actor.typed.ActorSystem;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.forward.LeaderView.Leader;
-import io.tallystick.ledger.format.SideKind;
 import io.tallystick.ordering.members.GroupFormat;
-import io.tallystick.protocol.AccountFlags;
-import io.tallystick.protocol.AccountRequest;
+import io.tallystick.protocol.member.ParticipantRequest;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.BodyKind;
 import io.tallystick.settlement.Outcome;
@@ -65,54 +63,33 @@ class ForwardingTest extends ForwardingCase {
     assertThat(node2.bodiesSent()).isEqualTo(4);
   }
 
-  /** It refuses bodies with names of transfers. Each leader is tried once. */
-  @Test
-  void aLeaderOfTheFirstReleaseGetsTransfersWithoutTheirNames() {
-    Body named = new Body(BodyKind.TRANSFERS, 1, Samples.records(1), List.of("invoice:1"), false);
-    ring1.answer =
-        body ->
-            body.isAnnotated()
-                ? CompletableFuture.failedFuture(ForwardErrors.unreadable("flags 2"))
-                : CompletableFuture.completedFuture(Samples.created(1));
-    join(node2.submit(named, inMs(10_000)));
-    join(node2.submit(named, inMs(10_000)));
-    assertThat(ring1.submitted).extracting(Body::isAnnotated).containsExactly(true, false, false);
-    Body.Value note = new Body.Value(0, SideKind.NOTE, new byte[] {'n'});
-    Body noted = named.with(List.of(note));
-    assertRefused(node2.submit(noted, inMs(10_000)), ErrorKind.UNAVAILABLE, "upgrade_unfinished");
-    assertThat(ring1.submitted).hasSize(3);
-    term = 2;
-    ring1.answer = body -> CompletableFuture.completedFuture(Samples.created(1));
-    join(node2.submit(noted, inMs(10_000)));
-    assertThat(ring1.submitted.get(3).isAnnotated()).isTrue();
+  private static Body newParticipant() {
+    byte[] row = new byte[Body.RECORD_BYTES];
+    ParticipantRequest.write(row, 0, "bank-a", 0, ParticipantRequest.ZERO_CAP, 0, 1);
+    return new Body(BodyKind.PARTICIPANTS, 1, row, List.of(), false);
   }
 
   @Test
-  void aLeaderOfAnEarlierReleaseMakesRestrictionsWaitForTheUpgrade() {
-    byte[] account = new byte[Body.RECORD_BYTES];
-    AccountRequest.flags(account, 0, AccountFlags.RESTRICTED);
-    for (BodyKind kind : List.of(BodyKind.ACCOUNTS, BodyKind.RESTRICTIONS)) {
-      Body body = new Body(kind, 1, account, List.of(), false);
-      ring1.answer = any -> CompletableFuture.failedFuture(ForwardErrors.unreadable("flags 4"));
-      assertRefused(
-          gateway.submit(body, inMs(10_000)), ErrorKind.UNAVAILABLE, "upgrade_unfinished");
+  void aLeaderOfAnEarlierReleaseMakesNewParticipantsWaitForTheUpgrade() {
+    Body body = newParticipant();
+    ring1.answer = any -> CompletableFuture.failedFuture(ForwardErrors.unreadable("flags 64"));
+    assertRefused(gateway.submit(body, inMs(10_000)), ErrorKind.UNAVAILABLE, "upgrade_unfinished");
 
-      ring1.answer = any -> CompletableFuture.completedFuture(Samples.created(1));
-      assertThat(join(gateway.submit(body, inMs(10_000))).results()).containsExactly(0);
-    }
+    ring1.answer = any -> CompletableFuture.completedFuture(Samples.created(1));
+    assertThat(join(gateway.submit(body, inMs(10_000))).results()).containsExactly(0);
   }
 
   @Test
   void aFollowerKeepsBackOnlyWhatItsLeaderIsKnownNotToRead() {
-    Body body = new Body(BodyKind.RESTRICTIONS, 1, new byte[Body.RECORD_BYTES], List.of(), false);
-    formats2.reported(3, GroupFormat.ANNOTATED, 0);
+    Body body = newParticipant();
+    formats2.reported(3, GroupFormat.OLDEST);
     assertThat(join(node2.submit(body, inMs(10_000))).results()).containsExactly(0);
 
-    formats2.reported(1, GroupFormat.ANNOTATED, 0);
+    formats2.reported(1, GroupFormat.OLDEST);
     assertRefused(node2.submit(body, inMs(10_000)), ErrorKind.UNAVAILABLE, "upgrade_unfinished");
     assertThat(node2.bodiesSent()).isEqualTo(1);
 
-    formats2.reported(1, GroupFormat.RESTRICTED, 0);
+    formats2.reported(1, GroupFormat.CAPPED);
     assertThat(join(node2.submit(body, inMs(10_000))).results()).containsExactly(0);
   }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Real remoting. The peers run none of this package, like nodes of 0.6. */
+/** Real remoting. The peers run none of this package. */
 @Tag("ci")
 final class LanesTest {
   private static final String LARGE =

@@ -15,7 +15,7 @@ final class JoinTargetsTest {
       new JoinTargets(Views.address(1), node -> Views.node(node) != 3);
 
   private String asked(RaftView raft, Optional<ClusterView> view) {
-    return targets.tick(raft, view).stream().map(Views::node).toList().toString();
+    return targets.seeds(raft, view).stream().map(Views::node).toList().toString();
   }
 
   @ParameterizedTest
@@ -54,10 +54,7 @@ final class JoinTargetsTest {
   }
 
   @Test
-  void aFollowerJoinsALeaderThatSendsNoViews() {
-    for (int tick = 0; tick < JoinTargets.VIEW_TICKS_MAX; tick++) {
-      assertThat(asked(Views.following(2), Optional.empty())).isEqualTo("[]");
-    }
-    assertThat(asked(Views.following(2), Optional.empty())).isEqualTo("[2]");
+  void aFollowerWaitsForItsLeadersView() {
+    assertThat(asked(Views.following(2), Optional.empty())).isEqualTo("[]");
   }
 }

@@ -92,7 +92,6 @@ final class MemberAnnouncer implements AutoCloseable {
             place.peers().addresses().keySet(),
             service.invitations(),
             departures,
-            formats.format(),
             belonged);
     ledgerRoom = pipelines.room();
     fitness = new LeaderFitness(newOrdering, service, room);
@@ -129,8 +128,7 @@ final class MemberAnnouncer implements AutoCloseable {
             fitness.look());
     for (int node : directory.all().keySet()) {
       if (node != self.node()) {
-        link.tellFormat(node);
-        link.tell(node, new MemberMessage.ReadsMessages(self.node(), PeerReleases.MESSAGES));
+        link.tellRelease(node);
         link.tell(node, hello);
         link.tell(node, new MemberMessage.Built(self.node(), BuildVersion.commit()));
         link.tell(node, new MemberMessage.Heap(self.node(), ledgerRoom.ownHeapBytes()));

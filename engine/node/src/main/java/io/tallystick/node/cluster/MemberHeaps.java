@@ -23,7 +23,7 @@ final class MemberHeaps {
     reports.put(heap.from(), new Report(heap, nowNanos));
   }
 
-  /** The smallest heap of these nodes; empty if none has reported one, as in earlier releases. */
+  /** The smallest heap of these nodes; empty if none has reported one. */
   Optional<MemberMessage.Heap> smallest(Collection<Integer> nodes, long nowNanos) {
     return reports.values().stream()
         .filter(report -> nowNanos - report.atNanos <= REPORT_NANOS_MAX)

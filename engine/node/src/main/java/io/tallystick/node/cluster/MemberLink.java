@@ -95,7 +95,7 @@ public final class MemberLink {
         asked.complete(answer);
       }
     } else if (message instanceof MemberMessage.WhoAreYou who) {
-      tellFormat(who.from());
+      tellRelease(who.from());
       send("members", who.from(), service.whoAmI(who.request()));
     } else if (message instanceof MemberMessage.WantTime want) {
       send("members", want.from(), new MemberMessage.Time(self, want.request(), service.time()));
@@ -173,6 +173,12 @@ public final class MemberLink {
   /** Reports to a node which format this one can read. */
   void tellFormat(int node) {
     tell(node, new MemberMessage.Reads(self, GroupFormat.NEWEST));
+  }
+
+  /** Reports its format and its messages. Without them, a node of 0.8 takes this one for older. */
+  void tellRelease(int node) {
+    tellFormat(node);
+    tell(node, new MemberMessage.ReadsMessages(self, PeerReleases.MESSAGES));
   }
 
   /** Sends a message without confirmation. */

@@ -164,13 +164,12 @@ public sealed interface MemberMessage {
       implements MemberMessage, Announced {}
 
   /**
-   * A node's clock and journal position, sent with each {@link Hello}. It is a separate message,
-   * since older releases cannot read a longer one.
+   * A node's clock and journal position, sent with each {@link Hello}.
    *
    * @param wallNanos its wall clock when it sent the message, nanoseconds since 1970
    * @param journalledHeight journalled height known to it; -1 if unknown
    * @param receiverAheadNanos minimum by which the receiver's clock is ahead of the sender's; 0 if
-   *     unknown, as with older releases
+   *     unknown
    */
   record Standing(int from, long wallNanos, long journalledHeight, long receiverAheadNanos)
       implements MemberMessage {}
@@ -191,7 +190,8 @@ public sealed interface MemberMessage {
   record Built(int from, String commit) implements MemberMessage {}
 
   /**
-   * The newest {@link PeerReleases#MESSAGES} that the sender can read; before each {@link Hello}.
+   * The newest {@link PeerReleases#MESSAGES} that the sender can read; before each {@link Hello}
+   * and {@link IAm}.
    */
   record ReadsMessages(int from, int messages) implements MemberMessage {}
 

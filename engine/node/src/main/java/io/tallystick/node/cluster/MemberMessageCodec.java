@@ -25,6 +25,9 @@ import java.util.zip.CRC32C;
  * a CRC32C u32 of everything before. Numbers are big-endian, as written by {@link
  * DataOutputStream}; texts are its modified UTF-8 with a length; byte strings have an i32 length; a
  * membership uses {@link Membership#encode}.
+ *
+ * <p>A new message gets a type of its own. The reports that travel as {@code DONE} or {@code
+ * REFUSED} with a negative request number keep that layout because 0.8 reads it.
  */
 final class MemberMessageCodec {
   private static final int CHECKSUM_BYTES = 4;
@@ -104,8 +107,7 @@ final class MemberMessageCodec {
     } else if (message instanceof MemberMessage.Done done) {
       request(out, DONE, done.from(), done.request());
     } else if (message instanceof MemberMessage.Reads reads) {
-      // Earlier releases log an error for each unknown type, but silently drop a response to a
-      // request that they never made. Request numbers are above 0.
+      // Request numbers are above 0.
       request(out, DONE, reads.from(), -reads.format());
     } else if (message instanceof MemberMessage.Removed removed) {
       request(out, REMOVED, removed.from(), 0);
@@ -119,8 +121,7 @@ final class MemberMessageCodec {
       out.writeBoolean(hello.complete());
       out.writeBoolean(hello.fit());
     } else if (message instanceof MemberMessage.Standing standing) {
-      // In place of the request number, which this message does not have: older releases cannot
-      // read a longer message.
+      // In place of the request number, which this message does not have.
       request(out, STANDING, standing.from(), standing.receiverAheadNanos());
       out.writeLong(standing.wallNanos());
       out.writeLong(standing.journalledHeight());
@@ -197,7 +198,7 @@ final class MemberMessageCodec {
     out.writeLong(request);
   }
 
-  /** Writes a text as a refusal of a request that was never made, which earlier releases drop. */
+  /** Writes a text as a refusal of a request that was never made. */
   private static void report(DataOutputStream out, int from, long request, String code, String text)
       throws IOException {
     refused(
@@ -210,7 +211,6 @@ final class MemberMessageCodec {
     out.writeUTF(refused.kind().name());
     out.writeUTF(refused.code());
     out.writeUTF(refused.message());
-    // Omitted if there are none, so that older releases can read the rest.
     if (!refused.field().isEmpty()) {
       out.writeUTF(refused.field());
       out.writeUTF(refused.value());

@@ -2,7 +2,6 @@ package io.tallystick.node.cluster;
 
 import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.agreement.Agreement;
@@ -23,18 +22,14 @@ import io.tallystick.config.NodeOptions;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.directory.ClusterDirectory;
 import io.tallystick.node.directory.DirectorySettings;
-import io.tallystick.node.directory.NodeCard;
 import io.tallystick.node.gateway.ForwardMeters;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.OrderingStatus;
 import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.ordering.members.MembershipManager;
-import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
-import io.tallystick.ordering.raft.Role;
 import io.tallystick.ordering.transport.ArteryTransport;
 import io.tallystick.ordering.transport.PeerDirectory;
-import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.file.FreeSpace;
 import io.tallystick.pipeline.Members;
 import io.tallystick.pipeline.Pipelines;
@@ -43,7 +38,6 @@ import io.tallystick.pipeline.clock.StampClock;
 import io.tallystick.pipeline.clock.SteadyClock;
 import io.tallystick.settlement.Intake;
 import io.tallystick.settlement.Lookups;
-import io.tallystick.settlement.Outcome;
 import io.tallystick.storage.folder.DeparturesFile;
 import io.tallystick.storage.folder.FormatsFile;
 import io.tallystick.storage.folder.GroupIdentity;
@@ -61,7 +55,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,9 +62,6 @@ import org.slf4j.LoggerFactory;
 /** The parts of a replica that only exist in a cluster: its peers, and the connections to them. */
 public final class NodeCluster implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeCluster.class);
-
-  /** Timeout for a node without history to find a group, ms. */
-  private static final long FORM_MS_MAX = 600_000;
 
   /** Timeout for restarting the log, s. */
   private static final long INSTALL_S_MAX = 60;
@@ -87,9 +77,9 @@ public final class NodeCluster implements AutoCloseable {
   private final GroupFormat format;
   private final FormatsFile formats;
   private final ReplicaService service;
+  private final ReplicaId replica;
+  private final GroupJoin group;
   private final MemberLink link;
-  private final Formation formation;
-  private final EpochWatch epochs;
   private final MemberAnnouncer announcer;
   private final NodeLinks links;
   private final PeerLinks peerLinks;
@@ -97,8 +87,6 @@ public final class NodeCluster implements AutoCloseable {
   private Agreement agreement;
   private volatile ForwardingIntake intake;
   private volatile ClusterMembers gateways = Set::of;
-  private ReplicaFile replica;
-  private GroupIdentity identity;
   private boolean belonged;
   private volatile Ordering order;
 
@@ -118,32 +106,24 @@ public final class NodeCluster implements AutoCloseable {
     this.ends = ends;
     this.place = place;
     this.folder = folder;
-    this.replica = ReplicaFile.open(folder, place.node(), System.currentTimeMillis());
+    ReplicaFile file = ReplicaFile.open(folder, place.node(), System.currentTimeMillis());
+    this.replica = file.replica();
     this.directory = new PeerDirectory(system.name());
     place.peers().addresses().forEach((node, at) -> directory.put(node, at.toString()));
     this.format = new GroupFormat(place.node(), () -> order.membership());
     this.formats = new FormatsFile(folder, format);
-    PeerReleases releases = new PeerReleases(directory, this::mayBeMember);
+    PeerReleases releases = new PeerReleases(directory);
     StampClock clock = new StampClock(ownClock, place.node(), this::voters);
     this.service =
-        new ReplicaService(
-            replica.replica(), format, releases, clock, this::learnAddress, ends::removed);
-    // Before the first response: empty nodes would form a new group with one that seems empty.
-    known.ifPresent(this::found);
-    this.link = new MemberLink(system, place.node(), settings.group().name(), directory, service);
-    this.formation =
-        new Formation(link, replica(), place, new PeerReach(system.settings().config()));
-    this.epochs = new EpochWatch(service, place.peers().addresses().size());
-    parts.add("epochs", epochs);
+        new ReplicaService(replica, format, releases, clock, this::learnAddress, ends::removed);
+    this.group =
+        new GroupJoin(
+            system, place, folder, settings.group().name(), file, known, directory, service);
+    parts.add("epochs", group);
+    this.link = group.link();
     this.announcer =
         new MemberAnnouncer(
-            replica.replica(),
-            place,
-            link,
-            service,
-            directory,
-            formats,
-            DeparturesFile.open(folder));
+            replica, place, link, service, directory, formats, DeparturesFile.open(folder));
     this.links = new NodeLinks(system, place.node(), settings, directory, linkSources());
     parts.add("links", links);
     this.peerLinks = new PeerLinks(links, Outboxes.onReplica(system, releases::isCurrent));
@@ -153,7 +133,6 @@ public final class NodeCluster implements AutoCloseable {
             this::addresses,
             () -> RaftView.of(status(), directory),
             links::isConfirmed,
-            releases::noneIsEarlier,
             () -> started.thenCompose(Pipelines::appliedBarrier),
             ends::downed),
         ClusterMembership.Timing.of(settings.log().electionTimeoutMaxMs()));
@@ -191,15 +170,6 @@ public final class NodeCluster implements AutoCloseable {
     return peerLinks;
   }
 
-  /** Whether all members can read the times in an outcome, as far as this node knows. */
-  public boolean readsTimes() {
-    return service.releases().noneIsEarlier();
-  }
-
-  private boolean mayBeMember(int node) {
-    return order == null || order.membership().all().stream().anyMatch(one -> one.node() == node);
-  }
-
   /** Receives the reasons for which a replica must leave the group. */
   public interface Ends {
     void removed();
@@ -223,13 +193,7 @@ public final class NodeCluster implements AutoCloseable {
 
   public Members membersOf(Ordering ordering, Pipelines pipelines) {
     return new NodeMembers(
-        replica(),
-        ordering,
-        link,
-        announcer,
-        directory::placeOf,
-        service,
-        pipelines::appliedBarrier);
+        replica, ordering, link, announcer, directory::placeOf, service, pipelines::appliedBarrier);
   }
 
   /** The journalled height known to this node and the others. */
@@ -238,7 +202,7 @@ public final class NodeCluster implements AutoCloseable {
   }
 
   public LogLink logLink() {
-    return new MemberLogLink(place.node(), link, service, format, () -> order.membership());
+    return new MemberLogLink(place.node(), link, service, () -> order.membership());
   }
 
   /** Announces this node's HTTP address. */
@@ -261,7 +225,7 @@ public final class NodeCluster implements AutoCloseable {
   }
 
   public ReplicaId replica() {
-    return replica.replica();
+    return replica;
   }
 
   /**
@@ -279,56 +243,19 @@ public final class NodeCluster implements AutoCloseable {
       boolean restarts,
       StartProgress progress) {
     dataCentre.ifPresent(service::uses);
-    if (identity == null) {
-      Founding founding =
-          formation.await(
-              members -> {
-                // Store the members first: other nodes may learn of the group as soon as it
-                // exists, and it must then know its members.
-                replica = replica.in(members, folder);
-                return new Founding(create.get(), members);
-              },
-              progress::step,
-              FORM_MS_MAX);
-      replica = replica.in(founding.members(), folder);
-      founding.identity().write(FileAccess.standard(), folder.identity());
-      found(founding.identity());
-    }
-    // Before this replica votes.
-    List<MemberMessage.IAm> answers = restarts ? peers() : formation.answersOfRunning();
-    epochs.check(answers);
-    if (!restarts) {
-      dataCentre.ifPresent(own -> DataCentreCheck.require(place.node(), own, answers));
-    }
-    epochs.start(this::peers, ends::differs);
-    return identity;
-  }
-
-  private void found(GroupIdentity group) {
-    identity = group;
-    service.founded(new Founding(group, members()));
-  }
-
-  /** The leader may have joined after this node's list of peers was written. */
-  private List<MemberMessage.IAm> peers() {
-    return Formation.answers(link, place.node(), directory.all().keySet());
-  }
-
-  /** Those of {@link #peers} from which this node may fetch batches. */
-  private List<MemberMessage.IAm> peersOfOwnHistory() {
-    return peers().stream().filter(epochs::hasOwnHistory).toList();
-  }
-
-  private Membership members() {
-    return replica.members().orElseThrow();
+    group.form(create, progress);
+    group.checkPeers(dataCentre, restarts, ends);
+    return group.identity();
   }
 
   /**
-   * Identifies the group's random id and epoch in messages; messages from other histories are
-   * dropped.
+   * Call it after {@link #form}, and only at the start of a process: an old node that appears must
+   * not stop a running one.
+   *
+   * @throws TallystickException as {@link PeerReleases#check}
    */
-  private long history() {
-    return identity.id().getLeastSignificantBits() ^ identity.epoch();
+  public void requireNoOldPeer() {
+    group.requireNoOldPeer();
   }
 
   /**
@@ -337,23 +264,24 @@ public final class NodeCluster implements AutoCloseable {
    * @throws TallystickException DAMAGED if this replica's log is missing or damaged
    */
   public Ordering order(NodeOrdering orderings, LocalStore store) {
-    new LogFolders(folder).requireLogOf(store.store().lastHeight(), identity.restoredHeight());
+    new LogFolders(folder)
+        .requireLogOf(store.store().lastHeight(), group.identity().restoredHeight());
     Ordering ordering =
         orderings.replica(
-            replica.replica(),
-            members(),
+            replica,
+            group.members(),
             new ArteryTransport(
                 orderings.system(),
-                identity.name(),
-                history(),
+                group.identity().name(),
+                group.history(),
                 directory,
                 new RaftOutboxes(peerLinks.outboxes())),
             store);
     order = ordering;
     ordering.listen(new ElectionLog(place.node(), System::nanoTime, LOG::warn, LOG::info));
     belonged =
-        members().contains(replica())
-            || MembershipManager.belongs(replica(), ordering.membership(), ordering.status());
+        group.members().contains(replica)
+            || MembershipManager.belongs(replica, ordering.membership(), ordering.status());
     service.ordered(ordering);
 
     return ordering;
@@ -372,33 +300,21 @@ public final class NodeCluster implements AutoCloseable {
     // A leader offers its history only to members. Once the log has been restarted, this is the
     // only evidence.
     belonged = belonged || force;
-    boolean lacksRestored = store.store().lastHeight() < identity.restoredHeight();
-    HistoryOffers offers = historyOffers();
+    boolean lacksRestored = store.store().lastHeight() < group.identity().restoredHeight();
+    HistoryOffers offers = group.historyOffers();
     if (!force && !lacksRestored && !offers.isBehind(ordering.status().lastIndex())) {
       return Optional.empty();
     }
     Optional<RecoveredLedger> restored =
         new CatchUp(store, link, place.node(), offers, service::confirmedNodes)
             .run(
-                them -> !lacksRestored && MembershipManager.mustKeepLog(replica(), ordering, them),
+                them -> !lacksRestored && MembershipManager.mustKeepLog(replica, ordering, them),
                 start ->
                     NodeFutures.await(
                         ordering.installed(start), INSTALL_S_MAX, "the log's restart"),
                 progress);
     restored.ifPresent(store::checkpointNow);
     return restored;
-  }
-
-  private HistoryOffers historyOffers() {
-    int self = place.node();
-    return new HistoryOffers(
-        this::peersOfOwnHistory,
-        leader ->
-            link.ask(
-                leader,
-                MemberMessage.StartAt.class,
-                number -> new MemberMessage.WantStart(self, number),
-                HistoryOffers.ANSWER_MS));
   }
 
   /**
@@ -414,11 +330,8 @@ public final class NodeCluster implements AutoCloseable {
       Ordering ordering,
       Pipelines pipelines,
       LocalStore store) {
-    if (identity.recovery().isPresent()) {
-      // Only the open log shows which of two recoveries continues.
-      epochs.check(formation.answersOfRunning());
-    }
-    formats.search(store.store());
+    group.checkRecovery();
+    formats.recallLast(store.store());
     service.opened(pipelines, store.store());
     ordering.onBehind((leader, start) -> ends.behind(leader));
     long roomBytesMin = settings.store().freeBytesMin();
@@ -429,9 +342,9 @@ public final class NodeCluster implements AutoCloseable {
         Agreement.start(
             system,
             new AgreementSettings(
-                identity.name(),
-                history(),
-                replica(),
+                group.identity().name(),
+                group.history(),
+                replica,
                 settings.agreement().heartbeatMs(),
                 settings.agreement().noMajorityAfterMs()),
             new StoredBatches(store.store()),
@@ -440,11 +353,11 @@ public final class NodeCluster implements AutoCloseable {
             ends::differs);
     parts.add("agreement", agreement);
     ForwardSettings forward = NodeForwarding.of(system, settings);
-    OrderingLeader leader = new OrderingLeader(ordering, history(), links::carriesBodiesTo);
+    OrderingLeader leader = new OrderingLeader(ordering, group.history(), links::carriesBodiesTo);
     parts.add(
         "forwarded bodies",
         ForwardedIntake.start(
-            system, forward, history(), readableAnswers(pipelines.intake()), leader, peerLinks));
+            system, forward, group.history(), pipelines.intake(), leader, peerLinks));
     intake =
         ForwardingIntake.onReplica(
             system,
@@ -452,64 +365,31 @@ public final class NodeCluster implements AutoCloseable {
             pipelines.intake(),
             leader,
             directory,
-            () -> format.allows(GroupFormat.SALTED),
             format::isTooNewFor,
             peerLinks.outboxes());
     parts.add("forwarding", intake);
     return intake;
   }
 
-  /** Checks that the node that forwarded a body can read the response. */
-  private Intake readableAnswers(Intake intake) {
-    return (body, deadlineNanos) -> {
-      CompletionStage<Outcome> outcome = intake.submit(body, deadlineNanos);
-      return format.allows(GroupFormat.ANNOTATED)
-          ? outcome
-          : outcome.thenApply(Outcome::withoutAmounts);
-    };
-  }
-
   /** Adds meters for the agreement of replicas, forwarded bodies and lanes. */
   public void meters(MeterRegistry registry) {
     ForwardMeters.bind(registry, intake);
     links.meters(registry);
-    Gauge.builder("tallystick.clock.offset.seconds", clock(), clock -> clock.offsetNanos() / 1e9)
-        .description("How far this node's clock is provably ahead of an agreeing majority")
-        .register(registry);
-    Gauge.builder("tallystick.clock.agreed", clock(), clock -> clock.isAgreed() ? 1 : 0)
-        .description("1 while the clocks of a majority of voters agree, otherwise 0")
-        .register(registry);
-    Gauge.builder("tallystick.agreed.height", agreement, Agreement::agreedHeight)
-        .description("Highest batch known to be identical on a majority of nodes")
-        .register(registry);
+    AgreementMeters.bind(registry, clock(), agreement);
   }
 
   /** Responds to nodes without a replica, and announces this node to them. */
   public void serveGateways(ActorSystem<?> system, Ordering ordering, Lookups lookups) {
-    parts.add("look-ups", LookupServer.start(system, identity.name(), history(), lookups));
+    parts.add(
+        "look-ups", LookupServer.start(system, group.identity().name(), group.history(), lookups));
     ClusterDirectory nodes =
         ClusterDirectory.start(
             system,
-            DirectorySettings.defaults(identity.name()),
-            () -> card(ordering),
+            DirectorySettings.defaults(group.identity().name()),
+            new ReplicaCard(replica, group.history(), ordering, service)::current,
             this::addresses);
     parts.add("directory", nodes);
     gateways = nodes::addresses;
-  }
-
-  private NodeCard card(Ordering ordering) {
-    String url = service.urlOf(place.node());
-    if (url.isEmpty()) {
-      return null;
-    }
-    OrderingStatus status = ordering.status();
-    NodeCard.Role role =
-        status.role() == Role.LEADER
-            ? NodeCard.Role.LEADER
-            : ordering.membership().isVoter(replica())
-                ? NodeCard.Role.FOLLOWER
-                : NodeCard.Role.LEARNER;
-    return new NodeCard(place.node(), role, status.term(), history(), url);
   }
 
   @Override

@@ -269,19 +269,18 @@ final class ReplicaService implements MemberService, AutoCloseable {
   public void hello(MemberMessage.Hello hello) {
     long now = System.nanoTime();
     heard.put(hello.from(), new Heard(hello, now));
-    format.announced(hello.from(), now);
-    releases.announced(hello.from(), now);
+    releases.announced(hello.from());
     onAddress.accept(hello.from(), hello.address());
   }
 
   @Override
   public void reads(MemberMessage.Reads reads) {
-    format.reported(reads.from(), reads.format(), System.nanoTime());
+    format.reported(reads.from(), reads.format());
   }
 
   @Override
   public void readsMessages(MemberMessage.ReadsMessages reads) {
-    releases.reported(reads.from(), reads.messages(), System.nanoTime());
+    releases.reported(reads.from(), System.nanoTime());
   }
 
   PeerReleases releases() {
@@ -302,7 +301,7 @@ final class ReplicaService implements MemberService, AutoCloseable {
     return heaps;
   }
 
-  /** The commit that a node reported last; empty if it has not, as earlier releases never do. */
+  /** The commit that a node reported last; empty if it has not. */
   String commitOf(int node) {
     return node == replica.node() ? BuildVersion.commit() : commits.getOrDefault(node, "");
   }

@@ -84,6 +84,10 @@ public enum NodeError implements ErrorCode {
   PEER_SILENT(
       UNAVAILABLE, "No other node supplied the batches that this node requires to catch up."),
   PEER_STARTING(UNAVAILABLE, "The node asked for batches has not opened its history yet."),
+  PEER_TOO_OLD(
+      UNPROCESSABLE,
+      "Another node runs 0.6 or earlier. Upgrade the cluster to 0.8 first, or [stop all nodes"
+          + " once](../operate/upgrade/README.md#clusters-before-08)."),
   PEERS_OF_TWO_GROUPS(
       UNPROCESSABLE,
       "The nodes in `--peers` belong to different clusters. Correct `--peers` or `--data`."),

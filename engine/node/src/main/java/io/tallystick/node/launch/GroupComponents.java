@@ -10,19 +10,16 @@ import io.tallystick.settlement.ClockReading;
 import io.tallystick.settlement.Intake;
 import io.tallystick.storage.publiclog.LogLink;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
  * The parts that differ between a single node and a node of a cluster.
  *
- * @param readsTimes whether all members can read the times in an outcome
  * @param links empty on a single node
  */
 record GroupComponents(
     ReplicaId replica,
     GroupFormat format,
-    BooleanSupplier readsTimes,
     Intake intake,
     Members members,
     LogLink log,

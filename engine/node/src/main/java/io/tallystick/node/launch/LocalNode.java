@@ -176,7 +176,7 @@ public final class LocalNode implements RunningNode {
     teardown.add("write-behind", new WriteBehind(store.store()));
     teardown.add(
         "watch",
-        new CapacityWatch(
+        CapacityWatch.start(
             folder, settings, admission, journal::lagBytes, () -> pipelines.gauge().bytes()));
     serve(
         cluster,
@@ -229,7 +229,6 @@ public final class LocalNode implements RunningNode {
       return new GroupComponents(
           RaftLogSettings.ONLY_REPLICA,
           GroupFormat.alone(),
-          () -> true,
           folder.isDrill()
               ? Drill.withPayOutsHeld(pipelines.intake(), identity.epoch())
               : pipelines.intake(),
@@ -244,7 +243,6 @@ public final class LocalNode implements RunningNode {
     return new GroupComponents(
         cluster.replica(),
         cluster.format(),
-        cluster::readsTimes,
         intake,
         cluster.membersOf(ordering, pipelines),
         cluster.logLink(),
@@ -271,11 +269,17 @@ public final class LocalNode implements RunningNode {
       return known.orElseGet(create);
     }
     boolean restarts = cause == Cause.DOWNED;
-    return cluster.form(
-        create,
-        cassandra == null ? Optional.empty() : cassandra.findDataCentre(!restarts),
-        restarts,
-        progress);
+    GroupIdentity identity =
+        cluster.form(
+            create,
+            cassandra == null ? Optional.empty() : cassandra.findDataCentre(!restarts),
+            restarts,
+            progress);
+    if (cause == Cause.PROCESS_STARTED) {
+      // Before the store opens, so that 0.8 can still start on this folder.
+      cluster.requireNoOldPeer();
+    }
+    return identity;
   }
 
   private Ordering order(

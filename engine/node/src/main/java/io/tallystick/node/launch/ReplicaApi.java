@@ -118,12 +118,7 @@ final class ReplicaApi {
   private RingAccountEngine accountEngine(EngineQueries queries) {
     GroupComponents group = parts.group();
     return new RingAccountEngine(
-        options.place().node(),
-        group.intake(),
-        group.format(),
-        group.readsTimes(),
-        parts.pipelines(),
-        queries);
+        options.place().node(), group.intake(), group.format(), parts.pipelines(), queries);
   }
 
   private URI listen(

@@ -163,9 +163,9 @@ class MemberMessageCodecTest {
         .isEqualTo("0100000001000000000000004d86e41aa6");
   }
 
-  /** Earlier releases would log an error for each unknown type, once per second and node. */
+  /** A node of 0.8 takes a peer without these reports for an older one. */
   @Test
-  void earlierReleasesTakeAReportForAnAnswerThatNoRequestWaitsFor() {
+  void reportsKeepTheLayoutsOfTheLastRelease() {
     byte[] bytes = MemberMessageCodec.encode(new MemberMessage.Reads(2, 2));
     byte done = 11;
     assertThat(bytes).startsWith(done, 0, 0, 0, 2, -1, -1, -1, -1, -1, -1, -1, -2).hasSize(17);
@@ -178,6 +178,10 @@ class MemberMessageCodecTest {
         .isEqualTo(
             MemberMessageCodec.encode(
                 new MemberMessage.Refused(2, -2, ErrorKind.UNAVAILABLE, "heap", "512", "", "")));
+    assertThat(MemberMessageCodec.encode(new MemberMessage.ReadsMessages(2, 1)))
+        .isEqualTo(
+            MemberMessageCodec.encode(
+                new MemberMessage.Refused(2, -3, ErrorKind.UNAVAILABLE, "messages", "1", "", "")));
   }
 
   @ParameterizedTest

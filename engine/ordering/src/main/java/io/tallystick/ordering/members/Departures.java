@@ -9,9 +9,8 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Removed replicas that the group could not store with its members, because a member reads only the
- * first format. Each node keeps those that it saw in its own folder, since the log that shows them
- * is deleted in time. Thread-safe.
+ * Removed replicas that the memberships in a log of format 1 do not list. Each node keeps those
+ * that it saw in its own folder, since the log that shows them is deleted in time. Thread-safe.
  */
 public final class Departures {
   private final SortedSet<ReplicaId> replicas;

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -21,29 +20,8 @@ import java.util.function.Supplier;
  * would apply differently.
  */
 public final class GroupFormat {
-  /** Format of the first release, which every release can read. */
-  public static final int FIRST = 1;
-
-  /**
-   * Adds names, notes and submitting keys of transfers, names in all scripts, and memberships with
-   * departures.
-   */
-  public static final int ANNOTATED = 2;
-
-  /** Adds restricted accounts. */
-  public static final int RESTRICTED = 3;
-
-  /** Adds escrows, issued and private ledgers, {@code distinct_participants} and declines. */
-  public static final int CONTRACTS = 4;
-
-  /** Adds limited keys, net debit caps, and refusals that reveal no totals. */
-  public static final int LIMITS = 5;
-
-  /**
-   * Adds salted entries and batches, keys confined to their participant's accounts, reversals that
-   * inherit user data, names in policies, reasons of declines, and past requests.
-   */
-  public static final int SALTED = 6;
+  /** The format of 0.8, where a rolling upgrade starts. Every member can read it. */
+  public static final int OLDEST = 6;
 
   /** Adds participants whose cap is 0 until an operator states one, and partial reversals. */
   public static final int CAPPED = 7;
@@ -51,18 +29,10 @@ public final class GroupFormat {
   /** The newest format that this release writes. */
   public static final int NEWEST = CAPPED;
 
-  /**
-   * A node that announces itself for this long without a report is running an earlier release
-   * again. A few reports may be lost.
-   */
-  private static final long REPORT_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
-
-  private record Report(int format, long atNanos) {}
-
   private final int self;
   private final Supplier<Membership> members;
-  private final Map<Integer, Report> reports = new ConcurrentHashMap<>();
-  private volatile int stored;
+  private final Map<Integer, Integer> reports = new ConcurrentHashMap<>();
+  private volatile int stored = OLDEST;
 
   /**
    * @param self number of this node
@@ -81,14 +51,8 @@ public final class GroupFormat {
   }
 
   /** A node reported the format that it can read. */
-  public void reported(int node, int format, long nowNanos) {
-    reports.put(node, new Report(format, nowNanos));
-  }
-
-  /** A node announced itself, which earlier releases also do, without reporting a format. */
-  public void announced(int node, long nowNanos) {
-    reports.computeIfPresent(
-        node, (same, last) -> nowNanos - last.atNanos > REPORT_NANOS_MAX ? null : last);
+  public void reported(int node, int format) {
+    reports.put(node, format);
   }
 
   /** A stored batch or a settled entry has this format, so every member can read it. */
@@ -112,21 +76,16 @@ public final class GroupFormat {
 
   /** Whether a format can be written. Costs one read if stored batches already use it. */
   public boolean allows(int format) {
-    return format <= FIRST || format <= stored || format <= current();
+    return format <= stored || format <= current();
   }
 
   /** Whether a node has reported that it cannot read a format. False until it has reported. */
   public boolean isTooNewFor(int node, int format) {
-    Report last = reports.get(node);
-    return format > stored && last != null && last.format < format;
+    return format > stored && reports.getOrDefault(node, format) < format;
   }
 
   private int readBy(int node) {
-    if (node == self) {
-      return NEWEST;
-    }
-    Report last = reports.get(node);
-    return last == null ? FIRST : last.format;
+    return node == self ? NEWEST : reports.getOrDefault(node, OLDEST);
   }
 
   /**
@@ -146,24 +105,24 @@ public final class GroupFormat {
   }
 
   /**
-   * The formats reported by the other nodes; stored across restarts. Once the group has used {@link
-   * #LIMITS}, this node's number has the format in use, because sealed batches need not show it.
+   * The formats reported by the other nodes; stored across restarts. Once the group has used a
+   * format above {@link #OLDEST}, this node's number has the format in use, because sealed batches
+   * need not show it.
    */
   public Map<Integer, Integer> reports() {
-    Map<Integer, Integer> formats = new TreeMap<>();
-    reports.forEach((node, report) -> formats.put(node, report.format));
-    if (stored >= LIMITS) {
+    Map<Integer, Integer> formats = new TreeMap<>(reports);
+    if (stored > OLDEST) {
       formats.put(self, stored);
     }
     return formats;
   }
 
   /** Takes an item of {@link #reports} from before a restart. */
-  public void recall(int node, int format, long nowNanos) {
+  public void recall(int node, int format) {
     if (node == self) {
       stored(format);
     } else {
-      reported(node, format, nowNanos);
+      reported(node, format);
     }
   }
 }

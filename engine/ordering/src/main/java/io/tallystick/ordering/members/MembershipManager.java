@@ -31,7 +31,6 @@ public final class MembershipManager {
   private final Set<Integer> listed = ConcurrentHashMap.newKeySet();
   private final Invitations invitations;
   private final Departures departures;
-  private final GroupFormat format;
   private final AtomicBoolean changing = new AtomicBoolean();
   private volatile boolean belonged;
 
@@ -40,7 +39,6 @@ public final class MembershipManager {
    * @param listed nodes that may join without an invitation
    * @param invitations operators' invitations for other nodes; updated by all nodes in contact with
    *     the leader
-   * @param format the group's format, which determines how members are stored
    * @param belonged whether this replica is known to have been a member
    */
   public MembershipManager(
@@ -49,14 +47,12 @@ public final class MembershipManager {
       Collection<Integer> listed,
       Invitations invitations,
       Departures departures,
-      GroupFormat format,
       boolean belonged) {
     this.self = self;
     this.ordering = ordering;
     this.listed.addAll(listed);
     this.invitations = invitations;
     this.departures = departures;
-    this.format = format;
     this.belonged = belonged;
   }
 
@@ -156,10 +152,7 @@ public final class MembershipManager {
             .anyMatch(follower -> follower.replica().equals(replica));
   }
 
-  private CompletionStage<Long> begin(MembershipChange wanted) {
-    boolean keepsDepartures = format.current() >= GroupFormat.ANNOTATED;
-    MembershipChange change =
-        new MembershipChange(wanted.step(), wanted.replica(), keepsDepartures);
+  private CompletionStage<Long> begin(MembershipChange change) {
     return ordering
         .change(change)
         .whenComplete(

@@ -3,13 +3,8 @@ package io.tallystick.ordering.raft;
 import io.tallystick.base.TallystickException;
 import io.tallystick.ordering.error.OrderingError;
 
-/**
- * A single step from one membership to the next. New members start as learners.
- *
- * @param keepsDepartures whether the next membership may include departures, which the first
- *     release cannot read
- */
-public record MembershipChange(Step step, ReplicaId replica, boolean keepsDepartures) {
+/** A single step from one membership to the next. New members start as learners. */
+public record MembershipChange(Step step, ReplicaId replica) {
   public enum Step {
     /** A replica joins: it receives the log but has no vote. */
     ADD_LEARNER,
@@ -17,11 +12,6 @@ public record MembershipChange(Step step, ReplicaId replica, boolean keepsDepart
     PROMOTE,
     /** A voter or learner leaves. */
     REMOVE
-  }
-
-  /** A change in a group whose members can all read departures. */
-  public MembershipChange(Step step, ReplicaId replica) {
-    this(step, replica, true);
   }
 
   /**
@@ -47,15 +37,10 @@ public record MembershipChange(Step step, ReplicaId replica, boolean keepsDepart
       throw OrderingError.MEMBERSHIP_NOT_POSSIBLE.error(
           step + " " + replica + " is not possible in " + now);
     }
-    Membership next =
-        switch (step) {
-          case ADD_LEARNER -> now.withLearner(replica);
-          case PROMOTE -> now.withPromoted(replica);
-          case REMOVE -> now.without(replica);
-        };
-    // Departures in the current membership prove that all members can read them.
-    return keepsDepartures || !now.departed().isEmpty()
-        ? next
-        : new Membership(next.voters(), next.learners());
+    return switch (step) {
+      case ADD_LEARNER -> now.withLearner(replica);
+      case PROMOTE -> now.withPromoted(replica);
+      case REMOVE -> now.without(replica);
+    };
   }
 }

@@ -12,7 +12,7 @@ final class MembershipLog {
   /**
    * @param written as the log holds it
    * @param withDepartures also with the departures that follow from the memberships before it. A
-   *     group writes none while a member may run the first release.
+   *     log of format 1 does not list them.
    */
   private record Known(Membership written, Membership withDepartures) {}
 

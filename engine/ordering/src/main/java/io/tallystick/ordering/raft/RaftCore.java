@@ -282,7 +282,7 @@ public final class RaftCore {
     // cannot be determined.
     boolean follows = follower != null && follower.mode == Progress.Mode.REPLICATE;
     long lag = follows ? state.commit() - follower.match : Long.MAX_VALUE;
-    Membership now = change.keepsDepartures() ? membershipWithDepartures() : membership();
+    Membership now = membershipWithDepartures();
     byte[] bytes = change.apply(now, lag, state.settings.promotionLagMax()).encode();
     return leading.append(EntryKind.MEMBERSHIP, bytes, 0, bytes.length);
   }

@@ -110,30 +110,6 @@ class RaftMembershipTest {
     assertThat(leader.core.membership().hasLeft(D)).isTrue();
   }
 
-  /** It only reads version 1, which has no list of removed members. */
-  @Test
-  void aMemberOfTheFirstReleaseReadsWhoIsLeftAfterARemoval() {
-    TestReplica leader = leader();
-    accept(leader, B, change(leader, Step.ADD_LEARNER, D));
-    leader.core.change(new MembershipChange(Step.REMOVE, D, false));
-    assertThat(leader.core.membership()).isEqualTo(THREE);
-    assertThat(leader.core.membership().version()).isEqualTo(1);
-  }
-
-  @Test
-  void aDepartureThatCouldNotBeStoredIsStoredWithTheFirstChangeThatAllowsIt() {
-    TestReplica leader = leader();
-    accept(leader, B, change(leader, Step.ADD_LEARNER, D));
-    long removed = leader.core.change(new MembershipChange(Step.REMOVE, D, false));
-    leader.carryOut();
-    leader.persist();
-    accept(leader, B, removed);
-    assertThat(leader.core.membership().departed()).isEmpty();
-    assertThat(leader.core.membershipWithDepartures().departed()).containsExactly(D);
-    change(leader, Step.REMOVE, C);
-    assertThat(leader.core.membership().departed()).containsExactly(C, D);
-  }
-
   /**
    * The bug in the originally published single-server changes: a leader must commit an entry of its
    * own term first.

@@ -111,11 +111,9 @@ public final class Batcher implements EventHandler<IngressSlot> {
   }
 
   private void gather(IngressSlot slot) throws InterruptedException {
-    boolean annotates = format.allows(GroupFormat.ANNOTATED);
-    Body body;
+    Body body = slot.body;
     try {
       require(slot);
-      body = annotates ? slot.body : slot.body.withoutAnnotations();
     } catch (TallystickException refusal) {
       slot.reply.completeExceptionally(refusal);
       return;
@@ -125,11 +123,8 @@ public final class Batcher implements EventHandler<IngressSlot> {
     }
     int flags = room.hasItsShare(body) ? BodyFlags.CREATES_NO_ACCOUNTS : 0;
     entry.addBody(body.kind().wireNumber(), flags, body.rows(), body.records(), 0);
-    addSide(body, annotates);
-    checksPayers |=
-        body.kind() == BodyKind.TRANSFERS
-            && !body.submitter().isNobody()
-            && format.allows(GroupFormat.LIMITS);
+    addSide(body);
+    checksPayers |= body.kind() == BodyKind.TRANSFERS && !body.submitter().isNobody();
     pending.add(
         new PendingBatch.Caller(body.rows(), body.balances(), slot.enteredNanos, slot.reply));
   }
@@ -149,7 +144,7 @@ public final class Batcher implements EventHandler<IngressSlot> {
   }
 
   /** Items are ascending by row and kind: a name, the submitter (of row 0), other values. */
-  private void addSide(Body body, boolean annotates) {
+  private void addSide(Body body) {
     List<String> names = body.names();
     List<Body.Value> values = body.values();
     int added = 0;
@@ -158,28 +153,23 @@ public final class Batcher implements EventHandler<IngressSlot> {
         entry.addName(row, names.get(row));
       }
       if (row == 0) {
-        addSubmitter(body, annotates);
+        addSubmitter(body);
       }
       while (added < values.size() && values.get(added).row() == row) {
         addValue(values.get(added++));
       }
     }
     if (names.isEmpty()) {
-      addSubmitter(body, annotates);
+      addSubmitter(body);
     }
     while (added < values.size()) {
       addValue(values.get(added++));
     }
   }
 
-  private void addSubmitter(Body body, boolean annotates) {
-    if (body.submitter().isNobody()) {
-      return;
-    }
-    if (annotates) {
+  private void addSubmitter(Body body) {
+    if (!body.submitter().isNobody()) {
       entry.addSubmitter(body.submitter().key());
-    } else {
-      entry.addSubmitterOfEntry(body.submitter().key());
     }
   }
 
@@ -260,10 +250,7 @@ public final class Batcher implements EventHandler<IngressSlot> {
     int named = most == LedgerLimits.PENDINGS_MAX_DEFAULT ? 0 : most;
     int rules =
         (shares ? BatchFlags.SHARES_PENDINGS : 0) | (checksPayers ? BatchFlags.CHECKS_PAYERS : 0);
-    // The group's format can fall again between gathering a body and this call.
-    if (format.allows(GroupFormat.SALTED) || entry.requiresSalt()) {
-      entry.salt(Salt.draw(salts));
-    }
+    entry.salt(Salt.draw(salts));
     entry.finish(stamp, flags | rules, named);
   }
 

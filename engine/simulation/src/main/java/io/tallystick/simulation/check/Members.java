@@ -5,12 +5,9 @@ import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.simulation.world.Findings;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * Checks the settled membership changes: members change one at a time, and a removed replica does
@@ -19,7 +16,6 @@ import java.util.TreeMap;
 public final class Members {
   private final Findings findings;
   private final Set<ReplicaId> removed = new HashSet<>();
-  private final Map<ReplicaId, Long> unstored = new TreeMap<>();
   private final Set<Integer> soleVoters = new HashSet<>();
   private Membership newest;
   private int changes;
@@ -35,11 +31,6 @@ public final class Members {
   /** The newest settled members. */
   public Membership newest() {
     return newest;
-  }
-
-  /** Removed replicas that the group could not store, with the index of the removal. */
-  public Map<ReplicaId, Long> unstoredRemovals() {
-    return Collections.unmodifiableMap(unstored);
   }
 
   /** Whether a node, counted from 1, has ever been the only voter. */
@@ -63,9 +54,6 @@ public final class Members {
     for (ReplicaId member : before.all()) {
       if (!next.contains(member)) {
         removed.add(member);
-        if (!next.hasLeft(member)) {
-          unstored.put(member, entry.index());
-        }
       }
     }
     for (ReplicaId member : next.all()) {

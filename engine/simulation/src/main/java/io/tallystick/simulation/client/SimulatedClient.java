@@ -201,7 +201,7 @@ public final class SimulatedClient {
         && (known.kind() == ErrorKind.UNAVAILABLE || known.kind() == ErrorKind.TOO_MANY);
   }
 
-  /** As with the Java client, there is no retry: a run may end before its upgrade does. */
+  /** As with the Java client, there is no retry: a member may never report its format. */
   private static boolean awaitsUpgrade(Throwable problem) {
     return cause(problem) instanceof TallystickException known
         && known.is(ProtocolError.UPGRADE_UNFINISHED);

@@ -1,8 +1,6 @@
 package io.tallystick.simulation.node;
 
-import io.tallystick.base.LittleEndian;
 import io.tallystick.batch.BatchHeader;
-import io.tallystick.batch.error.BatchError;
 import io.tallystick.ledger.ApplyOutput;
 import io.tallystick.ordering.CommittedEntry;
 import io.tallystick.ordering.LeadershipListener;
@@ -36,11 +34,6 @@ import java.util.function.BooleanSupplier;
  * history, pipelines and membership management.
  */
 final class NodeLife {
-  /**
-   * Prevents the first release from assuming that any node, including itself, can read newer
-   * formats.
-   */
-  private static final int NO_NODE = 0;
 
   /** The ways in which the node can stop itself. */
   interface Ends {
@@ -88,7 +81,6 @@ final class NodeLife {
   private final NodeStores stores;
   private final SteppedReplica replica;
   private final Ordering order;
-  private final boolean firstRelease;
   private final GroupFormat format;
   private final StampClock clock;
   private boolean belonged;
@@ -96,12 +88,8 @@ final class NodeLife {
   private SteppedPipelines pipelines;
   private SimulatedAnnouncer keeper;
 
-  /**
-   * Opens the files on the disk.
-   *
-   * @param firstRelease whether it reads and writes the first release's formats
-   */
-  NodeLife(NodePlace place, Machine machine, ReplicaId self, boolean firstRelease, Ends ends) {
+  /** Opens the files on the disk. */
+  NodeLife(NodePlace place, Machine machine, ReplicaId self, Ends ends) {
     this.place = place;
     this.machine = machine;
     this.self = self;
@@ -131,8 +119,7 @@ final class NodeLife {
             load -> machine.later(machine.pace().diskNanos(), load),
             place.build().logWriter(writer, log, this::durable, machine.around()),
             machine.random().split());
-    this.firstRelease = firstRelease;
-    this.format = new GroupFormat(firstRelease ? NO_NODE : self.node(), replica::membership);
+    this.format = new GroupFormat(self.node(), replica::membership);
     this.clock =
         new StampClock(
             new SteadyClock(
@@ -159,9 +146,6 @@ final class NodeLife {
   }
 
   private void deliver(CommittedEntry entry) {
-    if (firstRelease) {
-      requireFirstFormat(entry);
-    }
     place.watcher().delivered(machine.number(), entry, replica.status().term());
   }
 
@@ -239,23 +223,16 @@ final class NodeLife {
             new Turn(pipelines::canSeal, pipelines::seal));
     Set<Integer> listed = new TreeSet<>(Set.of(self.node()));
     place.members().all().forEach(member -> listed.add(member.node()));
+    Departures departures = new Departures(machine.departures(), machine.departures()::addAll);
     keeper =
         new SimulatedAnnouncer(
             place,
             self,
-            new MembershipManager(
-                self, order, listed, new Invitations(), departures(), format, belonged),
+            new MembershipManager(self, order, listed, new Invitations(), departures, belonged),
             format,
-            clock,
-            firstRelease);
+            clock);
     order.onBehind((leader, start) -> ends.behind());
     lookAfterMembers();
-  }
-
-  /** The first release has no such file. */
-  private Departures departures() {
-    return new Departures(
-        machine.departures(), firstRelease ? replicas -> {} : machine.departures()::addAll);
   }
 
   private void lookAfterMembers() {
@@ -294,20 +271,6 @@ final class NodeLife {
             place.watcher().sealed(number, header, hash);
           }
         });
-  }
-
-  /** The first release stops at any other format. */
-  private static void requireFirstFormat(CommittedEntry entry) {
-    int version =
-        switch (entry.kind()) {
-          case PAYLOAD -> LittleEndian.getShort(entry.bytes(), entry.offset());
-          case MEMBERSHIP -> entry.bytes()[entry.offset()];
-          default -> GroupFormat.FIRST;
-        };
-    if (version != GroupFormat.FIRST) {
-      throw BatchError.ENTRY_DAMAGED.error(
-          "a node of the first release got an " + entry.kind() + " of version " + version);
-    }
   }
 
   private final class LeaderWatch implements LeadershipListener {

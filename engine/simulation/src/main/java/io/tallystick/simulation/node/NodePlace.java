@@ -15,7 +15,6 @@ import java.util.UUID;
  *
  * @param members the first members of the group
  * @param appendBytesMax payload bytes of one append message
- * @param upgraded whether nodes start with the first release and are upgraded by restarts
  * @param slots memory of the commit ring, one for each node
  * @param nodes all nodes, members or not, once they exist
  */
@@ -23,7 +22,6 @@ public record NodePlace(
     UUID group,
     Membership members,
     int appendBytesMax,
-    boolean upgraded,
     Schedule schedule,
     SimulatedNetwork network,
     Trace trace,

@@ -21,13 +21,7 @@ final class SimulatedAnnouncer {
   static final long HELLO_NANOS = 500_000_000;
   private static final long PRESENT_NANOS = 3 * HELLO_NANOS;
 
-  /**
-   * Announcement of a replica.
-   *
-   * @param format newest format that it can read; 0 for none, as sent by the first release
-   */
-  record Hello(ReplicaId replica, boolean member, boolean complete, int format)
-      implements Announced {}
+  record Hello(ReplicaId replica, boolean member, boolean complete) implements Announced {}
 
   private record Heard(Hello hello, long atNanos) {}
 
@@ -36,7 +30,6 @@ final class SimulatedAnnouncer {
   private final MembershipManager desk;
   private final GroupFormat format;
   private final StampClock clock;
-  private final boolean firstRelease;
   private final Map<Integer, Heard> heard = new TreeMap<>();
   private final RemovalNotice removal = new RemovalNotice();
   private boolean removed;
@@ -46,14 +39,12 @@ final class SimulatedAnnouncer {
       ReplicaId self,
       MembershipManager desk,
       GroupFormat format,
-      StampClock clock,
-      boolean firstRelease) {
+      StampClock clock) {
     this.place = place;
     this.self = self;
     this.desk = desk;
     this.format = format;
     this.clock = clock;
-    this.firstRelease = firstRelease;
   }
 
   MembershipManager desk() {
@@ -63,8 +54,7 @@ final class SimulatedAnnouncer {
   /** Announces this replica, and manages the others if it leads. */
   void look(boolean leads) {
     desk.observeMembers();
-    Hello hello =
-        new Hello(self, desk.isOrWasMember(), true, firstRelease ? 0 : GroupFormat.NEWEST);
+    Hello hello = new Hello(self, desk.isOrWasMember(), true);
     for (SimulatedNode node : place.nodes()) {
       if (node.number() != self.node() - 1) {
         tell(node.number(), keeper -> keeper.hear(hello));
@@ -88,10 +78,8 @@ final class SimulatedAnnouncer {
         index,
         peer -> {
           peer.clock.announced(self.node(), steadyNanos, leadNanos);
-          if (!firstRelease && !peer.firstRelease) {
-            ClockReport report = peer.clock.report();
-            peer.tell(self.node() - 1, asker -> measurement.accept(report));
-          }
+          ClockReport report = peer.clock.report();
+          peer.tell(self.node() - 1, asker -> measurement.accept(report));
         });
   }
 
@@ -111,9 +99,7 @@ final class SimulatedAnnouncer {
     int node = hello.replica().node();
     long now = place.schedule().now();
     heard.put(node, new Heard(hello, now));
-    if (hello.format() > 0 && !firstRelease) {
-      format.reported(node, hello.format(), now);
-    }
+    format.reported(node, GroupFormat.NEWEST);
   }
 
   private void hearRemoved(ReplicaId replica) {

@@ -49,9 +49,6 @@ public final class SimulatedNode {
   /** Whether the node is not a member of the group: not yet, or no longer. */
   private boolean outside;
 
-  /** Whether it runs the first release; a restart upgrades it. */
-  private boolean firstRelease;
-
   private int promisesUntilPowerLoss;
 
   /**
@@ -74,7 +71,6 @@ public final class SimulatedNode {
                 place.schedule(), process, this::step, this::send, place.members()));
     this.replicaId = new ReplicaId(number + 1, 1);
     this.outside = !place.members().contains(replicaId);
-    this.firstRelease = place.upgraded() && !outside;
   }
 
   /** Empties the folder of a stopped node, which starts as a new replica. */
@@ -84,7 +80,6 @@ public final class SimulatedNode {
     damaged = false;
     behind = false;
     outside = false;
-    firstRelease = false;
     replicaId = new ReplicaId(replicaId.node(), replicaId.incarnation() + 1);
   }
 
@@ -98,8 +93,7 @@ public final class SimulatedNode {
       machine.disk().restoreFlips(SimulatedCheckpoints.BAD);
     }
     process().start();
-    // Upgrade nodes at different times, so that both releases run together for a while.
-    firstRelease &= process().life() <= 1 + machine.number() % 2;
+
     failure = null;
     life = null;
     note("start", process().life());
@@ -109,7 +103,7 @@ public final class SimulatedNode {
   private void open() {
     boolean fetches = behind;
     behind = false;
-    life = new NodeLife(place, machine, replicaId, firstRelease, new Endings());
+    life = new NodeLife(place, machine, replicaId, new Endings());
     life.begin(fetches);
   }
 
@@ -338,25 +332,6 @@ public final class SimulatedNode {
    */
   public boolean waitsOutside() {
     return isUp() && life.keeper() != null && !life.keeper().desk().isOrWasMember();
-  }
-
-  /** Whether the node runs the first release, and has deleted the log entry at an index. */
-  public boolean firstReleaseDeleted(long index) {
-    return firstRelease && isUp() && life != null && replica().status().firstIndex() > index;
-  }
-
-  /** Whether its log held no entry when it last ran. */
-  public boolean hasNoEntry() {
-    return life == null || replica().status().lastIndex() < replica().status().firstIndex();
-  }
-
-  /** Stops the node, and does not start it again with this folder. */
-  public void retire() {
-    outside = true;
-    note("retired", replicaId.incarnation());
-    if (isUp()) {
-      kill("retired");
-    }
   }
 
   public boolean isUp() {

@@ -66,7 +66,6 @@ class MembershipManagerTest {
             List.of(1, 2),
             new Invitations(),
             new Departures(file, file::addAll),
-            GroupFormat.alone(),
             false);
     assertThat(manager.isOrWasMember()).isTrue();
     members = members.without(ONE);
@@ -82,7 +81,6 @@ class MembershipManagerTest {
                     List.of(3),
                     new Invitations(),
                     new Departures(file, file::addAll),
-                    GroupFormat.alone(),
                     false)
                 .isOrWasMember())
         .isFalse();
@@ -98,7 +96,6 @@ class MembershipManagerTest {
             List.of(3),
             new Invitations(),
             new Departures(file, file::addAll),
-            GroupFormat.alone(),
             false);
     status = new OrderingStatus(Role.FOLLOWER, 4, ONE, 0, 0, 0, 1, 0, List.of());
     assertThat(manager.isOrWasMember()).isTrue();
@@ -132,7 +129,6 @@ class MembershipManagerTest {
             List.of(1, 2),
             new Invitations(),
             new Departures(file, file::addAll),
-            GroupFormat.alone(),
             false);
     members = members.without(TWO);
     status = new OrderingStatus(Role.LEADER, 4, ONE, 8, 9, 9, 1, 9, List.of());
@@ -155,7 +151,6 @@ class MembershipManagerTest {
             List.of(1, 2, 3),
             new Invitations(),
             new Departures(file, file::addAll),
-            GroupFormat.alone(),
             false);
     List<Present> present = List.of(new Present(three, false, true));
     left.add(three);
@@ -204,33 +199,6 @@ class MembershipManagerTest {
         List.of(1, 2, 3),
         new Invitations(),
         new Departures(file, file::addAll),
-        GroupFormat.alone(),
         false);
-  }
-
-  /** The first release cannot read a membership that lists removed members. */
-  @Test
-  void departuresAreKeptOnceAllMembersReadThem() {
-    GroupFormat format = new GroupFormat(1, () -> members);
-    ReplicaId three = new ReplicaId(3, 1);
-    members = members.withLearner(three);
-    status = new OrderingStatus(Role.LEADER, 4, ONE, 9, 9, 9, 1, 9, List.of());
-    MembershipManager manager =
-        new MembershipManager(
-            ONE,
-            ordering,
-            List.of(1, 2, 3),
-            new Invitations(),
-            new Departures(file, file::addAll),
-            format,
-            false);
-    manager.remove(3);
-    format.reported(2, 2, 0);
-    format.reported(3, 2, 0);
-    manager.remove(3);
-    assertThat(changes)
-        .containsExactly(
-            new MembershipChange(MembershipChange.Step.REMOVE, three, false),
-            new MembershipChange(MembershipChange.Step.REMOVE, three, true));
   }
 }

@@ -18,12 +18,6 @@ import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.participant.Submitter;
 import io.tallystick.pipeline.clock.StampClock;
 import io.tallystick.pipeline.clock.SteadyClock;
-import io.tallystick.protocol.AccountFlags;
-import io.tallystick.protocol.AccountRequest;
-import io.tallystick.protocol.LedgerRequest;
-import io.tallystick.protocol.TransferFlags;
-import io.tallystick.protocol.TransferRequest;
-import io.tallystick.protocol.member.KeyLimit;
 import io.tallystick.protocol.member.ParticipantRequest;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.BodyKind;
@@ -35,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
+import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -138,179 +133,29 @@ class BatcherTest {
     return reply;
   }
 
-  /** Node 2 runs the first release, which only reads entries up to version 2. */
   @Test
-  void whatANodeOfTheFirstReleaseCannotReadWaitsForTheUpgrade() throws Exception {
-    submit(BodyKind.TRANSFERS, "invoice:1", "");
-    submit(BodyKind.ACCOUNTS, "customer:1", "");
-    for (CompletableFuture<Outcome> refused :
-        List.of(
-            submit(BodyKind.TRANSFERS, "invoice:2", "July"),
-            submit(BodyKind.ACCOUNTS, "müller", ""))) {
-      assertThat(refused)
-          .failsWithin(Duration.ZERO)
-          .withThrowableThat()
-          .havingCause()
-          .isInstanceOfSatisfying(
-              TallystickException.class,
-              why -> assertThat(why.code()).isEqualTo("upgrade_unfinished"));
-    }
-    format.reported(2, GroupFormat.ANNOTATED, 0);
+  void namesKeysAndNotesAreStoredBesideTheirRows() throws Exception {
+    submit(BodyKind.ACCOUNTS, "müller", "");
     submit(BodyKind.TRANSFERS, "invoice:2", "July");
-    assertThat(settled.subList(1, 4).stream().map(BatcherTest::sideOf))
-        .containsExactly("1: key", "1: customer:1 key", "2: invoice:2 key July");
+    assertThat(settled.subList(1, 3).stream().map(BatcherTest::sideOf))
+        .containsExactly("müller key", "invoice:2 key July");
   }
 
   @Test
-  void restrictionsWaitUntilEveryNodeReadsFormatThree() throws Exception {
-    byte[] account = new byte[2 * Body.RECORD_BYTES];
-    AccountRequest.flags(account, Body.RECORD_BYTES, AccountFlags.RESTRICTED);
-    List<Body> bodies =
-        List.of(
-            new Body(BodyKind.ACCOUNTS, 2, account, List.of(), false),
-            new Body(BodyKind.RESTRICTIONS, 1, new byte[Body.RECORD_BYTES], List.of(), false));
-    format.reported(2, GroupFormat.ANNOTATED, 0);
-    for (Body body : bodies) {
-      CompletableFuture<Outcome> refused = new CompletableFuture<>();
-      submit(body, refused, Long.MAX_VALUE);
-      assertThat(refused)
-          .failsWithin(Duration.ZERO)
-          .withThrowableThat()
-          .havingCause()
-          .isInstanceOfSatisfying(
-              TallystickException.class,
-              why -> assertThat(why.code()).isEqualTo("upgrade_unfinished"));
-    }
-
-    format.reported(2, GroupFormat.RESTRICTED, 0);
-    for (Body body : bodies) {
-      submit(body, new CompletableFuture<>(), Long.MAX_VALUE);
-    }
-    submit(BodyKind.ACCOUNTS, Long.MAX_VALUE);
-    assertThat(settled).extracting(EntryReader::version).containsExactly(1, 3, 3, 1);
-  }
-
-  @Test
-  void escrowsAndOptionsOfLedgersWaitUntilEveryNodeReadsFormatFour() throws Exception {
-    byte[] escrow = new byte[Body.RECORD_BYTES];
-    TransferRequest.flags(escrow, 0, TransferFlags.ESCROW);
-    byte[] ledger = new byte[Body.RECORD_BYTES];
-    LedgerRequest.registrar(ledger, 0, "acme");
-    byte[] account = new byte[Body.RECORD_BYTES];
-    AccountRequest.owner(account, 0, "acme");
-    List<Body> bodies =
-        List.of(
-            new Body(BodyKind.TRANSFERS, 1, escrow, List.of(), false),
-            new Body(BodyKind.TRANSFERS, 1, new byte[Body.RECORD_BYTES], List.of(), false)
-                .with(List.of(new Body.Value(0, SideKind.FULFILMENT, new byte[32]))),
-            new Body(BodyKind.LEDGERS, 1, ledger, List.of(), false),
-            new Body(BodyKind.ACCOUNTS, 1, account, List.of(), false));
-    format.reported(2, GroupFormat.RESTRICTED, 0);
-    for (Body body : bodies) {
-      CompletableFuture<Outcome> refused = new CompletableFuture<>();
-      submit(body, refused, Long.MAX_VALUE);
-      assertThat(refused)
-          .failsWithin(Duration.ZERO)
-          .withThrowableThat()
-          .withMessageContaining("once all nodes");
-    }
-
-    format.reported(2, GroupFormat.CONTRACTS, 0);
-    for (Body body : bodies) {
-      submit(body, new CompletableFuture<>(), Long.MAX_VALUE);
-    }
-    submit(BodyKind.TRANSFERS, Long.MAX_VALUE);
-    assertThat(settled).extracting(EntryReader::version).containsExactly(1, 4, 4, 4, 4, 1);
-  }
-
-  @Test
-  void limitsAndCapsWaitUntilEveryNodeReadsFormatFive() throws Exception {
-    List<Body> bodies =
-        List.of(
-            withValue(BodyKind.KEYS, SideKind.LIMITS),
-            withValue(BodyKind.PARTICIPANTS, SideKind.CAPS));
-    format.reported(2, GroupFormat.CONTRACTS, 0);
-    for (Body body : bodies) {
-      CompletableFuture<Outcome> refused = new CompletableFuture<>();
-      submit(body, refused, Long.MAX_VALUE);
-      assertThat(refused)
-          .failsWithin(Duration.ZERO)
-          .withThrowableThat()
-          .withMessageContaining("limited keys and net debit caps can be stored once all nodes");
-    }
-
-    format.reported(2, GroupFormat.LIMITS, 0);
-    for (Body body : bodies) {
-      submit(body, new CompletableFuture<>(), Long.MAX_VALUE);
-    }
-    assertThat(settled).extracting(EntryReader::version).containsExactly(1, 5, 5);
-  }
-
-  private static Body withValue(BodyKind kind, int valueKind) {
-    return new Body(kind, 1, new byte[Body.RECORD_BYTES], List.of(), false)
-        .with(List.of(new Body.Value(0, valueKind, new byte[] {1})));
-  }
-
-  @Test
-  void signedTransfersGetTheRulesOfFormatFiveOnceEveryNodeReadsIt() throws Exception {
-    Body signed =
-        new Body(
-            BodyKind.TRANSFERS,
-            1,
-            new byte[Body.RECORD_BYTES],
-            List.of(),
-            false,
-            List.of(),
-            Submitter.ofKey(7));
-    format.reported(2, GroupFormat.CONTRACTS, 0);
-    submit(signed, new CompletableFuture<>(), Long.MAX_VALUE);
-    format.reported(2, GroupFormat.LIMITS, 0);
-    submit(signed, new CompletableFuture<>(), Long.MAX_VALUE);
-    submit(BodyKind.TRANSFERS, Long.MAX_VALUE);
-
-    assertThat(settled).extracting(EntryReader::rulesFormat).containsExactly(1, 2, 5, 1);
-    assertThat(settled).extracting(EntryReader::version).containsExactly(1, 2, 2, 1);
-    assertThat(settled.get(2).headerFlags()).isZero();
-  }
-
-  @Test
-  void everyEntryGetsAFreshSaltOnceEveryNodeReadsFormatSix() throws Exception {
-    format.reported(2, GroupFormat.LIMITS, 0);
-    submit();
-    format.reported(2, GroupFormat.SALTED, 0);
+  void everyEntryGetsAFreshSalt() throws Exception {
     submit();
     submit();
     unit.resumeOpen(nanoTime.get());
     batcher.onEvent(new IngressSlot(), 0, true);
 
-    assertThat(settled).extracting(EntryReader::version).containsExactly(1, 1, 6, 6, 6);
-    assertThat(settled.get(4).eventCount()).isZero();
-    assertThat(settled.stream().flatMap(entry -> entry.salt().stream()).distinct()).hasSize(3);
-  }
-
-  @Test
-  void confinedLimitsWaitUntilEveryNodeReadsFormatSix() throws Exception {
-    byte[] limits =
-        KeyLimit.write(List.of(KeyLimit.parse("mark:1:1:1:any"), KeyLimit.parse("hold:1:1:1:own")));
-    Body body =
-        new Body(BodyKind.KEYS, 1, new byte[Body.RECORD_BYTES], List.of(), false)
-            .with(List.of(new Body.Value(0, SideKind.LIMITS, limits)));
-    format.reported(2, GroupFormat.LIMITS, 0);
-    CompletableFuture<Outcome> refused = new CompletableFuture<>();
-    submit(body, refused, Long.MAX_VALUE);
-    assertThat(refused)
-        .failsWithin(Duration.ZERO)
-        .withThrowableThat()
-        .withMessageContaining("limits to own accounts can be stored once all nodes");
-
-    format.reported(2, GroupFormat.SALTED, 0);
-    submit(body, new CompletableFuture<>(), Long.MAX_VALUE);
-    assertThat(settled).extracting(EntryReader::version).containsExactly(1, 6);
+    assertThat(settled).extracting(EntryReader::version).containsExactly(6, 6, 6, 6);
+    assertThat(settled.get(3).eventCount()).isZero();
+    assertThat(settled.stream().flatMap(entry -> entry.salt().stream()).distinct()).hasSize(4);
   }
 
   @Test
   void newParticipantsWaitUntilEveryNodeReadsFormatSevenButChangesDoNot() throws Exception {
-    format.reported(2, GroupFormat.SALTED, 0);
+    format.reported(2, GroupFormat.OLDEST);
     CompletableFuture<Outcome> refused = new CompletableFuture<>();
     submit(participant(ParticipantRequest.ZERO_CAP, 1), refused, Long.MAX_VALUE);
     assertThat(refused)
@@ -319,10 +164,10 @@ class BatcherTest {
         .withMessageContaining("new participants can be stored once all nodes");
     submit(participant(ParticipantRequest.SUSPENDED, 2), new CompletableFuture<>(), Long.MAX_VALUE);
 
-    format.reported(2, GroupFormat.CAPPED, 0);
+    format.reported(2, GroupFormat.CAPPED);
     submit(participant(ParticipantRequest.ZERO_CAP, 1), new CompletableFuture<>(), Long.MAX_VALUE);
     submit();
-    assertThat(settled).extracting(EntryReader::version).containsExactly(1, 6, 7, 6);
+    assertThat(settled).extracting(EntryReader::version).containsExactly(6, 6, 7, 6);
     assertThat(settled.get(2).salt()).isPresent();
   }
 
@@ -338,12 +183,11 @@ class BatcherTest {
     assertThat(GroupFormat.NEWEST).isEqualTo(BatchFormat.NEWEST);
   }
 
-  /** Version of an entry, and the contents of its side section. */
   private static String sideOf(EntryReader entry) {
-    StringBuilder text = new StringBuilder(entry.isAnnotated() ? "2:" : "1:");
+    StringJoiner text = new StringJoiner(" ");
     SideReader side = entry.side();
     while (side.next()) {
-      text.append(' ').append(side.kind() == SideKind.SUBMITTER ? "key" : side.text());
+      text.add(side.kind() == SideKind.SUBMITTER ? "key" : side.text());
     }
     return text.toString();
   }

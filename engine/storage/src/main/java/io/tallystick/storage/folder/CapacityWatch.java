@@ -27,12 +27,13 @@ public final class CapacityWatch implements AutoCloseable {
   private final Admission admission;
   private final LongSupplier backlogBytes;
   private final LongSupplier ledgerBytes;
-  private final ScheduledExecutorService timer;
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(new DaemonThreads("capacity-watch"));
   private boolean diskFull;
   private boolean backlogFull;
   private boolean heapFull;
 
-  public CapacityWatch(
+  private CapacityWatch(
       NodeFolder folder,
       NodeSettings settings,
       Admission admission,
@@ -43,11 +44,22 @@ public final class CapacityWatch implements AutoCloseable {
     this.admission = admission;
     this.backlogBytes = backlogBytes;
     this.ledgerBytes = ledgerBytes;
-    this.timer = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("capacity-watch"));
-    // The first check runs immediately, so that a node that starts with a full disk neither accepts
-    // bodies nor leads.
-    look();
-    timer.scheduleWithFixedDelay(this::look, LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
+  }
+
+  /**
+   * Checks once before it returns, so that a node with a full disk neither accepts bodies nor
+   * leads.
+   */
+  public static CapacityWatch start(
+      NodeFolder folder,
+      NodeSettings settings,
+      Admission admission,
+      LongSupplier backlogBytes,
+      LongSupplier ledgerBytes) {
+    CapacityWatch watch = new CapacityWatch(folder, settings, admission, backlogBytes, ledgerBytes);
+    watch.look();
+    watch.timer.scheduleWithFixedDelay(watch::look, LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
+    return watch;
   }
 
   private void look() {

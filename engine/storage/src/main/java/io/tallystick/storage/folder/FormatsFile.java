@@ -14,10 +14,6 @@ import org.slf4j.LoggerFactory;
  * does not fall back to an older format. One line per node: its number, a space, the format.
  */
 public final class FormatsFile {
-  /**
-   * Number of stored batches searched for the newest format; most groups have it in the last one.
-   */
-  private static final int BATCHES_SEARCHED_MAX = 10_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(FormatsFile.class);
 
@@ -35,8 +31,7 @@ public final class FormatsFile {
 
   private void load() {
     try {
-      NodeNumbers.read(file)
-          .forEach(line -> format.recall(line.node(), (int) line.value(), System.nanoTime()));
+      NodeNumbers.read(file).forEach(line -> format.recall(line.node(), (int) line.value()));
     } catch (TallystickException damaged) {
       LOG.warn(
           "the formats of other nodes are unknown until they report: {}", damaged.getMessage());
@@ -60,15 +55,10 @@ public final class FormatsFile {
     kept = now;
   }
 
-  /** Searches the last stored batches for a format newer than the first one. */
-  public void search(SealedBatchStore store) {
-    long last = store.lastHeight();
-    for (long height = last; height > Math.max(0, last - BATCHES_SEARCHED_MAX); height--) {
-      BatchHeader header = BatchHeader.decode(store.readHeader(height), 0);
-      if (header.isAnnotated()) {
-        format.stored(header.formatVersion());
-        return;
-      }
+  /** Notes the format of the newest stored batch. */
+  public void recallLast(SealedBatchStore store) {
+    if (store.lastHeight() > 0) {
+      format.stored(BatchHeader.decode(store.readHeader(store.lastHeight()), 0).formatVersion());
     }
   }
 }

@@ -24,8 +24,8 @@ class FormatsFileTest {
 
   private void keepReportsOfAll() {
     FormatsFile formats = open();
-    formats.format().reported(2, GroupFormat.ANNOTATED, 0);
-    formats.format().reported(3, GroupFormat.ANNOTATED, 0);
+    formats.format().reported(2, GroupFormat.NEWEST);
+    formats.format().reported(3, GroupFormat.NEWEST);
     formats.keep();
   }
 
@@ -33,21 +33,21 @@ class FormatsFileTest {
   void whatTheOthersReportedOutlivesARestart() {
     assertThat(open().format().waitsFor()).containsExactly(2, 3);
     keepReportsOfAll();
-    assertThat(open().format().current()).isEqualTo(GroupFormat.ANNOTATED);
+    assertThat(open().format().current()).isEqualTo(GroupFormat.NEWEST);
   }
 
   @Test
   void aDamagedFileCountsAsNone() throws Exception {
     keepReportsOfAll();
     Files.write(data.resolve("formats"), new byte[] {1, 2, 3});
-    assertThat(open().format().current()).isEqualTo(GroupFormat.FIRST);
+    assertThat(open().format().current()).isEqualTo(GroupFormat.OLDEST);
   }
 
   @Test
-  void aMemberThatNeverReportedDoesNotLiftTheDefaultCapAfterARestart() {
+  void aMemberThatNeverReportedDoesNotLowerTheFormatAfterARestart() {
     FormatsFile formats = open();
-    formats.format().stored(GroupFormat.LIMITS);
+    formats.format().stored(GroupFormat.CAPPED);
     formats.keep();
-    assertThat(open().format().allows(GroupFormat.LIMITS)).isTrue();
+    assertThat(open().format().allows(GroupFormat.CAPPED)).isTrue();
   }
 }

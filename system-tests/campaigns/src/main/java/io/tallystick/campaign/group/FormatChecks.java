@@ -17,22 +17,19 @@ import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyLimit;
 import io.tallystick.protocol.signature.RequestSigner;
 import java.io.IOException;
+import java.net.URI;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /** Checks that what a new format adds waits for the last node's upgrade, and works afterwards. */
 final class FormatChecks {
   private static final long FINISHED_MS_MAX = 60_000;
   private static final String PARTICIPANTS = "/v1/participants";
   private static final String ACCOUNTS = "/v1/accounts";
-  private static final String RESTRICTIONS = ACCOUNTS + "/restrictions";
-  private static final List<KeyLimit> MARKS = List.of(KeyLimit.parse("mark:1:1:1:any"));
+
   private static final List<KeyLimit> CONFINED = List.of(KeyLimit.parse("transfer:1:1:1:own"));
   private static final String FOUNDER =
       "{\"code\": \"founder\", \"name\": \"Founder\", \"roles\": [\"submit\"]}";
-  private static final int OK = 200;
   private static final int UNAVAILABLE = 503;
 
   private final GroupPlan plan;
@@ -52,14 +49,7 @@ final class FormatChecks {
   int newestFormat(int node) throws IOException {
     try (JsonClient client = operator(node)) {
       String api = client.text("/openapi.yaml").orElse("");
-      if (lastVersion(client) >= BatchFormat.SALTED) {
-        return api.contains("format 7") ? BatchFormat.CAPPED : BatchFormat.SALTED;
-      }
-      if (api.contains("debit_account_code")) {
-        return BatchFormat.LIMITS;
-      }
-      boolean restricts = client.require(ACCOUNTS + "/campaign:1").has("restricted");
-      return restricts ? BatchFormat.RESTRICTED : BatchFormat.FIRST;
+      return api.contains("format 7") ? BatchFormat.CAPPED : BatchFormat.SALTED;
     }
   }
 
@@ -86,49 +76,31 @@ final class FormatChecks {
     if (earlier >= BatchFormat.CAPPED) {
       return;
     }
-    Map<String, String> requests = new TreeMap<>();
-    requests.put(PARTICIPANTS, FOUNDER.replace("founder", "too-early"));
-    if (earlier < BatchFormat.SALTED) {
-      requests.put(PARTICIPANTS + "/not-yet/keys", key(SigningKey.generate(), CONFINED));
-    }
-    if (earlier < BatchFormat.LIMITS) {
-      requests.put(PARTICIPANTS + "/too-early/keys", key(SigningKey.generate(), MARKS));
-    }
-    if (earlier < BatchFormat.RESTRICTED) {
-      requests.put(
-          ACCOUNTS,
-          "{\"id\": \"too-early\", \"ledger\": \"EUR\", \"code\": 1, \"restricted\": true}");
-      requests.put(RESTRICTIONS, "{\"id\": \"campaign:1\"}");
-    }
     try (JsonClient client = operator(node)) {
-      requests.forEach(
-          (path, body) -> {
-            JsonClient.Answer answer = decided(client, path, body, true);
-            if (!awaitsUpgrade(answer)) {
-              findings.add(
-                  "node " + node + " does not refuse " + body + " in a mixed group: " + answer);
-            }
-          });
+      JsonClient.Answer answer =
+          decided(client, PARTICIPANTS, FOUNDER.replace("founder", "too-early"), true);
+      if (!awaitsUpgrade(answer)) {
+        findings.add(
+            "node " + node + " does not refuse a new participant in a mixed group: " + answer);
+      }
       JsonClient.Answer again = decided(client, PARTICIPANTS, FOUNDER, true);
       if (!again.ok() || !again.body().path("result").asText().equals("exists")) {
         findings.add(
             "node " + node + " answers a repeated creation in a mixed group with " + again);
       }
       int version = lastVersion(client);
-      if (earlier == BatchFormat.SALTED ? version != earlier : version >= BatchFormat.SALTED) {
+      if (version != earlier) {
         findings.add("node " + node + " has a batch of format " + version + " in a mixed group");
       }
     }
   }
 
-  /** After the last upgrade. */
-  void requireAvailable(int node) throws IOException {
-    annotate(node);
-    restrict(node);
-    limit(node);
-    try (JsonClient client = operator(node)) {
-      if (lastVersion(client) < BatchFormat.SALTED) {
-        findings.add("node " + node + " has no salted batch after the upgrade");
+  /** A gateway forwards the repeated creation of an account to the leader, which stores nothing. */
+  void requireForwarding(URI gateway, String when) {
+    try (JsonClient client = new JsonClient(gateway, plan.operator().orElse(null))) {
+      JsonClient.Answer answer = decided(client, ACCOUNTS, account("campaign:1"), false);
+      if (!answer.ok() || !answer.body().path("result").asText().startsWith("exists")) {
+        findings.add(when + ", the gateway answers a repeated creation with " + answer);
       }
     }
   }
@@ -150,8 +122,11 @@ final class FormatChecks {
     }
   }
 
-  /** Sets a cap and limits a key; with signed requests, also tries them. */
-  private void limit(int node) throws IOException {
+  /**
+   * After the last upgrade, creates a participant with a cap and a limited key. With signed
+   * requests, also tries them.
+   */
+  void requireAvailable(int node) throws IOException {
     String code = "member-" + node;
     SigningKey free = SigningKey.generate();
     SigningKey limited = SigningKey.generate();
@@ -208,47 +183,6 @@ final class FormatChecks {
          "amount": %d, "ledger": "EUR", "code": 1}
         """
         .formatted(operatorsAccount, amount);
-  }
-
-  /** Within seconds after the last upgrade, the nodes accept notes. */
-  private void annotate(int node) throws IOException {
-    String id = "upgraded:" + node;
-    String transfer =
-        """
-        {"id": "%s", "debit_account_id": "campaign:1", "credit_account_id": "campaign:2",
-         "amount": 0, "ledger": "EUR", "code": 1, "note": "by node %d"}
-        """
-            .formatted(id, node);
-    try (JsonClient client = operator(node)) {
-      JsonClient.Answer[] last = {null};
-      boolean taken =
-          Waiting.until(
-              () -> {
-                last[0] = post(client, "/v1/transfers", transfer);
-                return last[0].status() != UNAVAILABLE;
-              },
-              FINISHED_MS_MAX);
-      JsonNode stored = client.get("/v1/transfers/" + id).body();
-      boolean kept =
-          stored.path("name").asText().equals(id)
-              && stored.path("note").asText().equals("by node " + node);
-      if (!taken || last[0].status() != OK || !kept) {
-        findings.add(
-            "node " + node + " does not store notes after the upgrade: " + last[0] + stored);
-      }
-    }
-  }
-
-  /** Within seconds after the last upgrade, the nodes restrict accounts of the earlier release. */
-  private void restrict(int node) throws IOException {
-    String id = "campaign:" + node;
-    try (JsonClient client = operator(node)) {
-      JsonClient.Answer answer = decided(client, RESTRICTIONS, "{\"id\": \"" + id + "\"}", false);
-      JsonNode account = client.get("/v1/accounts/" + id).body();
-      if (answer.status() != OK || !account.path("restricted").asBoolean()) {
-        findings.add("node " + node + " does not restrict after the upgrade: " + answer + account);
-      }
-    }
   }
 
   /**

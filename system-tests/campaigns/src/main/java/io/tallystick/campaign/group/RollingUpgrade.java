@@ -13,21 +13,26 @@ import io.tallystick.load.process.GroupPlan;
 import io.tallystick.load.process.NodeGroup;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Upgrades the nodes of a group one after another under load. After each upgrade, leadership moves
- * between nodes of both releases, so that each reads what the other writes.
+ * between nodes of both releases, so that each reads what the other writes. A gateway of the
+ * earlier release is upgraded last.
  */
 final class RollingUpgrade implements AutoCloseable {
   /** A leadership transfer may take long on a busy machine; it is not measured here. */
   private static final long TRANSFER_MS_MAX = 600_000;
 
-  private static final int CLIENTS = 3;
+  /** One for each node, and one for the gateway. */
+  private static final int CLIENTS = 4;
+
   private static final int ROWS_PER_SECOND = 200;
 
   private final GroupPlan plan;
@@ -40,22 +45,27 @@ final class RollingUpgrade implements AutoCloseable {
   private final GroupBench bench;
   private final GroupCheck check;
   private final FormatChecks formats;
+  private final GroupGateway gateway;
 
   /**
    * @param group runs the earlier release
+   * @param gateway runs it too
    * @param later the release that each node is upgraded to
    * @param loadMs time under load after each leadership transfer
    */
-  RollingUpgrade(NodeGroup group, Launcher later, int loadMs, long seed, PrintWriter out)
+  RollingUpgrade(
+      NodeGroup group, GroupGateway gateway, Launcher later, int loadMs, long seed, PrintWriter out)
       throws IOException {
     this.plan = group.plan();
     this.later = later;
     this.loadMs = loadMs;
     this.out = out;
     this.group = group;
+    this.gateway = gateway;
+    List<URI> servers = Stream.concat(plan.urls().stream(), Stream.of(gateway.url())).toList();
     this.clients =
         new LoadSession(
-            LoadPlan.group(plan.urls()).signedBy(plan.operator()), record(), findings, seed);
+            LoadPlan.group(servers).signedBy(plan.operator()), record(), findings, seed);
     this.bench =
         new GroupBench(
             group,
@@ -87,6 +97,7 @@ final class RollingUpgrade implements AutoCloseable {
       waiting.remove(node);
       for (int next : moves(node, waiting)) {
         lead(next);
+        formats.requireForwarding(gateway.url(), "while node " + next + " leads");
         if (!waiting.isEmpty()) {
           formats.requireWaiting(node, earlier);
         }
@@ -99,6 +110,7 @@ final class RollingUpgrade implements AutoCloseable {
         rejoin(waiting.last(), node);
       }
     }
+    upgradeGateway();
     finish(earlier);
     return findings;
   }
@@ -108,6 +120,14 @@ final class RollingUpgrade implements AutoCloseable {
     bench.stop(node);
     group.upgrade(node, later);
     bench.startAndAwait(node);
+  }
+
+  private void upgradeGateway() {
+    bench.note("upgrade the gateway");
+    gateway.start(later);
+    bench.pause(loadMs, loadMs);
+    formats.requireForwarding(gateway.url(), "after its upgrade");
+    tell("gateway upgraded, " + clients.count("rows") + " rows sent");
   }
 
   /** Akka stops a joiner whose settings do not match the cluster's, although Raft accepts it. */
@@ -167,6 +187,7 @@ final class RollingUpgrade implements AutoCloseable {
     }
     formats.requireFounderKeepsItsCap(1, earlier);
     clients.close();
+    gateway.close();
     check.stopAndVerify();
     tell("all nodes verified, head " + check.head());
   }

@@ -19,7 +19,8 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     description = {
       "Upgrades three real nodes under load, one at a time, and moves the leader between nodes of"
-          + " both releases. A node of the earlier release is killed, and must rejoin an upgraded"
+          + " both releases. One client uses a gateway of the earlier release, which is upgraded last."
+          + " A node of the earlier release is killed, and must rejoin an upgraded"
           + " leader. Checks that every confirmed transfer exists exactly once, that all"
           + " nodes end with the same head, and that each folder verifies.",
       "Example: load-tests/upgrade --from last --signed"
@@ -43,7 +44,7 @@ public final class UpgradeCommand extends RunCommand {
       description =
           "The release that the nodes run at first: a commit, the folder of a checkout or of"
               + " an unpacked package, or last"
-              + " for the last release (default: each released one in turn).")
+              + " for the last release (default: each release from 0.8 on).")
   Path from;
 
   @Option(
@@ -59,7 +60,7 @@ public final class UpgradeCommand extends RunCommand {
 
   @Option(
       names = "--signed",
-      description = "Require signed requests, so that the load switches to the rules of format 5.")
+      description = "Require signed requests. The gateway then has --ledger instead of --peers.")
   boolean signed;
 
   @Option(
@@ -90,8 +91,10 @@ public final class UpgradeCommand extends RunCommand {
     Findings findings;
     try (NodeGroup group =
             NodeGroup.start(plan, Launcher.in(from), Network.LOOPBACK, withCassandra);
+        GroupGateway gateway = new GroupGateway(plan);
         RollingUpgrade upgrade =
-            new RollingUpgrade(group, later, 1_000 * seconds, usedSeed, out())) {
+            new RollingUpgrade(group, gateway, later, 1_000 * seconds, usedSeed, out())) {
+      gateway.start(Launcher.in(from));
       findings = upgrade.run();
     }
     findings.kept().forEach(found -> say("found: " + found));

@@ -69,7 +69,6 @@ public final class Writes {
     CompletionStage<Answer> lookUp();
   }
 
-  private final Accounts accounts;
   private final Bodies bodies;
   private final Lookups lookups;
   private final ApiSettings settings;
@@ -89,7 +88,6 @@ public final class Writes {
 
   private Writes(EdgeContext context, Optional<Elsewhere> elsewhere, WaitingResponder waiting) {
     this.elsewhere = elsewhere;
-    this.accounts = context.accounts();
     this.bodies = context.bodies();
     this.lookups = context.lookups();
     this.settings = context.settings();
@@ -170,7 +168,7 @@ public final class Writes {
         .thenCompose(
             body -> {
               request.require(roles);
-              DecodedRows rows = readable(decoder.decode(body));
+              DecodedRows rows = decoder.decode(body);
               if (elsewhere.isPresent() && needsReplica(rows)) {
                 return pass(request, body, rows, balances);
               }
@@ -184,18 +182,9 @@ public final class Writes {
             });
   }
 
-  /** Nodes up to 0.5.0 would show an account's UUID or number as its id. */
-  private DecodedRows readable(DecodedRows rows) {
-    return rows.hasAccountNumbers() && !accounts.allowsFormatSix()
-        ? rows.withoutAccountNumbers()
-        : rows;
-  }
-
-  /** A gateway has no account actors, and does not know the group's format. */
+  /** A gateway has no account actors. */
   private static boolean needsReplica(DecodedRows rows) {
-    return rows.kind() == BodyKind.TRANSFERS
-        ? Accounts.concern(rows.records(), rows.rows())
-        : rows.hasAccountNumbers();
+    return rows.kind() == BodyKind.TRANSFERS && Accounts.concern(rows.records(), rows.rows());
   }
 
   private static String scope(ApiRequest request) {

@@ -27,8 +27,8 @@ import java.util.concurrent.CompletionStage;
  * whose id a partial reversal has taken is used up.
  *
  * <p>An attempt has two forms, with and without the original's user data ({@link
- * Reversible#restAt}). A new one inherits once all nodes do. If the id has settled or waits in the
- * other form, that form is used.
+ * Reversible#restAt}). A new one inherits it. If the id has settled or waits in the other form,
+ * that form is used.
  */
 final class RestReversals {
   private static final Set<String> OF_OTHER_FORM =
@@ -69,8 +69,12 @@ final class RestReversals {
       return new Label(id, OptionalInt.of(number));
     }
 
-    Body body(boolean inherits) {
-      return transfer.restAt(number, inherits);
+    Body body() {
+      return transfer.restAt(number, /* inherits= */ true);
+    }
+
+    Body withoutUserData() {
+      return transfer.restAt(number, /* inherits= */ false);
     }
   }
 
@@ -95,7 +99,7 @@ final class RestReversals {
       throw refusal.get();
     }
     if (attempt.isUsedUp()) {
-      Body row = attempt.body(inherits());
+      Body row = attempt.body();
       return states
           .endDeadRequests(row, attempt.label())
           .thenCompose(label -> rows.lookUp(label, row))
@@ -128,18 +132,13 @@ final class RestReversals {
   }
 
   private CompletionStage<Answer> submit(ApiRequest request, Attempt attempt) {
-    boolean inherits = inherits();
-    return rows.submit(request, attempt.label(), attempt.body(inherits))
+    return rows.submit(request, attempt.label(), attempt.body())
         .thenCompose(
             answer ->
                 answer instanceof Decided decided
                         && OF_OTHER_FORM.contains(decided.result().wireName())
-                    ? rows.submit(request, attempt.label(), attempt.body(!inherits))
+                    ? rows.submit(request, attempt.label(), attempt.withoutUserData())
                     : completedStage(answer));
-  }
-
-  private boolean inherits() {
-    return reads.edge().accounts().allowsFormatSix();
   }
 
   CompletionStage<Answer> state(ApiRequest request, OptionalInt asked) {
@@ -166,13 +165,12 @@ final class RestReversals {
     if (refusal.isPresent()) {
       return completedStage(RowState.ruledOut(refusal.get().code()));
     }
-    boolean inherits = inherits();
     return action
-        .run(request, attempt.body(inherits), Set.of())
+        .run(request, attempt.body(), Set.of())
         .thenCompose(
             found ->
                 OF_OTHER_FORM.contains(found.get(0).result())
-                    ? states.read(request, attempt.body(!inherits), Set.of())
+                    ? states.read(request, attempt.withoutUserData(), Set.of())
                     : completedStage(found))
         .thenApply(found -> found.get(0))
         .thenApply(
