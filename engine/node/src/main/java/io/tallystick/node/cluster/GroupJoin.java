@@ -2,13 +2,18 @@ package io.tallystick.node.cluster;
 
 import akka.actor.typed.ActorSystem;
 import io.tallystick.config.NodeOptions;
+import io.tallystick.ordering.Ordering;
+import io.tallystick.ordering.members.MembershipManager;
 import io.tallystick.ordering.raft.Membership;
 import io.tallystick.ordering.transport.PeerDirectory;
 import io.tallystick.persistence.file.FileAccess;
+import io.tallystick.pipeline.RecoveredLedger;
 import io.tallystick.storage.folder.GroupIdentity;
+import io.tallystick.storage.folder.LocalStore;
 import io.tallystick.storage.folder.NodeFolder;
 import io.tallystick.storage.folder.ReplicaFile;
 import io.tallystick.storage.journal.DataCentreUse;
+import io.tallystick.storage.lifecycle.NodeFutures;
 import io.tallystick.storage.lifecycle.StartProgress;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +21,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/** Establishes which group a starting replica belongs to, and checks its peers before it votes. */
+/**
+ * Brings a starting replica into its group: finds the group, checks the peers before the replica
+ * votes, and fetches the history that it lacks.
+ */
 final class GroupJoin implements AutoCloseable {
   /** Timeout for a node without history to find a group, ms. */
   private static final long FORM_MS_MAX = 600_000;
@@ -25,6 +33,9 @@ final class GroupJoin implements AutoCloseable {
   private static final long RELEASES_MS_MAX = 10_000;
 
   private static final long RELEASES_CHECK_MS = 50;
+
+  /** Timeout for restarting the log, s. */
+  private static final long INSTALL_S_MAX = 60;
 
   private final NodeOptions.Place place;
   private final NodeFolder folder;
@@ -127,8 +138,30 @@ final class GroupJoin implements AutoCloseable {
     return Formation.answers(link, place.node(), directory.all().keySet());
   }
 
+  /** See {@link NodeCluster#catchUp}. */
+  Optional<RecoveredLedger> catchUp(
+      LocalStore store, Ordering ordering, boolean force, StartProgress progress) {
+    boolean lacksRestored = store.store().lastHeight() < identity.restoredHeight();
+    HistoryOffers offers = historyOffers();
+    if (!force && !lacksRestored && !offers.isBehind(ordering.status().lastIndex())) {
+      return Optional.empty();
+    }
+    Optional<RecoveredLedger> restored =
+        new CatchUp(store, link, place.node(), offers, service::confirmedNodes)
+            .run(
+                them ->
+                    !lacksRestored
+                        && MembershipManager.mustKeepLog(replica.replica(), ordering, them),
+                start ->
+                    NodeFutures.await(
+                        ordering.installed(start), INSTALL_S_MAX, "the log's restart"),
+                progress);
+    restored.ifPresent(store::checkpointNow);
+    return restored;
+  }
+
   /** The offers of the peers that have this node's history. */
-  HistoryOffers historyOffers() {
+  private HistoryOffers historyOffers() {
     return new HistoryOffers(
         () -> peers().stream().filter(epochs::hasOwnHistory).toList(),
         leader ->

@@ -63,9 +63,6 @@ import org.slf4j.LoggerFactory;
 public final class NodeCluster implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeCluster.class);
 
-  /** Timeout for restarting the log, s. */
-  private static final long INSTALL_S_MAX = 60;
-
   /** Timeout for a handover; the election that would otherwise follow takes hardly longer. */
   private static final long RESIGN_S_MAX = 3;
 
@@ -283,7 +280,6 @@ public final class NodeCluster implements AutoCloseable {
         group.members().contains(replica)
             || MembershipManager.belongs(replica, ordering.membership(), ordering.status());
     service.ordered(ordering);
-
     return ordering;
   }
 
@@ -300,21 +296,7 @@ public final class NodeCluster implements AutoCloseable {
     // A leader offers its history only to members. Once the log has been restarted, this is the
     // only evidence.
     belonged = belonged || force;
-    boolean lacksRestored = store.store().lastHeight() < group.identity().restoredHeight();
-    HistoryOffers offers = group.historyOffers();
-    if (!force && !lacksRestored && !offers.isBehind(ordering.status().lastIndex())) {
-      return Optional.empty();
-    }
-    Optional<RecoveredLedger> restored =
-        new CatchUp(store, link, place.node(), offers, service::confirmedNodes)
-            .run(
-                them -> !lacksRestored && MembershipManager.mustKeepLog(replica, ordering, them),
-                start ->
-                    NodeFutures.await(
-                        ordering.installed(start), INSTALL_S_MAX, "the log's restart"),
-                progress);
-    restored.ifPresent(store::checkpointNow);
-    return restored;
+    return group.catchUp(store, ordering, force, progress);
   }
 
   /**
