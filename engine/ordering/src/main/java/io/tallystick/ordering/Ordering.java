@@ -62,9 +62,9 @@ public interface Ordering extends AutoCloseable {
   Membership membership();
 
   /**
-   * The members in force here, with every replica that has left. A departure that the group's
-   * format could not store is known for as long as the log holds it or the process runs, and is
-   * stored with the first change that the format allows.
+   * The members in force here, with every replica that has left. A departure that a log of format 1
+   * does not list is known for as long as the log holds it or the process runs, and is stored with
+   * the next change.
    */
   Membership membershipWithDepartures();
 

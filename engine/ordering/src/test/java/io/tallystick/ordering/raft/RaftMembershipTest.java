@@ -110,6 +110,25 @@ class RaftMembershipTest {
     assertThat(leader.core.membership().hasLeft(D)).isTrue();
   }
 
+  @Test
+  void aDepartureThatALogOfTheFirstFormatDoesNotListIsStoredWithTheNextChange() {
+    TestReplica replica = TestReplica.ofThree();
+    List<LogEntry> stored = List.of(membership(1, THREE.withLearner(D)), membership(2, THREE));
+    replica.step(new RaftMessage.AppendRequest(B, A, 1, 0, 0, stored, 2));
+    replica.persist();
+    replica.becomeLeader(B);
+    accept(replica, B, 3);
+    assertThat(replica.core.membership().departed()).isEmpty();
+    assertThat(replica.core.membershipWithDepartures().departed()).containsExactly(D);
+    change(replica, Step.REMOVE, C);
+    assertThat(replica.core.membership().departed()).containsExactly(C, D);
+  }
+
+  private static LogEntry membership(long index, Membership members) {
+    byte[] bytes = members.encode();
+    return new LogEntry(index, 1, EntryKind.MEMBERSHIP, bytes, 0, bytes.length);
+  }
+
   /**
    * The bug in the originally published single-server changes: a leader must commit an entry of its
    * own term first.
