@@ -110,28 +110,23 @@ class RaftMembershipTest {
     assertThat(leader.core.membership().hasLeft(D)).isTrue();
   }
 
-  /** It only reads version 1, which has no list of removed members. */
   @Test
-  void aMemberOfTheFirstReleaseReadsWhoIsLeftAfterARemoval() {
-    TestReplica leader = leader();
-    accept(leader, B, change(leader, Step.ADD_LEARNER, D));
-    leader.core.change(new MembershipChange(Step.REMOVE, D, false));
-    assertThat(leader.core.membership()).isEqualTo(THREE);
-    assertThat(leader.core.membership().version()).isEqualTo(1);
+  void aDepartureThatALogOfTheFirstFormatDoesNotListIsStoredWithTheNextChange() {
+    TestReplica replica = TestReplica.ofThree();
+    List<LogEntry> stored = List.of(membership(1, THREE.withLearner(D)), membership(2, THREE));
+    replica.step(new RaftMessage.AppendRequest(B, A, 1, 0, 0, stored, 2));
+    replica.persist();
+    replica.becomeLeader(B);
+    accept(replica, B, 3);
+    assertThat(replica.core.membership().departed()).isEmpty();
+    assertThat(replica.core.membershipWithDepartures().departed()).containsExactly(D);
+    change(replica, Step.REMOVE, C);
+    assertThat(replica.core.membership().departed()).containsExactly(C, D);
   }
 
-  @Test
-  void aDepartureThatCouldNotBeStoredIsStoredWithTheFirstChangeThatAllowsIt() {
-    TestReplica leader = leader();
-    accept(leader, B, change(leader, Step.ADD_LEARNER, D));
-    long removed = leader.core.change(new MembershipChange(Step.REMOVE, D, false));
-    leader.carryOut();
-    leader.persist();
-    accept(leader, B, removed);
-    assertThat(leader.core.membership().departed()).isEmpty();
-    assertThat(leader.core.membershipWithDepartures().departed()).containsExactly(D);
-    change(leader, Step.REMOVE, C);
-    assertThat(leader.core.membership().departed()).containsExactly(C, D);
+  private static LogEntry membership(long index, Membership members) {
+    byte[] bytes = members.encode();
+    return new LogEntry(index, 1, EntryKind.MEMBERSHIP, bytes, 0, bytes.length);
   }
 
   /**
