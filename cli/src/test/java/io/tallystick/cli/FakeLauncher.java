@@ -6,12 +6,8 @@ import io.tallystick.node.NodeLauncher;
 import io.tallystick.node.RunningMirror;
 import io.tallystick.node.RunningNode;
 import io.tallystick.recovery.options.MirrorOptions;
-import io.tallystick.recovery.options.RebuildOptions;
 import io.tallystick.recovery.options.RecoverOptions;
-import io.tallystick.recovery.options.RestoreOptions;
-import io.tallystick.recovery.report.RebuildReport;
 import io.tallystick.recovery.report.RecoveryReport;
-import io.tallystick.recovery.report.RestoreReport;
 import io.tallystick.recovery.verify.KnownBatch;
 import io.tallystick.recovery.verify.VerifyOptions;
 import io.tallystick.recovery.verify.VerifyProgress;
@@ -29,7 +25,7 @@ public final class FakeLauncher implements NodeLauncher {
   private boolean closed;
   public NodeOptions started;
   public VerifyOptions verified;
-  public RebuildOptions rebuilt;
+  public RecoverOptions recovered;
   public RuntimeException failure;
   public List<VerifyReport.Damage> damages = List.of();
   public Optional<UUID> group = Optional.empty();
@@ -99,13 +95,19 @@ public final class FakeLauncher implements NodeLauncher {
   }
 
   @Override
-  public RestoreReport restore(RestoreOptions options, VerifyProgress progress) {
-    throw new UnsupportedOperationException("tests of archives use real ones");
-  }
-
-  @Override
   public RecoveryReport recover(RecoverOptions options, VerifyProgress progress) {
-    throw new UnsupportedOperationException("tests of recoveries use real folders");
+    recovered = options;
+    return new RecoveryReport(
+        RecoveryReport.Action.NEW_EPOCH,
+        options.applies(),
+        List.of(),
+        List.of(),
+        Optional.empty(),
+        List.of(),
+        List.of("Epoch 1000 begins."),
+        List.of(),
+        List.of(),
+        List.of());
   }
 
   @Override
@@ -121,23 +123,5 @@ public final class FakeLauncher implements NodeLauncher {
   @Override
   public Optional<UUID> group(Path data) {
     return group;
-  }
-
-  @Override
-  public RebuildReport rebuildSurvivor(RebuildOptions options, VerifyProgress progress) {
-    return rebuild(options, progress);
-  }
-
-  @Override
-  public RebuildReport rebuild(RebuildOptions options, VerifyProgress progress) {
-    rebuilt = options;
-    return new RebuildReport(
-        19,
-        "ef".repeat(32),
-        1_999,
-        2,
-        1_500,
-        List.of("batches above 19 may be missing"),
-        List.of());
   }
 }

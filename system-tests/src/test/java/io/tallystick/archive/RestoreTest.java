@@ -6,9 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.RestoreState;
+import io.tallystick.node.NodeFixture;
 import io.tallystick.persistence.archive.PackFolder;
 import io.tallystick.persistence.archive.PackStore;
 import io.tallystick.persistence.file.FileAccess;
+import io.tallystick.persistence.file.FileTree;
+import io.tallystick.storage.folder.NodeFolder;
 import io.tallystick.system.Keyspace;
 import io.tallystick.system.NodeSetup;
 import io.tallystick.system.Ran;
@@ -20,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -105,7 +109,7 @@ class RestoreTest {
   @Test
   void aRestoreToTheEndContinuesItsArchiveUnderANewOrigin() throws Exception {
     Path copy = copyOfArchive("continued");
-    assertThat(restore(copy, "end", "").ok().out()).contains("epoch 1000", origin + " has ended");
+    assertThat(restore(copy, "end", "").ok().out()).contains("Epoch 1000", origin + " has ended");
     try (TestNode node = archiving("end", copy).embed()) {
       assertThat(node.post("/v1/transfers", transfer("t-2")).body()).contains("exists");
       node.create("/v1/transfers", transfer("after"));
@@ -113,8 +117,9 @@ class RestoreTest {
       assertThat(node.get("/metrics").body())
           .contains("tallystick_archive_age_seconds ", "tallystick_archive_failing 0");
       assertThat(refusalOf(archiving("second", copy))).isEqualTo("archive_in_use");
-      assertThat(restore(copy, "beside", "").exits(1).err())
-          .contains("A running node writes the archive", "recover --drill");
+      Ran beside = restore(copy, "beside", " --json").exits(1);
+      assertThat(beside.out()).contains("A running node writes the archive", "recover --drill");
+      assertThat(beside.err()).contains("epoch_refused");
       assertThat(node.client("status").ok().out())
           .containsPattern("archive +/.*, height [1-9]")
           .containsPattern("archive copy +none")
@@ -129,7 +134,7 @@ class RestoreTest {
         .as("fenced")
         .isEqualTo("history_newer_epoch");
 
-    assertThat(restore(copy, "again", "").ok().out()).contains("epoch 2000");
+    assertThat(restore(copy, "again", "").ok().out()).contains("Epoch 2000");
     try (TestNode node = TestNode.in(folder.resolve("again")).embed();
         LedgerClient client = node.ledger()) {
       assertThat(node.get("/v1/transfers/after").statusCode()).isEqualTo(200);
@@ -158,19 +163,70 @@ class RestoreTest {
   void aMissingOrChangedPackIsNamedWithTheLastGoodHeight() throws Exception {
     Path copy = copyOfArchive("damaged");
     Path pack = copy.resolve(PackStore.name(LAST_PACKS.get(0) + 1));
-    String good = "The last good height is " + HEIGHTS.get(0);
+    String good = "the last good height is " + HEIGHTS.get(0);
     byte[] bytes = Files.readAllBytes(pack);
     bytes[bytes.length / 2] ^= 1;
     Files.write(pack, bytes);
-    assertThat(restore(copy, "nothing", "").exits(1).err()).contains(pack + " is damaged", good);
+    assertThat(restore(copy, "nothing", "").exits(1).out()).contains(pack + " is damaged", good);
     assertThat(command("verify --archive " + copy).exits(1).out()).contains(pack.toString());
     Files.delete(pack);
-    assertThat(restore(copy, "nothing", "").exits(1).err()).contains(pack + " is missing", good);
+    assertThat(restore(copy, "nothing", "").exits(1).out()).contains(pack + " is missing", good);
     try (Stream<Path> left = Files.list(folder.resolve("nothing"))) {
       assertThat(left).containsExactly(folder.resolve("nothing/node.lock"));
     }
     assertThat(restore(copy, "nothing", " --discard-later --until " + HEIGHTS.get(0)).ok().out())
-        .contains("discards at least", "cannot be listed");
+        .contains("is lost, and cannot be listed");
+  }
+
+  @Test
+  void aRestoredNodeLeavesAnArchiveAloneThatItsSettingsDoNotName() throws Exception {
+    Path copy = copyOfArchive("backup");
+    Map<Path, Integer> before = NodeFixture.contents(copy);
+    restore(copy, "whole", "").ok();
+    restore(copy, "earlier", " --discard-later --until " + HEIGHTS.get(0)).ok();
+    for (String data : List.of("whole", "earlier")) {
+      try (TestNode node = TestNode.in(folder.resolve(data)).embed()) {
+        node.create("/v1/transfers", transfer("after"));
+      }
+    }
+    assertThat(NodeFixture.contents(copy)).isEqualTo(before);
+  }
+
+  @Test
+  void aFolderThatAnEarlierReleaseLeftHalfFilledIsCompleted() throws Exception {
+    restore(archive, "half", " --discard-later --until " + HEIGHTS.get(0)).ok();
+    NodeFolder half = new NodeFolder(folder.resolve("half"));
+    for (Path part :
+        List.of(
+            half.identity(),
+            half.checkpoints(),
+            half.publicLog(),
+            half.restored().root(),
+            half.root().resolve("epoch-1000"))) {
+      FileTree.remove(part);
+    }
+    Files.createFile(half.rebuildMark());
+    assertThat(refusalOf(TestNode.in(half.root()))).isEqualTo("rebuild_interrupted");
+
+    restore(archive, "half", "").ok();
+
+    try (TestNode node = TestNode.in(half.root()).embed()) {
+      for (int life = 0; life < LIVES; life++) {
+        assertThat(node.post("/v1/transfers", transfer("t-" + life)).body()).contains("exists");
+      }
+    }
+  }
+
+  @Test
+  void aRebuildRequiresTheSourceThatItNames() throws Exception {
+    Path config =
+        Files.writeString(
+            folder.resolve("archive.conf"), "tallystick.archive.folder = \"" + archive + '"');
+    String options = " --config " + config + " --data " + folder.resolve("unbuilt");
+    assertThat(command("rebuild --from-cassandra" + options).exits(1).out())
+        .contains("No journal of this group");
+    assertThat(command("rebuild --from-survivor" + options).exits(1).err())
+        .contains("the folder that survived");
   }
 
   @Test

@@ -158,13 +158,13 @@ final class ClusterCommandsTest extends ClusterCase {
     CliRun refused = CliRun.with(launcher, rebuild);
     assertThat(refused.exitCode()).isEqualTo(ExitCode.REFUSED);
     assertThat(refused.err()).contains("node-2 holds data");
-    assertThat(launcher.rebuilt).isNull();
+    assertThat(launcher.recovered).isNull();
     Files.delete(left);
     CliRun run = CliRun.with(launcher, rebuild);
     assertThat(run.exitCode()).as(run.err()).isZero();
     assertThat(run.err()).contains("Next: ./tallystick cluster start --data " + data);
-    assertThat(launcher.rebuilt.data()).isEqualTo(data.resolve("node-1"));
-    assertThat(launcher.rebuilt.cassandra())
+    assertThat(launcher.recovered.node().data()).isEqualTo(data.resolve("node-1"));
+    assertThat(launcher.recovered.node().cassandra())
         .isEqualTo(CassandraChoice.external("127.0.0.1", cassandra));
     assertThat(status().path("nodes").findValuesAsText("pid")).containsOnly("null");
   }

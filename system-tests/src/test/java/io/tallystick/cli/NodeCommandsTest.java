@@ -16,6 +16,7 @@ import io.tallystick.node.NodeExit;
 import io.tallystick.node.launch.EmbeddedLauncher;
 import io.tallystick.options.ExitCode;
 import io.tallystick.protocol.Id;
+import io.tallystick.recovery.options.Shorthand;
 import io.tallystick.recovery.verify.KnownBatch;
 import io.tallystick.recovery.verify.VerifyReport;
 import io.tallystick.system.FreePorts;
@@ -36,6 +37,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("ci")
 final class NodeCommandsTest {
@@ -365,16 +368,27 @@ final class NodeCommandsTest {
     assertThat(wrong.exitCode()).isEqualTo(ExitCode.USAGE);
   }
 
-  @Test
-  void rebuildTellsTheHeightTheEpochAndWhatMayBeMissing() {
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+      rebuild --from-cassandra,                         FROM_JOURNAL,  0, Done:
+      rebuild --from-survivor,                          FROM_SURVIVOR, 0, Done:
+      restore --archive a,                              FROM_ARCHIVE,  0, Done:
+      restore --archive a --until 5,                    FROM_ARCHIVE,  1, With --discard-later:
+      restore --archive a --until 5 --discard-later,    FROM_ARCHIVE,  0, Done:
+      """)
+  void aShorthandRunsRecoverAndGivesUpNoSource(
+      String line, Shorthand shorthand, int exitCode, String heading) {
     Path target = folder.resolve("new");
-    CliRun run = CliRun.with(launcher, "rebuild", "--from-cassandra", "--data", target.toString());
-    assertThat(run.exitCode()).isZero();
-    assertThat(run.out())
-        .contains("up to height 19 (1,999 records)")
-        .contains("epoch 2")
-        .contains("may be missing");
-    assertThat(launcher.rebuilt.data()).isEqualTo(target);
+    CliRun run = CliRun.with(launcher, (line + " --data " + target).split(" "));
+    assertThat(run.exitCode()).isEqualTo(exitCode);
+    assertThat(run.out()).contains(heading, "Epoch 1000 begins");
+    assertThat(launcher.recovered.shorthand()).contains(shorthand);
+    assertThat(launcher.recovered.node().data()).isEqualTo(target);
+    assertThat(launcher.recovered.node().settings()).isEmpty();
+    assertThat(launcher.recovered.keep()).isEmpty();
+    assertThat(launcher.recovered.ignored()).isEmpty();
     assertThat(Files.exists(target)).isFalse();
   }
 

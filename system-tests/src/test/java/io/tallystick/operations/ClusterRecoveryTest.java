@@ -135,14 +135,14 @@ class ClusterRecoveryTest {
     assertThat(
             command("restore --archive %s --data %s", archives.get(3), group.data(3))
                 .exits(1)
-                .err())
+                .out())
         .contains("Give --node and --peers");
     assertThat(
             command(
                     "restore --archive %s --data %s --node 3 --peers %s --new-epoch --give-up 1,2",
                     archives.get(3), group.data(3), group.peers())
                 .exits(1)
-                .err())
+                .out())
         .contains("Node 1 is running", "Node 2 is running");
 
     assertThat(
@@ -170,8 +170,8 @@ class ClusterRecoveryTest {
     lose(1);
     String rebuild = "rebuild --from-cassandra --data " + group.data(1) + " " + cassandra();
     String peers = " --node 1 --peers " + group.peers();
-    assertThat(command(rebuild).exits(1).err()).contains("Give --node and --peers");
-    assertThat(command(rebuild + peers + " --new-epoch --give-up 2").exits(1).err())
+    assertThat(command(rebuild).exits(1).out()).contains("Give --node and --peers");
+    assertThat(command(rebuild + peers + " --new-epoch --give-up 2").exits(1).out())
         .contains("--give-up 2,3", "connection refused");
 
     command(rebuild + peers + " --new-epoch --give-up 2,3").ok();

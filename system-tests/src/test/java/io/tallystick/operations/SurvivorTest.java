@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tallystick.base.TallystickException;
 import io.tallystick.node.NodeExit;
 import io.tallystick.persistence.file.FileTree;
+import io.tallystick.storage.folder.EpochNames;
 import io.tallystick.system.Keyspace;
 import io.tallystick.system.Launcher;
 import io.tallystick.system.Ran;
@@ -33,17 +34,21 @@ class SurvivorTest {
 
   @TempDir Path folder;
 
-  /** On node 3, with both other nodes given up. */
-  private static String[] rebuildArguments(TestCluster group, Path data, String... options) {
+  /** On node 2 or 3, with both other nodes given up. */
+  private static String[] rebuildArguments(TestCluster group, int node, String... options) {
     String usual =
-        "rebuild --from-survivor --data %s --node 3 --peers %s --new-epoch --give-up 1,2";
+        "rebuild --from-survivor --data %s --node %d --peers %s --new-epoch --give-up 1,%d";
     return Stream.concat(
-            Stream.of(usual.formatted(data, group.peers()).split(" ")), Stream.of(options))
+            Stream.of(
+                usual
+                    .formatted(group.data(node), node, group.peers(), node == 3 ? 2 : 3)
+                    .split(" ")),
+            Stream.of(options))
         .toArray(String[]::new);
   }
 
-  private static Ran rebuild(TestCluster group, Path data, String... options) {
-    return TestNode.command(rebuildArguments(group, data, options));
+  private static Ran rebuild(TestCluster group, int node, String... options) {
+    return TestNode.command(rebuildArguments(group, node, options));
   }
 
   private static void copy(Path from, Path to) throws IOException {
@@ -71,7 +76,6 @@ class SurvivorTest {
       String lostCursor = loseTwoNodes(group);
       Path survivor = group.data(3);
 
-      assertThat(rebuild(group, survivor).exits(1).text()).contains("--without-cassandra");
       // As after a crash in the middle of the command.
       Files.move(survivor.resolve("log"), survivor.resolve("log.epoch-1"));
       assertThatThrownBy(() -> group.start(3)).hasMessageContaining("was interrupted");
@@ -81,20 +85,20 @@ class SurvivorTest {
                   (Object[])
                       rebuildArguments(
                           group,
-                          survivor,
+                          3,
                           "--without-cassandra",
                           "--config",
                           keys.resolve("log.conf").toString()))
               .ok();
 
       assertThat(rebuilt.out())
-          .containsPattern("taken from the log: [1-9]")
-          .contains("is missing", "example.com/main");
+          .contains("from the log of data", "is lost", "example.com/main has ended");
       TestNode node = group.start(3);
       Payments.pay(node, 16, 17);
       assertThat(node.post("/v1/transfers", SignedBanks.transfer("t-10", "a", "b")).body())
           .contains("\"exists\"");
-      assertThat(node.status().path("public_log").asText()).startsWith("log_forked");
+      assertThat(node.get("/log/keys").body())
+          .startsWith(EpochNames.origin("example.com/main", 1000));
       assertThat(node.client("export", "--after", lostCursor).exits(1).text())
           .contains("a restore or rebuild has discarded");
 
@@ -145,8 +149,7 @@ class SurvivorTest {
     assertThatThrownBy(() -> group.start(1))
         .as("also without the new epoch in reach")
         .hasMessageContaining("later epoch");
-    assertThat(rebuild(group, group.data(2), "--without-cassandra").exits(1).text())
-        .contains("later epoch");
+    assertThat(rebuild(group, 2, "--without-cassandra").exits(1).text()).contains("later epoch");
 
     group.start(3);
     for (int emptied = 1; emptied <= 2; emptied++) {
@@ -187,8 +190,8 @@ class SurvivorTest {
       group.stop(1);
       group.stop(2);
 
-      assertThat(rebuild(group, group.data(3), "--config", config).ok().out())
-          .containsPattern("taken from the journal: [1-9]");
+      assertThat(rebuild(group, 3, "--config", config).ok().out())
+          .contains("from cassandra", "The journal in Cassandra continues");
 
       assertThatThrownBy(() -> group.start(1))
           .as("Cassandra knows the new epoch")

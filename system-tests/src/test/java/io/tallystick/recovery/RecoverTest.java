@@ -19,7 +19,7 @@ import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.commit.BatchLinks;
 import io.tallystick.recovery.options.EpochConsent;
 import io.tallystick.recovery.options.RecoverOptions;
-import io.tallystick.recovery.options.RestoreOptions;
+import io.tallystick.recovery.options.Until;
 import io.tallystick.recovery.verify.VerifyProgress;
 import io.tallystick.storage.folder.DiscardedPayOuts;
 import io.tallystick.storage.folder.GroupIdentity;
@@ -210,12 +210,13 @@ class RecoverTest {
             TestNode.in(data).options(),
             List.of(),
             List.of(),
-            RestoreOptions.Until.height(until),
+            Until.height(until),
             Optional.empty(),
             Set.of(),
             EpochConsent.NONE,
             false,
-            true);
+            true,
+            Optional.empty());
     Set<UUID> ids = new HashSet<>();
     for (long last : List.of(1L, 3L, until)) {
       VerifyProgress kill =
@@ -307,8 +308,7 @@ class RecoverTest {
     TestNode.command("verify", "--archive", archive.toString(), "--expect", head).ok();
     Ran restored =
         TestNode.command("restore", "--archive", archive.toString(), "--data", folder + "/r");
-    assertThat(restored.ok().err()).contains("WARNING", "restore --archive " + newest);
-    assertThat(restored.out()).contains("3000");
+    assertThat(restored.ok().out()).contains("from " + newest, "Epoch 3000");
   }
 
   @Test
@@ -347,7 +347,7 @@ class RecoverTest {
   }
 
   @Test
-  void aRestoreWarnsOfALongerConfiguredSource() throws Exception {
+  void aRestoreKeepsWhatAConfiguredSourceHasBeyondItsArchive() throws Exception {
     Path shorter = folder.resolve("shorter");
     NodeFixture.copyTree(archive, shorter);
     Files.delete(shorter.resolve(PackStore.name(PACKS.get(2))));
@@ -366,9 +366,8 @@ class RecoverTest {
             "--config",
             config.toString());
 
-    assertThat(restored.ok().err()).contains("WARNING", "LONGER HISTORY", "--keep-source archive");
-    recoverWithArchive(" --keep-source archive --apply").ok();
-    assertThat(settledAfterStart(2000)).isEqualTo(TRANSFERS);
+    assertThat(restored.ok().out()).contains("from archive");
+    assertThat(settledAfterStart(1000)).isEqualTo(TRANSFERS);
   }
 
   @Test

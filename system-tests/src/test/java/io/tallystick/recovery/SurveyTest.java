@@ -15,7 +15,7 @@ import io.tallystick.persistence.journal.HistoryRow;
 import io.tallystick.persistence.segment.BatchCursor;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.protocol.Id;
-import io.tallystick.recovery.options.RestoreOptions;
+import io.tallystick.recovery.options.Until;
 import io.tallystick.storage.folder.NodeFolder;
 import io.tallystick.storage.folder.OldHistory;
 import io.tallystick.storage.replay.StoreBatchSource;
@@ -148,11 +148,7 @@ class SurveyTest {
 
   private static Survey survey(List<Stored> sources) {
     return Survey.of(
-        sources,
-        Optional.empty(),
-        RestoreOptions.Until.END,
-        Long.MAX_VALUE,
-        (stage, height, last, records) -> {});
+        sources, Optional.empty(), Until.END, Long.MAX_VALUE, (stage, height, last, records) -> {});
   }
 
   private static List<String> ends(List<Line> lines) {

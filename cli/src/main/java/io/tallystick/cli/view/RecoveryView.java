@@ -17,7 +17,10 @@ import java.util.stream.IntStream;
 public final class RecoveryView {
   private RecoveryView() {}
 
-  public static void print(RecoveryReport report, PrintWriter out) {
+  /**
+   * @param confirmation the option that carries the plan out
+   */
+  public static void print(RecoveryReport report, String confirmation, PrintWriter out) {
     TextTable table = TextTable.titled("source", "state", "epoch", "height", "time", "place");
     for (RecoveryReport.Examined source : report.sources()) {
       boolean hasBatches = source.timeNs().isPresent();
@@ -43,7 +46,7 @@ public final class RecoveryView {
         .kept()
         .ifPresent(kept -> print(kept, report.action() == RecoveryReport.Action.DRILL, out));
     section(out, "Warnings:", report.warnings());
-    section(out, report.isApplied() ? "Done:" : "With --apply:", report.changes());
+    section(out, report.isApplied() ? "Done:" : "With " + confirmation + ":", report.changes());
     section(out, "Settings:", report.settings());
     if (report.obstacles().isEmpty()) {
       List<String> steps = report.steps();
@@ -58,7 +61,7 @@ public final class RecoveryView {
       out.println();
       out.println(
           "Nothing was changed."
-              + (isReady ? " To do this, repeat the command with --apply." : ""));
+              + (isReady ? " To do this, repeat the command with " + confirmation + "." : ""));
     }
   }
 
@@ -75,7 +78,7 @@ public final class RecoveryView {
             ? "A real recovery from these sources would lose whatever was answered after that time."
             : "Whatever was answered after that time is lost, and its ids are free again.");
     if (kept.discarded().batches() > 0) {
-      RestoreView.print(kept.discarded(), out);
+      DiscardedView.print(kept.discarded(), out);
     }
   }
 
@@ -112,7 +115,7 @@ public final class RecoveryView {
     ObjectNode json = JsonNodeFactory.instance.objectNode().put("height", kept.height());
     json.put("time", Times.formatNanos(kept.timeNs())).put("epoch", kept.epoch());
     json.set("parts", JsonText.tree(kept.parts()));
-    json.set("discarded", RestoreView.toJson(kept.discarded()));
+    json.set("discarded", DiscardedView.toJson(kept.discarded()));
     return json;
   }
 }

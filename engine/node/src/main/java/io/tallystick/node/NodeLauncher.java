@@ -2,12 +2,8 @@ package io.tallystick.node;
 
 import io.tallystick.config.NodeOptions;
 import io.tallystick.recovery.options.MirrorOptions;
-import io.tallystick.recovery.options.RebuildOptions;
 import io.tallystick.recovery.options.RecoverOptions;
-import io.tallystick.recovery.options.RestoreOptions;
-import io.tallystick.recovery.report.RebuildReport;
 import io.tallystick.recovery.report.RecoveryReport;
-import io.tallystick.recovery.report.RestoreReport;
 import io.tallystick.recovery.verify.KnownBatch;
 import io.tallystick.recovery.verify.VerifyOptions;
 import io.tallystick.recovery.verify.VerifyProgress;
@@ -49,9 +45,6 @@ public interface NodeLauncher {
   /** Examines all sources of a node's history, and repairs or recovers it if the options say so. */
   RecoveryReport recover(RecoverOptions options, VerifyProgress progress);
 
-  /** Fills a new data folder from an archive, in a new epoch. */
-  RestoreReport restore(RestoreOptions options, VerifyProgress progress);
-
   /** Begins to keep a data folder current from an archive. */
   RunningMirror mirror(MirrorOptions options, StartProgress progress);
 
@@ -60,12 +53,4 @@ public interface NodeLauncher {
 
   /** The random id of the ledger group in a data folder; empty if there is none. */
   Optional<UUID> group(Path data);
-
-  /** Rebuilds a data folder from the journal in Cassandra, in a new epoch. */
-  RebuildReport rebuild(RebuildOptions options, VerifyProgress progress);
-
-  /**
-   * Starts a new epoch in the only data folder that a group has left; it becomes the only member.
-   */
-  RebuildReport rebuildSurvivor(RebuildOptions options, VerifyProgress progress);
 }

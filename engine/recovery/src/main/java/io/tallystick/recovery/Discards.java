@@ -19,7 +19,7 @@ import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.member.KeyAction;
 import io.tallystick.protocol.member.KeyRequest;
 import io.tallystick.protocol.member.ParticipantRequest;
-import io.tallystick.recovery.report.RestoreReport;
+import io.tallystick.recovery.report.Discarded;
 import io.tallystick.recovery.verify.OfflineVerify;
 import io.tallystick.storage.folder.DiscardedPayOuts;
 import java.math.BigDecimal;
@@ -37,15 +37,15 @@ final class Discards {
 
   private final SideNames side = new SideNames();
   private final DiscardedPayOuts forPrograms = new DiscardedPayOuts();
-  private final List<RestoreReport.Revocation> revocations = new ArrayList<>();
-  private final List<RestoreReport.AccountChange> changes = new ArrayList<>();
-  private final List<RestoreReport.PayOut> payOuts = new ArrayList<>();
+  private final List<Discarded.Revocation> revocations = new ArrayList<>();
+  private final List<Discarded.AccountChange> changes = new ArrayList<>();
+  private final List<Discarded.PayOut> payOuts = new ArrayList<>();
   private long batches;
   private long transfers;
   private long unlisted;
 
-  RestoreReport.Discarded report(boolean isComplete) {
-    return new RestoreReport.Discarded(
+  Discarded report(boolean isComplete) {
+    return new Discarded(
         batches,
         transfers,
         List.copyOf(revocations),
@@ -98,12 +98,12 @@ final class Discards {
       changed(timeNs, name(reads, account), "restricted");
     } else if (type == RecordType.KEY_CHANGED) {
       endedKeys(b, at)
-          .map(what -> new RestoreReport.Revocation(timeNs, KeyRequest.code(b, at), what))
+          .map(what -> new Discarded.Revocation(timeNs, KeyRequest.code(b, at), what))
           .ifPresent(revocation -> list(revocations, revocation));
     } else if (type == RecordType.PARTICIPANT_CHANGED
         && (ParticipantRequest.flags(b, at) & ParticipantRequest.SUSPENDED) != 0) {
       String participant = ParticipantRequest.code(b, at);
-      list(revocations, new RestoreReport.Revocation(timeNs, participant, "suspended"));
+      list(revocations, new Discarded.Revocation(timeNs, participant, "suspended"));
     }
   }
 
@@ -117,7 +117,7 @@ final class Discards {
         new Id(TransferRequest.debitAccountIdHigh(b, at), TransferRequest.debitAccountIdLow(b, at));
     if (Restores.isPayOut(code)) {
       String amount = amount(reads, b, at);
-      list(payOuts, new RestoreReport.PayOut(timeNs, code, name(reads, debit), amount, text(note)));
+      list(payOuts, new Discarded.PayOut(timeNs, code, name(reads, debit), amount, text(note)));
     } else if (Restores.isCardState(code)) {
       changed(timeNs, name(reads, debit), "state of a card: " + text(note));
     }
@@ -134,7 +134,7 @@ final class Discards {
   }
 
   private void changed(long timeNs, String account, String what) {
-    list(changes, new RestoreReport.AccountChange(timeNs, account, what));
+    list(changes, new Discarded.AccountChange(timeNs, account, what));
   }
 
   private <T> void list(List<T> list, T item) {

@@ -44,7 +44,7 @@ record DrillPlan(RecoverOptions options, Examination found, KeptHistory kept) {
       Drill.mark(data);
       NewEpoch epoch = new NewEpoch(found, kept, settings, number);
       try (RestoreSpace space = RestoreSpace.of(data, settings, changes)) {
-        epoch.begin(epoch.restoreTerms(), discards, space, chosen::write, () -> {});
+        epoch.begin(epoch.drillTerms(), discards, space, chosen::write, () -> {});
       }
       warnings.addAll(epoch.notes());
     }

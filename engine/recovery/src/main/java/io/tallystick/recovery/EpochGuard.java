@@ -10,9 +10,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Decides whether an epoch may begin, for every command that begins one. A new epoch ends the
- * running one, and a silent node may be running, so nothing may show signs of life and the operator
- * must name each node whose transfers may be lost. Pure.
+ * Decides whether an epoch may begin. A new epoch ends the running one, and a silent node may be
+ * running, so nothing may show signs of life and the operator must name each node whose transfers
+ * may be lost. Pure.
  *
  * @param peers the other nodes of the list
  * @param isOfCluster whether a source was written by a cluster
@@ -31,8 +31,7 @@ record EpochGuard(
     List<String> written) {
 
   /** Asks the peers, and watches the sources for a few seconds. */
-  static EpochGuard of(
-      EpochConsent consent, Examination found, KeptHistory kept, List<Sources> sources) {
+  static EpochGuard of(EpochConsent consent, Examination found, KeptHistory kept) {
     if (!consent.place().isAlone()) {
       // Otherwise the real folder of that node would count as read.
       found
@@ -50,12 +49,11 @@ record EpochGuard(
                         && log.identity().epoch() >= epoch)
             .flatMap(log -> log.source().node().stream())
             .collect(Collectors.toSet());
-    List<String> written =
-        sources.stream().flatMap(some -> some.written().stream()).distinct().toList();
+    List<String> written = found.sources().written();
     return new EpochGuard(
         consent,
         found.askPeers().peers(),
-        sources.stream().anyMatch(some -> some.showCluster(epoch)),
+        found.sources().showCluster(epoch),
         kept.log()
             .filter(log -> log.source().isOfCluster())
             .map(SurvivingLog::voters)

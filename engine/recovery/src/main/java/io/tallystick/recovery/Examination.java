@@ -2,7 +2,7 @@ package io.tallystick.recovery;
 
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchHead;
-import io.tallystick.recovery.options.RestoreOptions;
+import io.tallystick.recovery.options.Until;
 import io.tallystick.recovery.report.RecoveryReport;
 import io.tallystick.recovery.verify.ArchiveBatches;
 import io.tallystick.recovery.verify.VerifyProgress;
@@ -18,7 +18,7 @@ import java.util.Optional;
 final class Examination {
   private final NodeFolder data;
   private final Sources sources;
-  private final RestoreOptions.Until until;
+  private final Until until;
   private final Surroundings around;
   private final Survey survey;
   private final Logs logs;
@@ -29,7 +29,7 @@ final class Examination {
   /**
    * @param logs those of the folders that no node uses
    */
-  Examination(Sources sources, Logs logs, RestoreOptions.Until until, Surroundings around) {
+  Examination(Sources sources, Logs logs, Until until, Surroundings around) {
     this.data = sources.own().folder();
     this.sources = sources;
     this.logs = logs;
@@ -59,7 +59,7 @@ final class Examination {
     return logs;
   }
 
-  RestoreOptions.Until until() {
+  Until until() {
     return until;
   }
 

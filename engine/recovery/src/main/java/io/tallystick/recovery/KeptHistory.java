@@ -6,7 +6,7 @@ import io.tallystick.batch.SealState;
 import io.tallystick.ordering.raft.LogEntry;
 import io.tallystick.protocol.Restores;
 import io.tallystick.recovery.error.RecoveryError;
-import io.tallystick.recovery.options.RestoreOptions;
+import io.tallystick.recovery.options.Until;
 import io.tallystick.recovery.report.RecoveryReport;
 import io.tallystick.recovery.verify.ArchiveBatches;
 import java.time.Instant;
@@ -73,7 +73,7 @@ final class KeptHistory {
   }
 
   private void requireReached() {
-    RestoreOptions.Until until = found.until();
+    Until until = found.until();
     long lastHeight = line.head().height() + tail.kept() + tail.discarded();
     String end =
         "The history ends at height %d, %s, before --until "

@@ -122,19 +122,14 @@ final class NewEpoch {
     return kept.contains(sources.own()) && found.hasIntactSegments();
   }
 
-  /** The terms of a restore or drill: neither the journal nor the public log continues. */
-  Terms restoreTerms() {
+  /** The terms of a drill: neither the journal nor the public log continues. */
+  Terms drillTerms() {
     return new Terms(
         /* continuesJournal= */ false,
         /* needsEmptyJournal= */ true,
         /* setsChildAside= */ false,
         canKeepSegments(),
         /* endsOrigin= */ true);
-  }
-
-  /** For a recovery that chooses no settings and fences nothing. */
-  BatchHead begin(Terms terms, Discards discards, RestoreSpace space) {
-    return begin(terms, discards, space, () -> {}, () -> {});
   }
 
   /**
@@ -311,7 +306,7 @@ final class NewEpoch {
   private void endOrigin(BatchHead head) {
     List<byte[]> checkpoints =
         mostRecentFirst().stream().flatMap(source -> source.checkpoint().stream()).toList();
-    // A restore may already have the settings of the new origin.
+    // An empty folder may already have the settings of the new origin.
     String configured = Files.exists(data.publicLog()) ? settings.log().publication().origin() : "";
     aside.move(data.publicLog());
     Optional<String> endedOrigin =

@@ -12,7 +12,7 @@ import io.tallystick.persistence.archive.PackStore;
 import io.tallystick.persistence.journal.HistoryRow;
 import io.tallystick.pipeline.commit.BatchLinks;
 import io.tallystick.protocol.Id;
-import io.tallystick.recovery.options.RestoreOptions;
+import io.tallystick.recovery.options.Until;
 import io.tallystick.recovery.verify.ArchiveBatches;
 import io.tallystick.storage.archive.NodeArchive;
 import io.tallystick.storage.archive.WriterNote;
@@ -34,7 +34,7 @@ final class PackSource implements Source {
 
   private final String name;
   private final PackStore store;
-  private final RestoreOptions.Until until;
+  private final Until until;
   private final Optional<PackHead> newest;
   private final WriterNote note;
   private final long openedNanos = System.nanoTime();
@@ -49,7 +49,7 @@ final class PackSource implements Source {
   /** The time of the last batch within {@code --until}, once a later one may follow. */
   private OptionalLong cutNs = OptionalLong.empty();
 
-  PackSource(String name, PackStore store, RestoreOptions.Until until) {
+  PackSource(String name, PackStore store, Until until) {
     this.name = name;
     this.store = store;
     this.until = until;

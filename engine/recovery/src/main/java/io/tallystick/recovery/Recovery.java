@@ -3,6 +3,7 @@ package io.tallystick.recovery;
 import com.datastax.oss.driver.api.core.DriverException;
 import io.tallystick.base.TallystickException;
 import io.tallystick.config.NodeSettings;
+import io.tallystick.persistence.archive.PackStore;
 import io.tallystick.persistence.childprocess.RunningChild;
 import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.file.DataFolderLock;
@@ -21,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -54,6 +56,7 @@ public final class Recovery {
     } else {
       DataFolders.requireNoDrill(data);
     }
+    options.shorthand().ifPresent(shorthand -> ShorthandGuard.requireFolder(shorthand, data));
     Teardown open = new Teardown();
     try {
       boolean isRunning =
@@ -93,8 +96,9 @@ public final class Recovery {
         options.isDrill() ? Drill.configuration(options.node()).settings() : settings;
     RestoreSpace downloads = RestoreSpace.of(data, target, new ArrayList<>());
     open.add("downloads", downloads);
-    sources.addConfiguredArchives(store -> isFilled ? downloads.reading(store, false) : store);
-    options.archives().forEach(sources::addFurtherArchive);
+    UnaryOperator<PackStore> download = store -> isFilled ? downloads.reading(store, false) : store;
+    sources.addConfiguredArchives(download);
+    options.archives().forEach(address -> sources.addFurtherArchive(address, download));
     // Starting a child Cassandra writes into its folder, which a drill must not do.
     sources.addJournal(
         options.node().cassandra(),
@@ -141,13 +145,16 @@ public final class Recovery {
     return folder;
   }
 
-  /** Whether the options choose another history than the folder's. */
-  private boolean choosesHistory() {
-    return options.until().goesBack() || options.keep().isPresent() || options.isDrill();
+  /** Whether the options ask for a new epoch, even if the folder is intact. */
+  private boolean excludesRepair() {
+    return options.until().goesBack()
+        || options.keep().isPresent()
+        || options.isDrill()
+        || options.shorthand().isPresent();
   }
 
   private RecoveryReport besideNode(Examination found) {
-    return choosesHistory() || options.consent().isGiven()
+    return excludesRepair() || options.consent().isGiven()
         ? undecided(
             found,
             "The node is running. --new-epoch, --until and --keep-source require that all nodes are stopped.")
@@ -155,7 +162,7 @@ public final class Recovery {
   }
 
   private RecoveryReport decide(Examination found) {
-    boolean onlyRepairs = !mayFill && !choosesHistory();
+    boolean onlyRepairs = !mayFill && !excludesRepair();
     if (onlyRepairs) {
       Optional<GroupIdentity> running = found.askPeers().majority();
       if (running.isPresent()) {
@@ -167,7 +174,7 @@ public final class Recovery {
       return undecided(found, onlyRepairs ? noMajority(found) : noChoice(candidates));
     }
     KeptHistory kept = new KeptHistory(found, candidates.get(0));
-    if (!choosesHistory()
+    if (!excludesRepair()
         && !found.sources().promotesMirror()
         && isOnlyMemberWithAll(found, kept)) {
       return new Repair(found, options.applies()).ofOnlyMember(kept);
@@ -179,8 +186,10 @@ public final class Recovery {
     if (options.isDrill()) {
       return new DrillPlan(options, found, kept).run(obstacles);
     }
-    obstacles.addAll(
-        EpochGuard.of(options.consent(), found, kept, List.of(found.sources())).obstacles());
+    options
+        .shorthand()
+        .ifPresent(shorthand -> obstacles.addAll(ShorthandGuard.obstacles(shorthand, found, kept)));
+    obstacles.addAll(EpochGuard.of(options.consent(), found, kept).obstacles());
     return new EpochPlan(options, settings, found, kept).run(obstacles);
   }
 

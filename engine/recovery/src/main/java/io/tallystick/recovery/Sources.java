@@ -15,7 +15,7 @@ import io.tallystick.persistence.journal.JournalSettings;
 import io.tallystick.protocol.Restores;
 import io.tallystick.recovery.error.RecoveryError;
 import io.tallystick.recovery.mirror.MirrorState;
-import io.tallystick.recovery.options.RestoreOptions;
+import io.tallystick.recovery.options.Until;
 import io.tallystick.storage.archive.ArchiveSource;
 import io.tallystick.storage.archive.EpochArchives;
 import io.tallystick.storage.folder.EpochNames;
@@ -48,7 +48,7 @@ final class Sources implements AutoCloseable {
 
   private final NodeConfiguration configuration;
   private final NodeSettings settings;
-  private final RestoreOptions.Until until;
+  private final Until until;
   private final Set<String> ignored;
   private final Teardown stores = new Teardown();
   private final Teardown cassandra = new Teardown();
@@ -64,7 +64,7 @@ final class Sources implements AutoCloseable {
 
   private Optional<CqlSession> session = Optional.empty();
 
-  Sources(NodeConfiguration configuration, RestoreOptions.Until until, Set<String> ignored) {
+  Sources(NodeConfiguration configuration, Until until, Set<String> ignored) {
     this.configuration = configuration;
     this.settings = configuration.settings();
     this.until = until;
@@ -98,8 +98,7 @@ final class Sources implements AutoCloseable {
     Optional<String> folder = settings.archive().folder().map(Path::toString).map(this::current);
     Optional<String> copy = settings.archive().copy().map(this::current);
     folder.ifPresent(root -> addArchive(PackSource.ARCHIVE, root, UnaryOperator.identity()));
-    UnaryOperator<PackStore> reading = archives.isEmpty() ? download : UnaryOperator.identity();
-    copy.ifPresent(address -> addArchive(PackSource.COPY, address, reading));
+    copy.ifPresent(address -> addArchive(PackSource.COPY, address, ifFirst(download)));
     Optional<String> mirrored = mirror.map(MirrorState::archive);
     if (mirrored.isPresent() && !mirrored.equals(folder) && !mirrored.equals(copy)) {
       addArchive(PackSource.MIRRORED, mirrored.get(), UnaryOperator.identity());
@@ -108,6 +107,11 @@ final class Sources implements AutoCloseable {
           .findFirst()
           .ifPresent(this::addSuccessorOf);
     }
+  }
+
+  /** Only the first archive with packs is read twice, so only its downloads are kept. */
+  private UnaryOperator<PackStore> ifFirst(UnaryOperator<PackStore> download) {
+    return archives.isEmpty() ? download : UnaryOperator.identity();
   }
 
   /**
@@ -125,7 +129,7 @@ final class Sources implements AutoCloseable {
   /**
    * @param reading returns what to read in place of an archive that has packs
    */
-  void addArchive(String name, String address, UnaryOperator<PackStore> reading) {
+  private void addArchive(String name, String address, UnaryOperator<PackStore> reading) {
     if (isIgnored(name, address)) {
       return;
     }
@@ -144,10 +148,10 @@ final class Sources implements AutoCloseable {
    *
    * @throws TallystickException if it has no packs, or cannot be read
    */
-  void addFurtherArchive(String address) {
+  void addFurtherArchive(String address, UnaryOperator<PackStore> download) {
     if (archives.stream().noneMatch(known -> known.place().equals(address))) {
       PackSource packs =
-          packsAt(address, address, UnaryOperator.identity())
+          packsAt(address, address, ifFirst(download))
               .orElseThrow(() -> ArchiveSource.missing(address));
       archives.add(packs);
       addSuccessorOf(packs);
@@ -241,7 +245,7 @@ final class Sources implements AutoCloseable {
   }
 
   /** The same for an archive that the settings need not name. */
-  void addSuccessorOf(PackSource former) {
+  private void addSuccessorOf(PackSource former) {
     EpochArchives.successor(former.place(), former.epoch(), settings)
         .filter(later -> archives.stream().noneMatch(one -> one.place().equals(later.address())))
         .ifPresent(

@@ -16,7 +16,7 @@ import io.tallystick.batch.verify.VerifyPlan;
 import io.tallystick.batch.verify.VerifyResult;
 import io.tallystick.persistence.journal.HistoryRow;
 import io.tallystick.protocol.hash.Hash;
-import io.tallystick.recovery.options.RestoreOptions;
+import io.tallystick.recovery.options.Until;
 import io.tallystick.recovery.verify.VerifyProgress;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * bridges the hole in another.
  */
 final class Survey {
-  private final RestoreOptions.Until until;
+  private final Until until;
   private final List<Reading> readings;
   private final List<Line> lines = new ArrayList<>();
   private final List<Start> starts = new ArrayList<>();
@@ -74,7 +74,7 @@ final class Survey {
     }
   }
 
-  private Survey(List<? extends Source> sources, RestoreOptions.Until until) {
+  private Survey(List<? extends Source> sources, Until until) {
     this.until = until;
     this.readings = sources.stream().map(Reading::new).toList();
   }
@@ -88,7 +88,7 @@ final class Survey {
   static Survey of(
       List<? extends Source> sources,
       Optional<VerifiedStart> verified,
-      RestoreOptions.Until until,
+      Until until,
       long unfinishedEpoch,
       VerifyProgress progress) {
     Survey survey = new Survey(sources, until);

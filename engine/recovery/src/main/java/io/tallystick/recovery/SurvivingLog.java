@@ -16,7 +16,7 @@ import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.persistence.file.ChecksummedFile;
 import io.tallystick.persistence.file.FileAccess;
 import io.tallystick.persistence.file.StorageFailure;
-import io.tallystick.recovery.options.RestoreOptions;
+import io.tallystick.recovery.options.Until;
 import io.tallystick.storage.folder.EpochFiles;
 import io.tallystick.storage.folder.GroupIdentity;
 import io.tallystick.storage.folder.LogFolders;
@@ -166,8 +166,7 @@ final class SurvivingLog implements AutoCloseable {
    * @param intactHeight where the folder's segments end, if they are undamaged; else 0
    * @param kept receives those within the limit
    */
-  Tail after(
-      BatchHead head, long intactHeight, RestoreOptions.Until until, Consumer<LogEntry> kept) {
+  Tail after(BatchHead head, long intactHeight, Until until, Consumer<LogEntry> kept) {
     long startsBy = cutHeight > 0 ? cutHeight : intactHeight;
     boolean hasNoGap =
         head.height() >= identity.restoredHeight()

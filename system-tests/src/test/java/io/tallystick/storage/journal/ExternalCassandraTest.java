@@ -20,8 +20,6 @@ import io.tallystick.persistence.journal.JournalConfig;
 import io.tallystick.persistence.journal.JournalSchema;
 import io.tallystick.persistence.journal.JournalSessions;
 import io.tallystick.persistence.journal.JournalSettings;
-import io.tallystick.recovery.options.EpochConsent;
-import io.tallystick.recovery.options.RebuildOptions;
 import io.tallystick.recovery.verify.VerifyOptions;
 import io.tallystick.recovery.verify.VerifyProgress;
 import io.tallystick.recovery.verify.VerifyReport;
@@ -162,14 +160,8 @@ final class ExternalCassandraTest {
       allIsJournalled(node);
     }
     assertThat(refusal("new", config)).isEqualTo("history_exists");
-    new EmbeddedLauncher()
-        .rebuild(
-            new RebuildOptions(
-                folder.resolve("new"),
-                CassandraChoice.child(),
-                Optional.of(config),
-                EpochConsent.NONE),
-            (stage, height, last, records) -> {});
+    TestNode.command("recover", "--apply", "--data", folder + "/new", "--config", config.toString())
+        .ok();
     try (TestNode node = start("new", config)) {
       assertThat(NodeFixture.transfers(node.url(), 1, 1)).contains("\"result\":\"exists\"");
       assertThat(NodeFixture.transfers(node.url(), 2, 1)).contains("\"result\":\"created\"");

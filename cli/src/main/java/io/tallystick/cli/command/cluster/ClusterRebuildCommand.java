@@ -5,7 +5,7 @@ import io.tallystick.cli.cluster.ClusterControl;
 import io.tallystick.cli.cluster.ClusterFile;
 import io.tallystick.cli.cluster.ClusterProbe;
 import io.tallystick.cli.command.common.OutputOption;
-import io.tallystick.cli.command.recovery.RebuildCommand;
+import io.tallystick.cli.command.recovery.Shorthands;
 import io.tallystick.cli.console.ProgressLine;
 import io.tallystick.cli.error.CommandError;
 import io.tallystick.config.CassandraChoice;
@@ -15,10 +15,13 @@ import io.tallystick.node.NodeLauncher;
 import io.tallystick.options.ExitCode;
 import io.tallystick.recovery.error.RecoveryError;
 import io.tallystick.recovery.options.EpochConsent;
-import io.tallystick.recovery.options.RebuildOptions;
+import io.tallystick.recovery.options.RecoverOptions;
+import io.tallystick.recovery.options.Shorthand;
+import io.tallystick.recovery.options.Until;
 import io.tallystick.storage.error.StorageError;
 import io.tallystick.storage.folder.NodeFolder;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
@@ -27,10 +30,9 @@ import picocli.CommandLine.Mixin;
 /** {@code cluster rebuild}. */
 @Command(
     description = {
-      "Rebuild the first node's data folder from the journal in Cassandra after the data of all"
-          + " nodes was lost or damaged. First stop the cluster and move the folders node-1,"
+      "Shorthand for recover --new-epoch --apply on the first node, with all other nodes given up."
+          + " It reads the journal in Cassandra. First stop the cluster and move the folders node-1,"
           + " node-2, … away; do not delete them. At the next start the other nodes copy the data."
-          + " Programs pay nothing out until pay-out resume. To use an archive too, see recover."
     },
     footer = {"", "Example:", "  ./tallystick cluster rebuild && ./tallystick cluster start"})
 public final class ClusterRebuildCommand extends ClusterWork {
@@ -53,21 +55,23 @@ public final class ClusterRebuildCommand extends ClusterWork {
             new NodeOptions.Place(first, NodeRole.LEDGER, file.peers(), false, null),
             true,
             file.peers().addresses().keySet());
+    NodeOptions node =
+        new NodeOptions(
+            control.folder().node(first),
+            NodeOptions.DEFAULT_HOST,
+            NodeOptions.DEFAULT_PORT,
+            file.cassandra().address(),
+            consent.place(),
+            Optional.of(control.folder().settings()));
+    RecoverOptions options =
+        RecoverOptions.of(Shorthand.FROM_JOURNAL, node, List.of(), Until.END, consent, true);
     control.asNode(
         first,
         () -> {
           try (ProgressLine progress = progress()) {
             control.startCassandra(() -> progress.update(() -> "Cassandra: starting"));
           }
-          RebuildCommand.run(
-              console(),
-              output,
-              launcher.get()::rebuild,
-              new RebuildOptions(
-                  control.folder().node(first),
-                  file.cassandra().address(),
-                  Optional.of(control.folder().settings()),
-                  consent));
+          Shorthands.recover(launcher.get(), options, console(), output);
         });
     err().println("Next: ./tallystick cluster start" + dataShown());
     return ExitCode.DONE;

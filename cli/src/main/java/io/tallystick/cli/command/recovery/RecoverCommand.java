@@ -110,7 +110,7 @@ public final class RecoverCommand extends ResultCommand {
     RecoverOptions options = options();
     RecoveryReport report =
         VerifyView.withProgress(console(), progress -> launcher.get().recover(options, progress));
-    output.print(RecoveryView.toJson(report), () -> RecoveryView.print(report, out()));
+    output.print(RecoveryView.toJson(report), () -> RecoveryView.print(report, "--apply", out()));
     return report.obstacles().isEmpty() ? ExitCode.DONE : ExitCode.REFUSED;
   }
 
@@ -136,7 +136,8 @@ public final class RecoverCommand extends ResultCommand {
         Set.copyOf(ignored),
         consent,
         isDrill,
-        apply);
+        apply,
+        Optional.empty());
   }
 
   private String address(String archive) {

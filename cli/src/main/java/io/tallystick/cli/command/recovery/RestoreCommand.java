@@ -4,12 +4,14 @@ import io.tallystick.cli.command.common.ConfigOption;
 import io.tallystick.cli.command.common.DataOption;
 import io.tallystick.cli.command.common.ResultCommand;
 import io.tallystick.cli.command.node.PlaceOption;
-import io.tallystick.cli.view.RestoreView;
-import io.tallystick.cli.view.VerifyView;
+import io.tallystick.config.CassandraChoice;
+import io.tallystick.config.NodeOptions;
 import io.tallystick.node.NodeLauncher;
 import io.tallystick.options.ExitCode;
-import io.tallystick.recovery.options.RestoreOptions;
-import io.tallystick.recovery.report.RestoreReport;
+import io.tallystick.recovery.options.EpochConsent;
+import io.tallystick.recovery.options.RecoverOptions;
+import io.tallystick.recovery.options.Shorthand;
+import java.util.List;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,13 +20,11 @@ import picocli.CommandLine.Option;
 /** {@code restore}. */
 @Command(
     description = {
-      "Fill a new data folder from an archive, verifying every batch, and start a new epoch. The"
-          + " archive is not changed. Prefer recover, which also uses the other sources.",
+      "Shorthand for recover --archive ARCHIVE --apply on a new folder. The archive is only read,"
+          + " unless the settings name it as the node's own.",
       "With --until the ledger goes back: later transfers are undone and their ids are free"
-          + " again. The command first lists what that discards, and restores only with"
-          + " --discard-later.",
-      "The archive's node must be stopped; recover --drill works beside it. A cluster's history requires --node, --peers and --new-epoch.",
-      "After any restore the programs pay nothing out until an operator runs pay-out resume."
+          + " again. The command then only prints the plan, unless you add --discard-later.",
+      "Stop all nodes first. A cluster's history requires --node, --peers and --new-epoch."
     },
     footer = {
       "",
@@ -65,18 +65,22 @@ public final class RestoreCommand extends ResultCommand {
     if (discardLater && !until.limit().goesBack()) {
       throw usage("--discard-later requires --until or --through");
     }
-    RestoreOptions options =
-        new RestoreOptions(
+    EpochConsent consent = epoch.consent(place.place());
+    NodeOptions node =
+        new NodeOptions(
             data.folder(),
-            archive,
-            until.limit(),
-            discardLater,
-            config.file(),
-            epoch.consent(place.place()));
-    RestoreReport report =
-        VerifyView.withProgress(console(), progress -> launcher.get().restore(options, progress));
-    output.print(RestoreView.toJson(report), () -> RestoreView.print(report, options, out()));
-    RebuildCommand.warn(console(), report.history());
-    return report.isWritten() ? ExitCode.DONE : ExitCode.REFUSED;
+            NodeOptions.DEFAULT_HOST,
+            NodeOptions.DEFAULT_PORT,
+            CassandraChoice.child(),
+            consent.place(),
+            config.file());
+    List<String> archives = List.of(ArchiveAddress.of(archive, spec));
+    boolean applies = discardLater || !until.limit().goesBack();
+    Shorthands.recover(
+        launcher.get(),
+        RecoverOptions.of(Shorthand.FROM_ARCHIVE, node, archives, until.limit(), consent, applies),
+        console(),
+        output);
+    return applies ? ExitCode.DONE : ExitCode.REFUSED;
   }
 }

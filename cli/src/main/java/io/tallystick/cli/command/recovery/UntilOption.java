@@ -1,7 +1,7 @@
 package io.tallystick.cli.command.recovery;
 
 import io.tallystick.options.ThroughOption;
-import io.tallystick.recovery.options.RestoreOptions;
+import io.tallystick.recovery.options.Until;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -20,13 +20,10 @@ final class UntilOption {
 
   @Mixin final ThroughOption through = new ThroughOption();
 
-  RestoreOptions.Until limit() {
+  Until limit() {
     if (until != null && until.matches(HEIGHT) && !through.isGiven()) {
-      return RestoreOptions.Until.height(Long.parseLong(until));
+      return Until.height(Long.parseLong(until));
     }
-    return through
-        .endNanos("--until", until)
-        .map(RestoreOptions.Until::time)
-        .orElse(RestoreOptions.Until.END);
+    return through.endNanos("--until", until).map(Until::time).orElse(Until.END);
   }
 }

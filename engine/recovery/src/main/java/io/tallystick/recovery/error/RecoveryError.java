@@ -10,7 +10,7 @@ import static io.tallystick.base.ErrorKind.UNPROCESSABLE;
 import io.tallystick.base.ErrorCode;
 import io.tallystick.base.ErrorKind;
 
-/** The errors of recoveries, restores and offline verification. */
+/** The errors of recoveries and offline verification. */
 public enum RecoveryError implements ErrorCode {
   ARCHIVE_REPLACED(
       UNPROCESSABLE,
@@ -18,21 +18,16 @@ public enum RecoveryError implements ErrorCode {
           + " [backup](../operate/backup.md)."),
   EPOCH_REFUSED(
       UNPROCESSABLE,
-      "No new epoch was begun, because the recovery could end a running ledger. See [the"
+      "No new epoch was begun, because the recovery could end a running ledger or lose transfers. See [the"
           + " rules](../operate/recovery.md#when-an-epoch-is-refused)."),
   HISTORY_DAMAGED(
       DAMAGED,
       "The history to be recovered cannot be replayed to its end. Try again; going back with"
           + " `--until` discards the settled transfers after that point."),
-  HISTORY_MISSING(NOT_FOUND, "Cassandra has no journal of the group in `tallystick.group.name`."),
   JOURNAL_CUT(
       DAMAGED,
       "The journal in Cassandra ends earlier than it once did. Restart the node or run `recover`"
           + " to rewrite it."),
-  JOURNAL_DAMAGED(
-      DAMAGED,
-      "The journal in Cassandra is damaged, or differs from the surviving folder, so nothing"
-          + " was rebuilt. Run `recover`, which compares the sources."),
   JOURNAL_MISSING(NOT_FOUND, "There is no journal in Cassandra to rebuild from."),
   JOURNAL_UNREADABLE(UNAVAILABLE, "A recovery could not read the journal in Cassandra."),
   NO_HISTORY(
@@ -43,10 +38,6 @@ public enum RecoveryError implements ErrorCode {
       UNAVAILABLE,
       "Another recovery of the group began a new epoch in the meantime. Use its folder."),
   SOURCE_UNKNOWN(INVALID, "`--keep-source` does not name a readable source of the recovery."),
-  SURVIVOR_INCOMPLETE(
-      UNPROCESSABLE,
-      "The surviving node had not received the group's history yet. Run `recover` with the other"
-          + " sources."),
   SURVIVOR_MISSING(NOT_FOUND, "`--data` does not name the data folder of a surviving node."),
   UNTIL_OUT_OF_RANGE(
       UNPROCESSABLE, "The sources have no batch to keep, or their history ends before `--until`.");

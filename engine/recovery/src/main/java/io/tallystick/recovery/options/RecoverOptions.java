@@ -18,21 +18,48 @@ import java.util.Set;
  * @param ignored names of configured sources that are given up
  * @param isDrill whether to fill a scratch folder that can never become the ledger
  * @param applies false to return only the plan
+ * @param shorthand empty for {@code recover} itself
  */
 public record RecoverOptions(
     NodeOptions node,
     List<Path> from,
     List<String> archives,
-    RestoreOptions.Until until,
+    Until until,
     Optional<String> keep,
     Set<String> ignored,
     EpochConsent consent,
     boolean isDrill,
-    boolean applies) {
+    boolean applies,
+    Optional<Shorthand> shorthand) {
   public RecoverOptions {
     from = List.copyOf(from);
     archives = List.copyOf(archives);
     ignored = Set.copyOf(ignored);
+  }
+
+  /**
+   * The options that a shorthand stands for. It cannot choose or give up a source.
+   *
+   * @param archives only read, unless the node's settings name them too
+   */
+  public static RecoverOptions of(
+      Shorthand shorthand,
+      NodeOptions node,
+      List<String> archives,
+      Until until,
+      EpochConsent consent,
+      boolean applies) {
+    return new RecoverOptions(
+        node,
+        List.of(),
+        archives,
+        until,
+        Optional.empty(),
+        Set.of(),
+        consent,
+        false,
+        applies,
+        Optional.of(shorthand));
   }
 
   /** Whether the journal is in the data folder's own Cassandra. */

@@ -1,2 +1,2 @@
-/** The options of {@code recover}, {@code restore} and {@code rebuild}. */
+/** The options of {@code recover} and {@code archive mirror}. */
 package io.tallystick.recovery.options;

@@ -62,8 +62,7 @@ public record RecoveryReport(
    *
    * @param timeNs of its last batch, nanoseconds since 1970
    */
-  public record Kept(
-      long height, long timeNs, long epoch, List<Part> parts, RestoreReport.Discarded discarded) {}
+  public record Kept(long height, long timeNs, long epoch, List<Part> parts, Discarded discarded) {}
 
   /** The heights that one source supplies, inclusive. */
   public record Part(String source, long firstHeight, long lastHeight) {}

@@ -1,2 +1,2 @@
-/** The plans and results that {@code recover}, {@code restore} and {@code rebuild} print. */
+/** The plan that {@code recover} prints. */
 package io.tallystick.recovery.report;

@@ -207,7 +207,7 @@ final class RunningArchive {
               + writer.newest().orElseThrow().lastHeight()
               + ", the data folder only "
               + store.lastHeight()
-              + ". If the folder is an unused old copy, restore --archive recovers the later batches."
+              + ". If the folder is an unused old copy, recover adds the later batches."
               + " Otherwise the archive continues a history that this node has left");
     }
   }

@@ -12,11 +12,10 @@ import io.tallystick.storage.folder.NodeFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Determines which history a data folder contains, and removes the remains of a rebuild. */
+/** Determines which history a data folder contains. */
 public final class DataFolders {
   private DataFolders() {}
 
@@ -33,13 +32,13 @@ public final class DataFolders {
       requireCurrent(known.get(), groupName, folder);
       if (new EpochFiles(folder).isLogRetired(known.get())) {
         throw StorageError.REBUILD_INTERRUPTED.error(
-            "rebuild --from-survivor was interrupted in " + folder.root() + ". Run it again");
+            "rebuild --from-survivor was interrupted in "
+                + folder.root()
+                + ". Run it again, or recover");
       }
     } else if (Files.exists(folder.rebuildMark())) {
       throw StorageError.REBUILD_INTERRUPTED.error(
-          "A rebuild into "
-              + folder.root()
-              + " was interrupted. Run it again; it restarts from the beginning");
+          "A rebuild into " + folder.root() + " was interrupted. Run it again, or recover");
     } else if (holdsData(folder)) {
       throw StorageError.GROUP_FILE_MISSING.error(
           "The file "
@@ -105,13 +104,6 @@ public final class DataFolders {
     return created;
   }
 
-  /** The history of a folder, even if a rebuild from it was interrupted. */
-  public static Optional<GroupIdentity> survivor(NodeFolder folder, String groupName) {
-    Optional<GroupIdentity> identity = GroupIdentity.read(FileAccess.standard(), folder.identity());
-    identity.ifPresent(known -> requireCurrent(known, groupName, folder));
-    return identity;
-  }
-
   private static void requireCurrent(GroupIdentity identity, String groupName, NodeFolder folder) {
     new EpochFiles(folder).requireNotFenced(identity);
     if (!identity.name().equals(groupName)) {
@@ -132,51 +124,17 @@ public final class DataFolders {
   }
 
   /**
-   * Removes the remains of an interrupted rebuild, which are incomplete and contain nothing else.
-   */
-  public static void removeInterruptedRebuild(NodeFolder folder, List<String> notes) {
-    if (Files.exists(folder.rebuildMark()) && !Files.exists(folder.identity())) {
-      removeData(folder);
-      notes.add("Removed the remains of an interrupted rebuild.");
-    }
-  }
-
-  /**
-   * Refuses a folder with settled batches, a log, or files derived from them: an index of other
-   * records would hide used ids, and a leftover checkpoint could be taken for the newest.
+   * Refuses a folder with settled batches, a log, or files derived from them. The remains of an
+   * interrupted rebuild do not count: its source has all of them.
    */
   public static void requireNoData(NodeFolder folder) {
-    if (holdsData(folder)
-        || Files.exists(folder.identity())
-        || Files.exists(folder.index())
-        || Files.exists(folder.checkpoints())) {
+    boolean hasFiles =
+        holdsData(folder) || Files.exists(folder.index()) || Files.exists(folder.checkpoints());
+    if (Files.exists(folder.identity()) || (hasFiles && !Files.exists(folder.rebuildMark()))) {
       throw StorageError.DATA_FOLDER_NOT_EMPTY.error(
           "The folder "
               + folder.root()
-              + " contains a local store. A rebuild requires an empty one: run recover, which sets it aside");
-    }
-  }
-
-  /** Removes everything except the child Cassandra. */
-  public static void removeData(NodeFolder folder) {
-    for (Path part :
-        List.of(
-            folder.identity(),
-            folder.replica(),
-            folder.formats(),
-            folder.departures(),
-            folder.log(),
-            folder.segments(),
-            folder.index(),
-            folder.checkpoints(),
-            folder.columns(),
-            folder.journalPosition(),
-            folder.restored().root(),
-            folder.recoveryMark(),
-            // Deleted last: its presence marks unfinished work, whose files can be discarded after
-            // a crash.
-            folder.rebuildMark())) {
-      remove(part);
+              + " contains a local store, but this command requires a new or empty folder. Run recover, which reads the store too");
     }
   }
 

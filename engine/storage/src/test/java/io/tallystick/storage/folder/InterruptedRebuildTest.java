@@ -1,6 +1,7 @@
 package io.tallystick.storage.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.TallystickException;
@@ -9,7 +10,6 @@ import io.tallystick.storage.journal.DataFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Remains of an interrupted rebuild are distinguished from a store with data. */
 class InterruptedRebuildTest {
   @TempDir Path data;
-  private final List<String> notes = new ArrayList<>();
   private NodeFolder folder;
 
   @BeforeEach
@@ -30,17 +29,14 @@ class InterruptedRebuildTest {
   }
 
   @Test
-  void theNextRebuildBeginsAnew() {
-    DataFolders.removeInterruptedRebuild(folder, notes);
-    DataFolders.requireNoData(folder);
-    assertThat(data).isEmptyDirectory();
-    assertThat(notes).singleElement().asString().contains("interrupted");
+  void theNextRebuildAcceptsIt() {
+    assertThatCode(() -> DataFolders.requireNoData(folder)).doesNotThrowAnyException();
   }
 
-  /** Otherwise used ids would count as new, or the restored ledger would not be the newest. */
   @Test
   void noneBeginsBesideWhatWasMadeOfAnotherStore() throws IOException {
-    DataFolders.removeInterruptedRebuild(folder, notes);
+    Files.delete(folder.segments());
+    Files.delete(folder.rebuildMark());
     for (Path left : List.of(folder.index(), folder.checkpoints())) {
       Files.createDirectory(left);
       assertThatThrownBy(() -> DataFolders.requireNoData(folder))
@@ -61,9 +57,6 @@ class InterruptedRebuildTest {
   @Test
   void aStoreThatWasCompletedIsNeverTakenForIt() {
     GroupIdentity.create("main", UUID.randomUUID()).write(FileAccess.standard(), folder.identity());
-    DataFolders.removeInterruptedRebuild(folder, notes);
-    assertThat(folder.segments()).exists();
-    assertThat(notes).isEmpty();
     assertThat(DataFolders.known(folder, "main")).isPresent();
     assertThatThrownBy(() -> DataFolders.requireNoData(folder))
         .hasMessageContaining("contains a local store");

@@ -158,8 +158,9 @@ final class Operator {
     List<String> all = new ArrayList<>(words);
     all.addAll(namesEpochs || command.equals("recover") ? machine.place() : List.of());
     run(machine, words, all, machine.data());
+    // Up to 0.8, rebuild and restore print a report of their own.
     JsonNode epoch =
-        command.equals("recover") ? report().at("/kept/epoch") : report().findPath("epoch");
+        report().has("action") ? report().at("/kept/epoch") : report().findPath("epoch");
     if (last.exitCode() != 0 || !epoch.isNumber()) {
       return Optional.empty();
     }
@@ -199,7 +200,8 @@ final class Operator {
       machine.use(copy.resolve("node.conf"));
       return copy;
     }
-    // rebuild and restore choose no settings; restore requires empty keyspaces and a new archive.
+    // Up to 0.8, rebuild and restore choose no settings; restore requires empty keyspaces and a new
+    // archive.
     String keyspaces =
         "tallystick.cassandra { keyspace = restored_%1$s, entity-keyspace = restored_%1$s_entities }\n"
             .formatted(history.number());
