@@ -36,7 +36,7 @@ public final class Main {
   }
 
   public static void main(String[] arguments) {
-    InternalErrors.guardMainThread();
+    InternalErrors.guardThreads();
     JsonPreload.start();
     OutOfMemoryExit.install();
     ProcessExit.with(run(Invocation.ofProcess(Console.system()), arguments));

@@ -36,8 +36,12 @@ public final class InternalErrors {
                 : EXIT_CODE);
   }
 
-  /** Gives {@link #EXIT_CODE} to whatever else ends the current thread, the main one. */
-  public static void guardMainThread() {
+  /**
+   * Gives {@link #EXIT_CODE} to whatever else ends the current thread, the main one, and to an
+   * {@link Error} that ends any other thread.
+   */
+  public static void guardThreads() {
+    Thread.setDefaultUncaughtExceptionHandler(InternalErrors::haltOnError);
     Thread.currentThread()
         .setUncaughtExceptionHandler(
             (thread, failure) -> {
@@ -47,5 +51,17 @@ public final class InternalErrors {
                 System.exit(EXIT_CODE);
               }
             });
+  }
+
+  /** Not {@code exit}: the thread may be a shutdown hook, or one that a hook waits for. */
+  private static void haltOnError(Thread thread, Throwable failure) {
+    try {
+      System.err.print("Exception in thread \"" + thread.getName() + "\" ");
+      failure.printStackTrace();
+    } finally {
+      if (failure instanceof Error) {
+        Runtime.getRuntime().halt(EXIT_CODE);
+      }
+    }
   }
 }

@@ -195,8 +195,11 @@ public final class EntityHost implements AutoCloseable {
           () -> {
             try {
               step.run();
-            } catch (RuntimeException | Error problem) {
+            } catch (RuntimeException problem) {
               handle.end(problem);
+            } catch (Error fatal) {
+              handle.end(fatal);
+              throw fatal;
             }
           });
     } catch (RejectedExecutionException full) {
@@ -254,8 +257,11 @@ public final class EntityHost implements AutoCloseable {
               begun.complete(
                   work.apply(
                       new WaitingEntities(session(asked.get()), where.get().entityKeyspace())));
-            } catch (RuntimeException | Error problem) {
+            } catch (RuntimeException problem) {
               begun.completeExceptionally(problem);
+            } catch (Error fatal) {
+              begun.completeExceptionally(fatal);
+              throw fatal;
             }
           });
     } catch (RejectedExecutionException full) {

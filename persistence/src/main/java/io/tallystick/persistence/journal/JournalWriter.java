@@ -168,7 +168,7 @@ public final class JournalWriter implements AutoCloseable {
               connection.recover(text -> become(JournalStatus.State.STARTING, text, ""));
           pauseMs = PAUSE_MS_MIN;
           follow(connection, position);
-        } catch (RuntimeException | Error e) {
+        } catch (RuntimeException e) {
           if (stopped(e)) {
             return;
           }

@@ -50,6 +50,15 @@ public final class DaemonThreads implements ThreadFactory {
     return pool;
   }
 
+  /**
+   * Reports an error as uncaught, which stops a server or command. For scheduled tasks: their
+   * executor would drop the error, and never run the task again.
+   */
+  public static void escalate(Error fatal) {
+    Thread current = Thread.currentThread();
+    current.getUncaughtExceptionHandler().uncaughtException(current, fatal);
+  }
+
   @Override
   public Thread newThread(Runnable work) {
     Thread thread = new Thread(work, name);

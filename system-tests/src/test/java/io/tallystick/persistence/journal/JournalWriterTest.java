@@ -79,16 +79,6 @@ class JournalWriterTest {
     }
   }
 
-  /** Otherwise the backlog would grow until the node refuses all bodies. */
-  @Test
-  void aWriterThatRanOutOfMemoryTriesAgain() {
-    assertTriesAgain(
-        () -> {
-          throw new OutOfMemoryError("Cannot reserve direct buffer memory");
-        },
-        JournalStatus.State.UNREACHABLE);
-  }
-
   @Test
   void aWriterThatCannotReadTheLocalFilesNowTriesAgain() {
     assertTriesAgain(

@@ -105,8 +105,11 @@ public final class FileJournal implements EntityJournal, AutoCloseable {
               done.complete(work.run());
             } catch (IOException e) {
               done.completeExceptionally(unavailable(e));
-            } catch (RuntimeException | Error e) {
+            } catch (RuntimeException e) {
               done.completeExceptionally(e);
+            } catch (Error fatal) {
+              done.completeExceptionally(fatal);
+              throw fatal;
             }
           });
     } catch (RejectedExecutionException full) {

@@ -112,8 +112,10 @@ final class MemberAnnouncer implements AutoCloseable {
         tellInvitations();
       }
       fitness.leadAwayIfUnfit(status);
-    } catch (RuntimeException | Error problem) {
+    } catch (RuntimeException problem) {
       LOG.warn("maintaining the members failed; retrying", problem);
+    } catch (Error fatal) {
+      DaemonThreads.escalate(fatal);
     }
   }
 

@@ -52,7 +52,7 @@ final class SegmentPreparer {
         () -> {
           try {
             file.fill(position);
-          } catch (IOException | RuntimeException | Error e) {
+          } catch (IOException | RuntimeException e) {
             LOG.warn("cannot allocate the next log segment in {}", files.describe(), e);
           }
         });

@@ -1,6 +1,7 @@
 package io.tallystick.ordering.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.ordering.simulation.SimulatedFiles;
 import java.io.IOException;
@@ -24,7 +25,8 @@ class SegmentPreparerTest {
     SimulatedFiles files = new SimulatedFiles();
     SegmentPreparer preparer = new SegmentPreparer(files, SEGMENT_BYTES, Runnable::run);
     files.throwErrors(true);
-    preparer.prepare(SEGMENT_BYTES);
+    assertThatThrownBy(() -> preparer.prepare(SEGMENT_BYTES))
+        .isInstanceOf(StackOverflowError.class);
     files.throwErrors(false);
     assertThat(preparer.take().size()).isEqualTo(SEGMENT_BYTES);
   }

@@ -55,8 +55,10 @@ public final class CapacityWatch implements AutoCloseable {
       lookAtDisk();
       lookAtBacklog();
       lookAtHeap();
-    } catch (RuntimeException | Error problem) {
+    } catch (RuntimeException problem) {
       LOG.warn("checking disk space and backlog failed; retrying", problem);
+    } catch (Error fatal) {
+      DaemonThreads.escalate(fatal);
     }
   }
 

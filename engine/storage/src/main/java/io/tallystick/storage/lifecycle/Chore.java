@@ -84,7 +84,7 @@ public final class Chore implements AutoCloseable {
             "{} failed, and is tried again: {} ({})", name, problem.getMessage(), problem.code());
       }
       failure = problem.code() + ": " + problem.getMessage();
-    } catch (RuntimeException | Error problem) {
+    } catch (RuntimeException problem) {
       if (failure == null) {
         LOG.error("{} failed, and is tried again", name, problem);
       }

@@ -16,7 +16,7 @@ public final class QueueMain {
   private QueueMain() {}
 
   public static void main(String[] arguments) {
-    InternalErrors.guardMainThread();
+    InternalErrors.guardThreads();
     JsonPreload.start();
     ProcessExit.with(run(Invocation.ofProcess(Console.system().flushingLines()), arguments));
   }

@@ -15,7 +15,7 @@ public final class CardsMain {
   private CardsMain() {}
 
   public static void main(String[] arguments) {
-    InternalErrors.guardMainThread();
+    InternalErrors.guardThreads();
     JsonPreload.start();
     ProcessExit.with(run(Invocation.ofProcess(Console.system().flushingLines()), arguments));
   }

@@ -191,7 +191,7 @@ public final class ActionRuns implements AutoCloseable {
       int exitCode = commands.runner().run(relayed, output, arguments.toArray(String[]::new));
       return new Ended(
           who, words, exitCode, relayed.isWaiting(), relayed.hasChanged(), written.toString());
-    } catch (RuntimeException | Error e) {
+    } catch (RuntimeException e) {
       // The run must end in any case, or its task would stay reserved.
       return new Ended(who, words, 1, false, false, written + "internal_error: " + e);
     }

@@ -19,7 +19,7 @@ public final class FxMain {
   private FxMain() {}
 
   public static void main(String[] arguments) {
-    InternalErrors.guardMainThread();
+    InternalErrors.guardThreads();
     // QuickFIX/J takes its weekdays, calendar and checksum digits from the default locale.
     Locale.setDefault(Locale.US);
     JsonPreload.start();
