@@ -97,7 +97,7 @@ public final class NodeArchive {
             "policy-recovery",
             RECOVERY,
             isEnding -> !isEnding.getAsBoolean() && recovering.step()));
-    return recovering;
+    return recovering.journal();
   }
 
   /** Adds what is not in the segments to later packs, and shows the archive's state. */

@@ -110,7 +110,7 @@ class PolicyRecoveryTest implements Claims {
   @Test
   void anActorWaitsForItsPolicyInsteadOfStartingWithoutIt() {
     CompletableFuture<EntityJournal.Opened> opened =
-        withArchive.open(JournalIds.of(new Id(0, ACCOUNTS))).toCompletableFuture();
+        withArchive.journal().open(JournalIds.of(new Id(0, ACCOUNTS))).toCompletableFuture();
     assertThat(opened).isNotDone();
     withArchive.step();
     assertThat(opened.join().events()).containsExactly(JournalEvents.policySet(1, Policy.OPEN));
