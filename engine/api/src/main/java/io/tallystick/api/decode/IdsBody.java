@@ -3,6 +3,7 @@ package io.tallystick.api.decode;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.tallystick.api.error.ApiError;
+import io.tallystick.api.format.Json;
 import io.tallystick.api.format.TimeFields;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.Id;
@@ -35,7 +36,8 @@ public record IdsBody(List<String> texts, List<Id> ids, Map<String, String> opti
    *     TOO_LARGE: {@code rows_too_many}
    */
   public static IdsBody read(byte[] body, String scope, int idsMax, String... optional) {
-    return OrderJson.read(body, json -> read(json, scope, idsMax, List.of(optional)));
+    return OrderJson.read(
+        Json.factory(), body, json -> read(json, scope, idsMax, List.of(optional)));
   }
 
   private static IdsBody read(JsonParser json, String scope, int idsMax, List<String> optional)

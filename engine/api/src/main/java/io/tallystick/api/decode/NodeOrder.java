@@ -1,14 +1,9 @@
 package io.tallystick.api.decode;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.tallystick.api.error.ApiError;
 import io.tallystick.base.CommonError;
 import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.error.ProtocolError;
-import java.io.IOException;
-import java.util.HashSet;
-import java.util.Set;
 
 /**
  * The body of a membership change: {@code {"node":4,"address":"host:port","version":"7.12"}}.
@@ -23,54 +18,23 @@ public record NodeOrder(int node, String address, String version) {
 
   private static final String NODE = "node";
   private static final String ADDRESS = "address";
-  private static final String VERSION = "version";
+
+  private record Fields(Scalar node, String address, String version) {}
 
   /**
    * Decodes a body.
    *
    * @param withAddress whether an address is required
-   * @throws TallystickException INVALID: {@code json_malformed}, {@code field_unknown}, {@code
-   *     field_missing}, {@code field_repeated}, {@code node_number_invalid}, {@code
-   *     address_malformed}
+   * @throws TallystickException INVALID: {@code field_missing}, {@code node_number_invalid}, {@code
+   *     address_malformed}, and those of {@link RecordBody#read}
    */
   public static NodeOrder read(byte[] body, boolean withAddress) {
-    return OrderJson.read(body, json -> read(json, withAddress));
-  }
-
-  private static NodeOrder read(JsonParser json, boolean withAddress) throws IOException {
-    String node = null;
-    String address = null;
-    String version = null;
-    OrderJson.begin(json, "must be one object such as {\"node\":4}");
-    Set<String> seen = new HashSet<>();
-    while (json.nextToken() == JsonToken.FIELD_NAME) {
-      String field = json.currentName();
-      JsonToken value = json.nextToken();
-      if (!seen.add(field)) {
-        throw ApiError.FIELD_REPEATED.field(field, field, "can appear only once");
-      }
-      boolean known =
-          field.equals(NODE) || field.equals(VERSION) || (withAddress && field.equals(ADDRESS));
-      if (known && value == JsonToken.VALUE_NULL) {
-        continue;
-      }
-      if (field.equals(NODE) && value.isScalarValue()) {
-        node = json.getText();
-      } else if (withAddress && field.equals(ADDRESS) && value == JsonToken.VALUE_STRING) {
-        address = json.getText();
-      } else if (field.equals(VERSION) && value == JsonToken.VALUE_STRING) {
-        version = json.getText();
-      } else {
-        throw ProtocolError.FIELD_UNKNOWN.field(field, json.getText(), "is not allowed here");
-      }
+    Fields given = RecordBody.read(body, Fields.class);
+    String address = given.address();
+    if (!withAddress && address != null) {
+      throw ProtocolError.FIELD_UNKNOWN.field(ADDRESS, address, "is not allowed here");
     }
-    OrderJson.end(json);
-    return checked(node, address, version, withAddress);
-  }
-
-  private static NodeOrder checked(
-      String node, String address, String version, boolean withAddress) {
-    if (node == null) {
+    if (given.node() == null) {
       throw ApiError.FIELD_MISSING.field(NODE, "", "is required");
     }
     if (withAddress && address == null) {
@@ -80,7 +44,8 @@ public record NodeOrder(int node, String address, String version) {
       throw CommonError.ADDRESS_MALFORMED.field(
           ADDRESS, address, "must be host:port, such as 10.0.0.4:25520");
     }
-    return new NodeOrder(number(NODE, node), withAddress ? address : "", version);
+    return new NodeOrder(
+        number(NODE, given.node().text()), withAddress ? address : "", given.version());
   }
 
   /**

@@ -1,10 +1,10 @@
 package io.tallystick.api.decode;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.tallystick.api.error.ApiError;
-import io.tallystick.api.format.Json;
 import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
 import java.io.IOException;
@@ -18,8 +18,8 @@ final class OrderJson {
   }
 
   /** Refuses text that is not JSON with {@code json_malformed}. */
-  static <T> T read(byte[] body, Reader<T> reader) {
-    try (JsonParser json = Json.factory().createParser(body)) {
+  static <T> T read(JsonFactory factory, byte[] body, Reader<T> reader) {
+    try (JsonParser json = factory.createParser(body)) {
       return reader.read(json);
     } catch (JsonProcessingException broken) {
       throw malformed(broken.getOriginalMessage());

@@ -13,7 +13,7 @@ import java.io.UncheckedIOException;
 
 /**
  * The project's JSON configuration: one factory that limits everything a sender can make long or
- * deep. The server streams JSON with it; the command line also maps trees.
+ * deep. Rows are streamed; policies, approvals and documents about nodes are mapped to records.
  */
 public final class Json {
   /** Maximum nesting depth; the product's own documents have five levels. */
@@ -43,8 +43,6 @@ public final class Json {
                   .build())
           .build();
 
-  private static final ObjectMapper MAPPER = new ObjectMapper(FACTORY);
-
   private Json() {}
 
   /** Writes one document. */
@@ -64,9 +62,12 @@ public final class Json {
     return FACTORY;
   }
 
-  /** Maps trees with the same factory. For clients and tests, never for requests. */
+  /**
+   * Maps trees, and records with fields in snake_case. It refuses unknown fields and converts no
+   * value to another type. Slow to load, so not for transfers.
+   */
   public static ObjectMapper mapper() {
-    return MAPPER;
+    return StrictMapper.MAPPER;
   }
 
   public static byte[] bytes(Document document) {

@@ -1,4 +1,4 @@
-package io.tallystick.api.status;
+package io.tallystick.api.format;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;

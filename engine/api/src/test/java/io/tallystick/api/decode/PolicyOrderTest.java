@@ -7,6 +7,8 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.protocol.policy.Policy;
 import io.tallystick.protocol.policy.WindowLimit;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +18,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PolicyOrderTest {
   private static PolicyOrder read(String json) {
     return PolicyOrder.read(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8), "");
+  }
+
+  @Test
+  void theLongestListIsReadAndAnEndlessOneIsRefused() {
+    String json = "{'version':0,'counterparties':%s}";
+    List<Integer> ids = IntStream.rangeClosed(1, 5_000).boxed().toList();
+    assertThat(
+            read(json.formatted(ids.subList(0, Policy.COUNTERPARTIES_MAX)))
+                .policy()
+                .counterparties())
+        .hasSize(Policy.COUNTERPARTIES_MAX);
+    TallystickException e =
+        catchThrowableOfType(TallystickException.class, () -> read(json.formatted(ids)));
+    assertThat(e.code() + " " + e.field()).isEqualTo("value_too_long counterparties");
   }
 
   @Test
@@ -45,6 +61,35 @@ class PolicyOrderTest {
           {'version':0,'key_names':{'anna':'Anna'}} | key_id_malformed | key
           {'version':0,'key_names':{'00000000000000000000000000000001':'A=1'}} | policy_invalid | key_names
           {'version':0,'key_names':{'00000000000000000000000000000001':7}}     | value_invalid  | key_names
+          {'version':0,'transfer_max':1.5}                    | value_invalid  | transfer_max
+          {'version':0,'transfer_max':1e3}                    | value_invalid  | transfer_max
+          {'version':0,'transfer_max':-1}                     | value_invalid  | transfer_max
+          {'version':0,'transfer_max':''}                     | value_invalid  | transfer_max
+          {'version':0,'transfer_max':'null'}                 | value_invalid  | transfer_max
+          {'version':0,'transfer_max':' 5'}                   | value_invalid  | transfer_max
+          {'version':0,'transfer_max':[5]}                    | value_invalid  | transfer_max
+          {'version':0,'transfer_max':{'text':'5'}}           | value_invalid  | transfer_max
+          {'version':0,'transfer_max':99999999999999999999}   | value_invalid  | transfer_max
+          {'version':0,'transfer_max':9223372036854775808}    | policy_invalid | transfer_max
+          {'version':0,'frozen':'true'}                       | value_invalid  | frozen
+          {'version':0,'frozen':0}                            | value_invalid  | frozen
+          {'version':0,'frozen':''}                           | value_invalid  | frozen
+          {'version':0,'frozen':' '}                          | value_invalid  | frozen
+          {'version':0,'frozen':'null'}                       | value_invalid  | frozen
+          {'version':0,'counterparties':''}                   | value_invalid  | counterparties
+          {'version':0,'counterparties':' '}                  | value_invalid  | counterparties
+          {'version':0,'counterparties':'shop'}               | value_invalid  | counterparties
+          {'version':0,'windows':[null]}                      | value_invalid  | windows
+          {'version':0,'windows':['']}                        | value_invalid  | windows
+          {'version':0,'key_names':''}                        | value_invalid  | key_names
+          {'version':0,'key_names':{'a':null}}                | value_invalid  | key_names
+          {'version':0,'key_names':{'a':true}}                | value_invalid  | key_names
+          {'version':0,'windows':[{'seconds':0.5}]}           | value_invalid  | windows.seconds
+          {'version':0,'windows':[{'max':1}]}                 | field_unknown  | windows.max
+          {'version':0,'windows':[{'seconds':1,'seconds':2}]} | field_repeated | windows
+          null                                                | json_malformed | ``
+          {'version':0}{}                                     | json_malformed | ``
+          {'version':0,'windows':[                            | json_malformed | ``
           {'version':0,'version':0}         | field_repeated | version
           {'version':0,'transfer_max':99999999999999999999999999999999999999999999999999999999999999999} | value_too_long | transfer_max
           """)
