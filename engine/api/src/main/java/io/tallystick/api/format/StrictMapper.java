@@ -34,6 +34,11 @@ final class StrictMapper {
                   text.setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
                       .setCoercion(CoercionInputShape.Float, CoercionAction.Fail)
                       .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
+          .withCoercionConfigDefaults(all -> all.setAcceptBlankAsEmpty(false))
+          // Times in a status are strings of digits.
+          .withCoercionConfig(
+              long.class,
+              digits -> digits.setCoercion(CoercionInputShape.String, CoercionAction.TryConvert))
           .build();
 
   private StrictMapper() {}
