@@ -63,8 +63,8 @@ public final class Json {
   }
 
   /**
-   * Maps trees, and records with fields in snake_case. It refuses unknown fields and converts no
-   * value to another type. Slow to load, so not for transfers.
+   * Maps trees, and records with fields in snake_case. It refuses unknown fields, fractions for
+   * integers, and coerced strings and booleans. Slow to load, so not for transfers.
    */
   public static ObjectMapper mapper() {
     return StrictMapper.MAPPER;
