@@ -14,6 +14,9 @@ export const isEvidence = (row) => row.code === 923 && row.isNoteSigned !== fals
 const lines = (rows) => rows.filter(isEvidence).map((row) => row.note).join('')
   .replace(/\\(.)/g, (escape, next) => (next === 'n' ? '\n' : next)).split('\n').filter(Boolean);
 
+/** Whether the evidence has a doubt that the approver should see at once. */
+export const hasWarning = (rows) => lines(rows).some((line) => line.includes('Warning: '));
+
 /**
  * The request in the program's words; undefined if it has stated none.
  *

@@ -2,7 +2,7 @@
 import { Dialog, allTerms, button, tickBox, transferList } from './action-view.js';
 import { find, ifAllowed } from './api.js';
 import { OVERTAKEN, isOvertaken, reasonInput, submit, typedReason } from './approvals.js';
-import { evidenceNotice, isEvidence } from './evidence.js';
+import { evidenceNotice, hasWarning, isEvidence } from './evidence.js';
 import { fromNow, time } from './format.js';
 import { keyInput } from './keyring.js';
 import { openKey } from './keys.js';
@@ -104,7 +104,8 @@ export function requestList(requests, { changed, rights }) {
     return h('div', { class: 'task request', 'data-key': request.statement },
       badge('Approval', 'warn'),
       h('div', { class: 'cause' }, h('h2', null, request.title), request.effect && h('p', null, request.effect),
-        h('p', { class: 'quiet' }, origin(request, rights)), mayRepeat(request) && evidenceNotice(request.transfers), notices(request)),
+        h('p', { class: 'quiet' }, origin(request, rights)),
+        (mayRepeat(request) || hasWarning(request.transfers)) && evidenceNotice(request.transfers), notices(request)),
       request.transfers.length === 0 ? h('a', { class: 'button small', href: href('ledger:approvals') }, 'Approvals ›')
         : key && h('div', { class: 'offers' },
           !has(request, 'STALE') && (mayApprove ? button('small main', 'Approve', () => confirm(request, 'approvals', { changed, rights }))

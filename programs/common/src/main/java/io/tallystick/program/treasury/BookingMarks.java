@@ -113,7 +113,7 @@ public final class BookingMarks {
       throw ProgramError.LEDGER_OUTDATED.error(
           missed.get().text()
               + " Its node runs on an old copy of the data folder, so nothing is paid out. Stop the"
-              + " node. Put the current folder back, or run ./tallystick recover --keep-source data:"
+              + " node. Put the current folder back, or run ./tallystick recover --keep-source FOLDER:"
               + " see docs/operate/recovery.md#restore-a-copy-of-the-data-folder");
     }
   }

@@ -43,7 +43,9 @@ final class StatementsCommand extends BankCommand {
 
   private record Row(Nostro nostro, BookingDay day, String item, DayPart part) {
     String state() {
-      return day.isExcluded(part) ? "excluded" : day.isHeld(part) ? "held" : "";
+      return day.isExcluded(part)
+          ? "excluded"
+          : day.isHeld(part) || day.isInDoubt(part) ? "held" : "";
     }
 
     int booked() {

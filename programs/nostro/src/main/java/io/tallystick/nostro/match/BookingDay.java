@@ -193,6 +193,13 @@ public final class BookingDay {
     return !isSeen(part) && contradicts(part);
   }
 
+  /** Whether some of its lines wait for a decision, since it may repeat another statement. */
+  public boolean isInDoubt(DayPart part) {
+    return !isSeen(part)
+        && readings.get().values().stream()
+            .anyMatch(one -> one.tally.doubts().containsKey(part) && hasSurplus(one.tally.most()));
+  }
+
   private boolean contradicts(DayPart part) {
     return !isAgreed
         && readings.get().values().stream().anyMatch(one -> one.tally.held().containsKey(part));

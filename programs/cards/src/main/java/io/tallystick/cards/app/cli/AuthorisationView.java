@@ -58,7 +58,7 @@ final class AuthorisationView {
           one.first().authorisationCode(),
           one.message().origin().rrn().strip(),
           one.message().pointOfSale().name().strip(),
-          WireNames.of(one.status()),
+          one.isReleasedCredit() ? "released" : WireNames.of(one.status()),
           one.currency(),
           one.authorised(),
           one.reserved(),

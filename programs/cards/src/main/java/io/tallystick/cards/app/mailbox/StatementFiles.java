@@ -1,6 +1,7 @@
 package io.tallystick.cards.app.mailbox;
 
 import io.tallystick.base.WholeFile;
+import io.tallystick.cards.scheme.event.settlement.WindowClosed;
 import io.tallystick.cards.scheme.file.CardRanges;
 import io.tallystick.cards.settlement.statement.Camt053;
 import io.tallystick.cards.settlement.statement.EntrySums;
@@ -34,6 +35,7 @@ final class StatementFiles {
   /**
    * Begins them in a member's folder.
    *
+   * @param mark the close of the window
    * @param spreadsheet whether the table is for a spreadsheet
    */
   StatementFiles(
@@ -41,6 +43,7 @@ final class StatementFiles {
       StatementHead head,
       CardRanges ranges,
       Function<Settled, Optional<SourceFile>> sources,
+      Settled mark,
       boolean spreadsheet)
       throws IOException {
     this.head = head;
@@ -49,7 +52,8 @@ final class StatementFiles {
     this.rows =
         TableWriter.of(
             new OutputStreamWriter(tableFile.open(), StandardCharsets.UTF_8), spreadsheet);
-    this.records = new RecordTable(rows, head, ranges, sources);
+    this.records =
+        new RecordTable(rows, head, ranges, sources, WindowClosed.namesCorrections(mark));
     this.sums = new EntrySums(head);
   }
 

@@ -101,7 +101,7 @@ public final class Statements {
           Path folder = MemberFolders.of(out, head.member());
           byAccount.put(
               head.account(),
-              new StatementFiles(folder, head, tables.bins(), sources, spreadsheet));
+              new StatementFiles(folder, head, tables.bins(), sources, mark, spreadsheet));
         } catch (IOException e) {
           failures.add(e);
         }

@@ -39,6 +39,9 @@ final class Booking implements Judged {
    */
   final boolean isRoutedSale;
 
+  /** The network id of the original credit that it presents; 0 for none. */
+  final long creditId;
+
   private BookingState state;
 
   Booking(RecordTransfers transfers) {
@@ -48,6 +51,8 @@ final class Booking implements Judged {
   Booking(RecordTransfers transfers, boolean isRoutedSale, CardSide card) {
     this.transfers = transfers;
     this.isRoutedSale = isRoutedSale;
+    this.creditId =
+        !isRoutedSale && card instanceof RoutedSale credit ? credit.key().networkId() : 0;
     this.state = new Clearable(0, card);
   }
 

@@ -116,9 +116,10 @@ final class FileReport {
         .transaction()
         .ifPresent(one -> fees.add(one, record.amount(), transfers.issuer(), transfers.acquirer()));
     // The issuer ends its own hold by the network id, so it gets only one that was verified.
+    long networkId = booking.isRoutedSale ? result.note().networkId() : booking.creditId;
     out.accepted(
-        booking.isRoutedSale
-            ? transfers.with(record.withNetworkId(result.note().networkId()))
+        booking.isRoutedSale || booking.creditId != 0
+            ? transfers.with(record.withNetworkId(networkId))
             : transfers,
         ledger.publicId(result.principal().id()),
         windows.windowOf(result.principal().timestampNs()));

@@ -1,8 +1,10 @@
 package io.tallystick.cards.settlement.statement;
 
+import io.tallystick.cards.scheme.event.clearing.CreditResolved;
 import io.tallystick.cards.scheme.event.clearing.DisputePayment;
 import io.tallystick.cards.scheme.event.clearing.RecordCleared;
 import io.tallystick.cards.scheme.event.clearing.SchemeFeeCharged;
+import io.tallystick.cards.scheme.event.settlement.PositionCorrected;
 import io.tallystick.cards.scheme.file.CardNumbers;
 import io.tallystick.cards.scheme.file.CardRanges;
 import io.tallystick.cards.scheme.file.DisputeRecord;
@@ -43,6 +45,7 @@ public final class RecordTable {
   private final StatementHead head;
   private final CardRanges ranges;
   private final Function<Settled, Optional<SourceFile>> files;
+  private final boolean namesCorrections;
 
   /** The latest record. Its interchange is the next transfer, since the two are linked. */
   private Optional<Settled> principal = Optional.empty();
@@ -56,9 +59,11 @@ public final class RecordTable {
       TableWriter out,
       StatementHead head,
       CardRanges ranges,
-      Function<Settled, Optional<SourceFile>> files)
+      Function<Settled, Optional<SourceFile>> files,
+      boolean namesCorrections)
       throws IOException {
     this.files = files;
+    this.namesCorrections = namesCorrections;
     this.ranges = ranges;
     this.out = out;
     this.head = head;
@@ -104,8 +109,18 @@ public final class RecordTable {
       RecordLine line = RecordCleared.of(principal.get()).line();
       return field -> field == Field.ARN || field == Field.REVERSAL ? line.field(field) : "";
     }
+    if (settled.code() == Code.CORRECTION && namesCorrections) {
+      return field -> field == Field.TEXT ? CardNumbers.maskIssued(reference(settled), ranges) : "";
+    }
     Optional<DisputePayment> dispute = DisputePayment.read(settled);
     return field -> dispute.map(payment -> cell(payment.record(), field)).orElse("");
+  }
+
+  private static String reference(Settled correction) {
+    return PositionCorrected.read(correction)
+        .map(PositionCorrected::reference)
+        .or(() -> CreditResolved.read(correction).map(one -> "unbacked credit " + one.credit()))
+        .orElse("");
   }
 
   private String cell(RecordLine line, Field field) {

@@ -8,6 +8,7 @@ import io.tallystick.cards.authorisation.routed.log.ReservationRelease;
 import io.tallystick.cards.authorisation.routed.log.RouteLogs;
 import io.tallystick.cards.authorisation.routed.log.RoutedAuthorisation;
 import io.tallystick.cards.clearing.booking.Clearer;
+import io.tallystick.cards.scheme.card.References;
 import io.tallystick.cards.scheme.file.Field;
 import io.tallystick.cards.scheme.file.RecordDraft;
 import io.tallystick.cards.scheme.file.Samples;
@@ -151,6 +152,16 @@ final class CreditScript {
         Samples.file("A", results.size() + 1, records.stream().map(this::record).toList());
     results.put(file, codes(Clearer.clear(seen, file)));
     return results.get(file);
+  }
+
+  /** The network ids that issuers get when all files are cleared again. */
+  List<Long> forwardedIds() {
+    List<Long> ids = new ArrayList<>();
+    for (byte[] file : results.keySet()) {
+      Clearer.clear(
+          ledger, file, note -> {}, record -> ids.add(References.of(record.fields()).networkId()));
+    }
+    return ids;
   }
 
   private static List<String> codes(String result) {

@@ -60,7 +60,7 @@ class LeavingAcquirersTest {
           """
       approved a 80                                          ! member_has_holds
       approved a 80; r 0400 80 of=a -> 00; issuer 0420 -> 00 ! left
-      approved a 80 3=260000; pass P99D; pay-in 1            ! its original credits
+      approved a 80 3=260000; pass P99D; pay-in 1            ! its original credits: 1 in all, such as
       approved a 80 3=260000; clear refund:80:id=1 -> ok     ! left
       """)
   void soDoesAReservation(String lines, String result, @TempDir Path folder) {

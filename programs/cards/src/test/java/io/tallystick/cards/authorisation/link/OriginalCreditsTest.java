@@ -2,15 +2,18 @@ package io.tallystick.cards.authorisation.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.cards.app.mailbox.Statements;
 import io.tallystick.cards.authorisation.routed.log.ReservationRelease;
 import io.tallystick.cards.authorisation.routed.log.RoutedTrace;
 import io.tallystick.cards.scheme.card.AuthorisationEvent;
 import io.tallystick.cards.scheme.ledger.Code;
+import io.tallystick.cards.settlement.closing.WindowClosing;
 import io.tallystick.client.RowResult;
 import io.tallystick.program.ledger.ForwardingLedger;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.program.ledger.Posting;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -152,6 +155,35 @@ class OriginalCreditsTest {
     assertThat(script.now())
         .contains("cards authorisation release " + networkId)
         .doesNotContain("position correct");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"id", "code", "rrn"})
+  void theIssuerGetsTheNetworkIdOfTheCreditThatWasFound(String reference) {
+    CreditScript script = new CreditScript(folder);
+    script.play("approved a 600 3=260000; clear refund:600:" + reference + "=1 refund:5 -> ok ok");
+
+    assertThat(script.forwardedIds()).containsExactly(script.credit("1").key().networkId(), 0L);
+  }
+
+  @Test
+  void membersAndOperatorsCanTraceTheRepaymentOfAReleasedCredit() throws IOException {
+    CreditScript script = new CreditScript(folder);
+    script.play("approved a 600 3=260000; clear refund:100:id=1 -> ok; pass P8D; release 1");
+    long networkId = script.credit("1").key().networkId();
+    new Statements(script.ledger, folder).write(new WindowClosing(script.ledger).close("anna"));
+
+    assertThat(folder.resolve("B/B-EUR-1.csv"))
+        .content()
+        .contains(",CORRECTION,A,5.00,EUR" + ",".repeat(15) + "credit-" + networkId + ",,,,,");
+    assertThat(RoutedTrace.read(script.ledger, networkId).events())
+        .last()
+        .extracting(
+            AuthorisationEvent::name, AuthorisationEvent::amount, AuthorisationEvent::detail)
+        .containsExactly(
+            "released",
+            500L,
+            "A repays B by the correction credit-" + networkId + ", requested by anna");
   }
 
   @Test

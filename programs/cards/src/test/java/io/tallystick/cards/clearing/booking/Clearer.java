@@ -3,6 +3,7 @@ package io.tallystick.cards.clearing.booking;
 import io.tallystick.cards.scheme.event.cardholder.RecordMatched;
 import io.tallystick.cards.scheme.event.clearing.DisputeStep;
 import io.tallystick.cards.scheme.file.FileSummary;
+import io.tallystick.cards.scheme.file.Presentment;
 import io.tallystick.cards.scheme.file.Rejection;
 import io.tallystick.cards.scheme.file.ResultWriter;
 import io.tallystick.cards.scheme.file.Samples;
@@ -110,6 +111,15 @@ public final class Clearer {
 
   /** The same, passing on the marks for issuers that keep their cards on the ledger. */
   public static String clear(Ledger ledger, byte[] file, Consumer<RecordMatched> matches) {
+    return clear(ledger, file, matches, record -> {});
+  }
+
+  /** The same, also passing on each record as its issuer gets it. */
+  public static String clear(
+      Ledger ledger,
+      byte[] file,
+      Consumer<RecordMatched> matches,
+      Consumer<Presentment> forwarded) {
     try {
       FileClearing clearing = new FileClearing(ledger, KEYS, 3);
       FileClearing.Source source = () -> Samples.stream(file);
@@ -123,6 +133,7 @@ public final class Clearer {
             @Override
             public void accepted(RecordTransfers chain, PublicId transfer, int window)
                 throws IOException {
+              forwarded.accept(chain.presentment());
               writer.accepted(
                   chain.presentment().arn(), transfer.toString(), window, chain.feeOfSender());
             }

@@ -166,7 +166,7 @@ class StatementTest {
   void theTableHasEveryRecord() throws IOException {
     StringWriter text = new StringWriter();
     RecordTable table =
-        new RecordTable(TableWriter.plain(text), HEAD, Samples.BINS, any -> Optional.empty());
+        new RecordTable(TableWriter.plain(text), HEAD, Samples.BINS, any -> Optional.empty(), true);
     for (Settled settled : transfers()) {
       table.add(settled, new EntrySums(HEAD).add(settled));
     }

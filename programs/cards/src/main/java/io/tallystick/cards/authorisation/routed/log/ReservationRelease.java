@@ -61,7 +61,7 @@ public final class ReservationRelease {
     if (found.isReservedCredit()) {
       rows.add(repayment(found, who));
     }
-    Evidence evidence = Evidence.NONE.and(effect(found, reserved));
+    Evidence evidence = evidence(found, reserved);
     List<RowResult> results =
         ledger
             .submit(
@@ -85,18 +85,25 @@ public final class ReservationRelease {
             credit.issuer(),
             credit.currency(),
             credit.unpresentedCredit(),
-            "credit-" + key.networkId(),
+            reference(key),
             who)
         .posting(key.repaymentId(credit.nextStep()));
   }
 
-  private static String effect(RoutedAuthorisation found, long reserved) {
+  /** That of the correction which repays a credit's issuer. */
+  static String reference(RouteKey credit) {
+    return "credit-" + credit.networkId();
+  }
+
+  private static Evidence evidence(RoutedAuthorisation found, long reserved) {
     long networkId = found.key().networkId();
     String money = found.message().money(reserved);
-    return found.isReservedCredit()
-        ? "Original credit %s: %s has paid out %s for %s, which has not presented it. %4$s repays %2$s in the open window, and a later record of the credit is rejected."
-            .formatted(networkId, found.issuer(), money, found.key().acquirer())
-        : "Authorisation %s reserves %s of the limit of %s."
-            .formatted(networkId, money, found.issuer());
+    return Evidence.NONE.and(
+        found.isReservedCredit()
+            ? Evidence.summary(
+                "Release of the original credit %s: %s repays %s to %s. The issuer has paid it out, and is repaid in the open window. A later record of the credit is rejected."
+                    .formatted(networkId, found.key().acquirer(), money, found.issuer()))
+            : "Authorisation %s reserves %s of the limit of %s."
+                .formatted(networkId, money, found.issuer()));
   }
 }

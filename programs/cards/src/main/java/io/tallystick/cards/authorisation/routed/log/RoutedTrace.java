@@ -63,6 +63,16 @@ public record RoutedTrace(
     } else if (step.change() instanceof Change.Decided decided) {
       name = WireNames.of(decided.outcome());
       amount = decided.amount();
+    } else if (step.change() instanceof Change.Released released && of.isReleasedCredit()) {
+      String detail =
+          "%s repays %s by the correction %s, requested by %s"
+              .formatted(
+                  of.key().acquirer(),
+                  of.issuer(),
+                  ReservationRelease.reference(of.key()),
+                  released.who());
+      long repaid = of.steps().get(step.number() - 1).step().reserved();
+      return new AuthorisationEvent(row, "released", repaid, of.currency(), detail);
     }
     return new AuthorisationEvent(row, name, amount, of.currency(), step.text());
   }

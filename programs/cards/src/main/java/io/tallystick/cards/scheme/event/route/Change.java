@@ -228,7 +228,7 @@ public sealed interface Change {
 
     @Override
     public String text() {
-      return "Release of the reservation, requested by " + who + ". The issuer keeps its own hold";
+      return "Release of the reservation, requested by " + who + ". The issuer gets no reversal";
     }
   }
 

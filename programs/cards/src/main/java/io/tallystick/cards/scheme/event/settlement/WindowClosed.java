@@ -15,6 +15,14 @@ import java.util.regex.Pattern;
 public record WindowClosed(int window, String who) implements Event {
   private static final Pattern FORM = Notes.form("window ([0-9]+) closed by (.*)");
 
+  /** In {@code user_data_32}. */
+  private static final int NAMES_CORRECTIONS = 1;
+
+  /** Whether the window's statements name the references of corrections. They never change. */
+  public static boolean namesCorrections(TransferRow mark) {
+    return mark.data().data32() == NAMES_CORRECTIONS;
+  }
+
   static Optional<WindowClosed> read(TransferRow row) {
     return Notes.match(FORM, row.note())
         .map(note -> new WindowClosed(Integer.parseInt(note.group(1)), note.group(2)));
@@ -26,7 +34,7 @@ public record WindowClosed(int window, String who) implements Event {
 
   public Posting posting(Ids ids) {
     return Posting.of(id(window, ids), code(), Accounts.none())
-        .with(new UserData(Id.ZERO, window, 0))
+        .with(new UserData(Id.ZERO, window, NAMES_CORRECTIONS))
         .with(note());
   }
 
