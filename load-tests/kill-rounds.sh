@@ -68,7 +68,7 @@ start_ledger() {
 
 # Requests that need approval by a second person are allowed without one.
 ask_nobody() {
-  "$launcher" account policy control --nobody >/dev/null
+  "$launcher" policy set control --no-approvals >/dev/null
 }
 
 # Kills the node, or the group's leader, and restarts it.

@@ -546,21 +546,6 @@
       returns: {result: created, amount: 5}
       requests: 5
 
-- name: a server without partial reversals is not asked for the whole amount
-  steps:
-    - {call: reverse, with: *refund, proxy: [{status: 400, code: field_unknown}], fails: {code: field_unknown}, requests: 1}
-
-- name: a server that does not number attempts still reverses
-  steps:
-    - {call: submit, with: *pay, returns: {refused: null}}
-    - call: reverse
-      with: {id: t-1}
-      retry: 60
-      proxy: [{fault: close}, &unnumbered {status: 400, code: field_unknown}, {status: 200, body: '{"id":"1","result":"exceeds_credits"}'}]
-      fails: {kind: OutcomeUnknown, refusal: {result: exceeds_credits}}
-    - {call: reverse, with: {id: t-1}, retry: 60, proxy: [{fault: close}, *unnumbered, {status: 401, code: key_unknown}], fails: *unknown}
-    - {call: reverse, with: {id: t-1}, proxy: [*unnumbered], returns: {result: created}, requests: 2}
-
 - name: the state of a waiting transfer is read, and abandoning ends its request
   paid: 0
   steps:

@@ -1,4 +1,4 @@
-"""An acquirer that sends on a fixed schedule. Unlike `cards drive`, it has no start and no warm-up of its own."""
+"""An acquirer that sends on a fixed schedule. Unlike `cards load-test`, it has no start and no warm-up of its own."""
 
 import contextlib
 import datetime
@@ -12,7 +12,7 @@ from bench import Failed
 LINKS = 32
 PATIENCE_SECONDS = 60
 TICK_SECONDS = 0.001
-# As in `cards drive`, a tenth of the messages raise or reverse a purchase. This is odd, so it never names one of them.
+# As in `cards load-test`, a tenth of the messages raise or reverse a purchase. This is odd, so it never names one of them.
 CHANGED_AFTER = 1_001
 
 

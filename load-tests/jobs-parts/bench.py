@@ -96,8 +96,8 @@ class Bench:
         """Runs the node, on a new ledger unless the folder has one."""
         is_new = not (self.folder / 'ledger').exists()
         if self.signed and is_new:
-            self.run('key new operator.pem')
-            self.run('key new programs.pem')
+            self.run('key create operator.pem')
+            self.run('key create programs.pem')
         line = f'start --without-cassandra --data ledger --port {self.port} --peers 1=127.0.0.1:{self.peer_port}'
         line += ' --security signed --operator-key operator.pem' if self.signed else ''
         with self.serving('node', line + options, 'Ctrl-C stops it') as self.node:

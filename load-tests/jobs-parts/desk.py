@@ -38,7 +38,7 @@ def amount_of(trade: int) -> int:
 
 
 def funding_lines() -> list[str]:
-    return [f'fx pay-in B{bank} {sold_by(bank)} {decimal(FUNDING)} --reference funds' for bank in range(BANKS)]
+    return [f'fx member pay-in B{bank} {sold_by(bank)} {decimal(FUNDING)} --reference funds' for bank in range(BANKS)]
 
 
 def sold_by(bank: int) -> str:
@@ -48,11 +48,11 @@ def sold_by(bank: int) -> str:
 def load_tables(bench: Bench) -> None:
     for name, text in TABLES.items():
         bench.write(f'desk-tables/{name}.csv', text)
-    bench.run('fx load desk-tables')
+    bench.run('fx table import desk-tables')
 
 
 def balances(bench: Bench) -> dict[str, int]:
-    return {f'{row["member"]} {row["currency"]}': int(row['balance']) for row in bench.ask('fx balances')['balances']}
+    return {f'{row["member"]} {row["currency"]}': int(row['balance']) for row in bench.ask('fx balance list')['balances']}
 
 
 def nets_of(trades: range) -> dict[str, int]:
@@ -128,11 +128,11 @@ class Session:
 def load_sessions(bench: Bench) -> list[int]:
     """Returns each bank's port. The first certificate is the desk's."""
     ports = free_ports(BANKS)
-    bench.run(f'tls dev --out tls --nodes {BANKS + 1}')
+    bench.run(f'tls create --out tls --nodes {BANKS + 1}')
     rows = ''.join(f'B{bank},BANK{bank},{port},../tls/node-{bank + 2}/tls.crt,base,BANK{bank},1\n'
                    for bank, port in enumerate(ports))
     bench.write('sessions/fix-sessions.csv', 'member,comp_id,port,certificate,side_of,venue,multiplier\n' + rows)
-    bench.run('fx load sessions')
+    bench.run('fx table import sessions')
     return ports
 
 

@@ -7,10 +7,8 @@ import json
 import mmap
 import os
 import pathlib
-import re
 import subprocess
 import time
-import zipfile
 from collections.abc import Callable, Iterator
 
 import desk
@@ -41,33 +39,19 @@ class History:
         return History(saved['days'], saved['signed'], network.Network(**saved['members']), desk.Desk(**saved['banks']))
 
 
-def commands_source(folders: list[pathlib.Path]) -> str:
-    """Commands.java for the jars in these folders, since the programs' packages differ between versions."""
-    name = re.compile(r'io\.tallystick\.(cards|fx)\.[a-z.]+([A-Z]\w+)')
-    classes = {}
-    for jar in (jar for folder in folders for jar in folder.glob('*tallystick*.jar')):
-        with zipfile.ZipFile(jar) as entries:
-            found = (name.match(entry.replace('/', '.')) for entry in entries.namelist())
-            classes.update({one.groups(): one[0] for one in found if one})
-    return name.sub(lambda one: classes[one.groups()], (HERE / 'Commands.java').read_text())
-
-
 class Commands:
     """Runs the programs' commands in one JVM, since starting one for each would take hours."""
 
     def __init__(self, bench: Bench) -> None:
         home = bench.version.launcher.parent
-        fx = 'fx/app' if (home / 'programs/fx/app/pom.xml').exists() else 'fx'
         folders = ([home.parent / 'lib' / name for name in ['cards', 'fx']] if home.name == 'bin'
-                   else [home / 'programs' / name / part for name in ['cards', fx] for part in BUILT])
+                   else [home / 'programs' / name / part for name in ['cards', 'fx/app'] for part in BUILT])
         java = pathlib.Path(os.environ['JAVA_HOME'], 'bin/java') if 'JAVA_HOME' in os.environ else 'java'
-        source = bench.folder / 'logs/Commands.java'
-        source.write_text(commands_source(folders))
         self.bench = bench
         with open(bench.folder / 'logs/commands.err', 'wb') as log:
             self.process = subprocess.Popen(
                 [java, '-Xmx1g', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC',
-                 '-cp', ':'.join(f'{folder}/*' for folder in folders), source],
+                 '-cp', ':'.join(f'{folder}/*' for folder in folders), HERE / 'Commands.java'],
                 cwd=bench.folder, env=bench.environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log,
                 text=True)
 
@@ -126,21 +110,21 @@ def prepare(version: Version, folder: pathlib.Path, days: int, signed: bool, tod
 def card_day(commands: Commands, members: network.Network, number: int, day: datetime.date) -> None:
     """The bank reports B's pay-ins in the morning, and the debit of A's pay-out in the evening."""
     bench, sales = commands.bench, members.next_sales(SALES)
-    commands.run('cards file submit ' + members.sales_file(bench, day, sales))
-    commands.run('cards file submit ' + members.disputes_file(bench, day, sales[::DISPUTED_ONE_IN], 'chargeback'))
+    commands.run('cards file import ' + members.sales_file(bench, day, sales))
+    commands.run('cards file import ' + members.disputes_file(bench, day, sales[::DISPUTED_ONE_IN], 'chargeback'))
     commands.run('cards window close')
-    commands.run('cards bank load ' + bench.write('statements.txt', members.statement(day, PAY_INS)).name)
+    commands.run('cards bank import ' + bench.write('statements.txt', members.statement(day, PAY_INS)).name)
     commands.run(f'cards window settle {number}')
     net, members.position = members.position, 0
-    commands.run(f'cards pay-out A EUR {decimal(net)} --reference out-{number}')
+    commands.run(f'cards member pay-out A EUR {decimal(net)} --reference out-{number}')
     evening = members.statement(day, 0, [(f'out-{number}', net)])
-    commands.run('cards bank load ' + bench.write('statements.txt', evening).name)
+    commands.run('cards bank import ' + bench.write('statements.txt', evening).name)
 
 
 def desk_day(commands: Commands, banks: desk.Desk, number: int, day: datetime.date) -> None:
-    commands.run('fx capture ' + desk.trades_file(commands.bench, day, banks.next_trades(TRADES)))
-    for line in [f'value-date open {day}', 'settle', f'value-date close {day}',
-                 f'pay-out B0 SGD 0.9{number % 10} --reference out-{number}']:
+    commands.run('fx trade import ' + desk.trades_file(commands.bench, day, banks.next_trades(TRADES)))
+    for line in [f'value-date open {day}', 'value-date settle', f'value-date close {day}',
+                 f'member pay-out B0 SGD 0.9{number % 10} --reference out-{number}']:
         commands.run('fx ' + line)
 
 

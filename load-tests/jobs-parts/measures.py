@@ -68,7 +68,7 @@ def daily_figures(size: int, first: Timed, daily: Timed) -> Figures:
 
 
 def submit(trial: Trial, name: str, file: str, records: int) -> Timed:
-    run = trial.bench.timed(name, f'cards file submit {file}')
+    run = trial.bench.timed(name, f'cards file import {file}')
     expect(f'records of {file} accepted', records, run.result['accepted'])
     return run
 
@@ -89,7 +89,7 @@ def authorised(trial: Trial) -> Figures:
     network.load_cards(bench, cards)
     first = max(1, count // FIRST_FILE_ONE_IN)
     sales, [port] = members.next_sales(first + 1 + count), free_ports(1)
-    with bench.serving('acceptor', f'cards acceptor --port {port}', str(port)):
+    with bench.serving('acceptor', f'cards acceptor serve --port {port}', str(port)):
         network_ids = network.authorise(port, sales, cards)
     say(f'{count:,} sales are authorised')
     runs = []
@@ -107,7 +107,7 @@ def authorised(trial: Trial) -> Figures:
 
 def card_totals(bench: Bench) -> tuple[int, int]:
     """The holds and the balances of all cards."""
-    issuer = bench.ask('account iss:B:EUR')
+    issuer = bench.ask('account show iss:B:EUR')
     return int(issuer['credits_pending']), int(issuer['debits_posted']) - int(issuer['credits_posted'])
 
 
@@ -165,9 +165,9 @@ def latency_figures(trial: Trial, rates: list[int], limit_ms: int, server: subpr
 
 
 def drive(trial: Trial, port: int, rate: int, warm_up: int, warmed_up: Callable[[], None]) -> Any:
-    """The result of `cards drive`, which prints a line at the end of each second."""
+    """The result of `cards load-test`, which prints a line at the end of each second."""
     bench = trial.bench
-    line = (f'cards drive --port {port} --rate {rate} --warm-up {warm_up} --seconds {trial.options.seconds}'
+    line = (f'cards load-test --port {port} --rate {rate} --warm-up {warm_up} --seconds {trial.options.seconds}'
             f' --acquirer {network.ACQUIRER_BIN} --json')
     with bench.process('drive', line, is_measured=False) as process:
         while process.poll() is None and bench.output('drive', 'err').count(' responses ') < warm_up:
@@ -175,14 +175,14 @@ def drive(trial: Trial, port: int, rate: int, warm_up: int, warmed_up: Callable[
         warmed_up()
         bench.check(line, 'drive', process.wait(), (0, 1))
     if not bench.output('drive', 'out'):
-        raise Failed('cards drive failed: ' + bench.last_words('drive'))
+        raise Failed('cards load-test failed: ' + bench.last_words('drive'))
     return json.loads(bench.output('drive', 'out'))
 
 
 def cold_figures(trial: Trial) -> Figures:
     """A new acceptor, from the moment when it reports that it is ready."""
     bench, options, [port], began = trial.bench, trial.options, free_ports(1), time.monotonic()
-    with bench.serving('cold', f'cards acceptor --port {port}', str(port), warms_up=True):
+    with bench.serving('cold', f'cards acceptor serve --port {port}', str(port), warms_up=True):
         ready = time.monotonic() - began
         latencies, refused = acquirer.offer(port, options.cold_rate, options.seconds, options.cards)
     p50, p99 = percentiles(latencies)
@@ -210,7 +210,7 @@ def iso_offer(trial: Trial, port: int) -> Offer:
 def iso(trial: Trial) -> Figures:
     bench, options, [port] = trial.bench, trial.options, free_ports(1)
     network.load_cards(bench, options.cards)
-    with bench.serving('acceptor', f'cards acceptor --port {port}', str(port), warms_up=True) as acceptor:
+    with bench.serving('acceptor', f'cards acceptor serve --port {port}', str(port), warms_up=True) as acceptor:
         figures = latency_figures(trial, options.iso_rates, options.iso_p99, acceptor, iso_offer(trial, port))
     # Last, so that only the acceptor is cold.
     return figures | (cold_figures(trial) if options.cold_rate else {})
@@ -226,7 +226,7 @@ def compared_figures(trial: Trial, kind: str, rates: list[int], acceptor: subpro
 def kept(trial: Trial) -> Figures:
     bench, [port] = trial.bench, free_ports(1)
     network.load_cards(bench, trial.options.cards)
-    with bench.serving('acceptor', f'cards acceptor --port {port}', str(port), warms_up=True) as acceptor:
+    with bench.serving('acceptor', f'cards acceptor serve --port {port}', str(port), warms_up=True) as acceptor:
         return compared_figures(trial, 'kept', trial.options.iso_rates, acceptor, port)
 
 
@@ -273,10 +273,10 @@ def capture(trial: Trial) -> Figures:
     bench, first, runs = trial.bench, trial.desk.trades, []
     for name, count in [('first', 2), ('start', 2), ('capture', trial.scaled(trial.options.trades))]:
         trades = trial.desk.next_trades(count)
-        runs.append(bench.timed(name, 'fx capture ' + desk.trades_file(bench, trial.today, trades)))
+        runs.append(bench.timed(name, 'fx trade import ' + desk.trades_file(bench, trial.today, trades)))
         expect('trades captured, matched and refused', [len(trades), len(trades), 0],
                [runs[-1].result[key] for key in ['captured', 'matched', 'refused']])
-    nets = {f'{net["member"]} {net["currency"]}': int(net['net']) for net in bench.ask('fx schedule')['nets']
+    nets = {f'{net["member"]} {net["currency"]}': int(net['net']) for net in bench.ask('fx schedule show')['nets']
             if net['value_date'] == str(trial.today) and int(net['net'])}
     expect('net positions', desk.nets_of(range(first, trial.desk.trades)), nets)
     return rate_figures(len(trades), runs[2:], runs[1])
@@ -307,7 +307,7 @@ def reconcile(trial: Trial, entries: int) -> Figures:
                       for ago in range(days, 0, -1))
     size, runs = members.entries, []
     for name, text in [('first', earlier), ('daily', members.statement(trial.today, DAY_ENTRIES))]:
-        bench.run('cards bank load ' + bench.write('statements.txt', text).name)
+        bench.run('cards bank import ' + bench.write('statements.txt', text).name)
         runs.append(bench.timed(name, 'cards bank reconcile EUR'))
     [day] = runs[1].result
     expect('the reconciliation', [str(trial.today), members.bank_balance, members.bank_balance, DAY_ENTRIES],
@@ -321,9 +321,9 @@ def check(trial: Trial, sales: int) -> Figures:
     size = max(sales, members.sales)
     for name, count in [('first', size - members.sales), ('daily', DAY_SALES)]:
         members.clear(bench, trial.today, count)
-        runs.append(bench.timed(name, 'cards check'))
+        runs.append(bench.timed(name, 'cards posting check'))
     members.verify(bench)
     # A check that reads nothing would have passed so far.
     bench.run('transfer submit --id planted --debit ext:B:EUR --credit set:B:EUR --amount 0.01 --ledger EUR --code 1')
-    bench.run('cards check', exit_codes=(1,))
+    bench.run('cards posting check', exit_codes=(1,))
     return daily_figures(size, *runs)

@@ -99,7 +99,7 @@ class Network:
         sales = self.next_sales(count)
         for first in range(0, count, FILE_RECORDS):
             part = sales[first : first + FILE_RECORDS]
-            result = bench.ask('cards file submit ' + self.sales_file(bench, day, part))
+            result = bench.ask('cards file import ' + self.sales_file(bench, day, part))
             expect('sales accepted', len(part), result['accepted'])
         return sales
 
@@ -124,7 +124,7 @@ class Network:
 
     def verify(self, bench: Bench) -> None:
         """B has all the money at the bank, since A's is paid out on the day of its settlement."""
-        found = {row['member']: (int(row['position']), int(row['paid_in'])) for row in bench.ask('cards position')}
+        found = {row['member']: (int(row['position']), int(row['paid_in'])) for row in bench.ask('cards position list')}
         expected = {'A': (self.position, 0), 'B': (-self.position, self.bank_balance), 'NETWORK': (0, 0)}
         expect("members' positions and funds", expected, found)
 
@@ -136,8 +136,8 @@ def swift(amount: int) -> str:
 def load_tables(bench: Bench) -> None:
     for name, text in TABLES.items():
         bench.write(f'card-tables/{name}.csv', text)
-    bench.run('cards load card-tables')
-    bench.run('account policy control --nobody')
+    bench.run('cards table import card-tables')
+    bench.run('policy set control --no-approvals')
 
 
 def write_cards(bench: Bench, count: int) -> None:
@@ -147,7 +147,7 @@ def write_cards(bench: Bench, count: int) -> None:
 
 def load_cards(bench: Bench, count: int) -> None:
     write_cards(bench, count)
-    bench.run('cards card load cards.csv')
+    bench.run('cards card import cards.csv')
 
 
 def route_cards(bench: Bench) -> None:

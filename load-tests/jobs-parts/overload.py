@@ -126,7 +126,7 @@ def of_acceptor(bench: Bench, seconds: int) -> Result:
     [port] = free_ports(1)
 
     def offer(rate: float, length: int, is_overload: bool) -> Step:
-        [run] = generate(bench, f'cards drive --port {port} --acquirer {network.ACQUIRER_BIN} --rate {rate:.0f}'
+        [run] = generate(bench, f'cards load-test --port {port} --acquirer {network.ACQUIRER_BIN} --rate {rate:.0f}'
                                 f' --links {LINKS} --warm-up {LEAD_IN_SECONDS} --seconds {length}')
         approved = run['response_codes'].get('00', 0)
         return Step(approved / length, run['p99_ms'], approved == round(rate) * length)
@@ -136,7 +136,7 @@ def of_acceptor(bench: Bench, seconds: int) -> Result:
             stack.enter_context(bench.running())
             network.load_tables(bench)
             network.load_cards(bench, CARDS)
-            stack.enter_context(bench.serving('acceptor', f'cards acceptor --port {port}', str(port), warms_up=True))
+            stack.enter_context(bench.serving('acceptor', f'cards acceptor serve --port {port}', str(port), warms_up=True))
         rate = 2_000.0
         offer(rate, WARM_UP_SECONDS['acceptor'], False)
         capacity = 0.0

@@ -69,8 +69,8 @@ class CardWeek:
               + ''.join(f'{bin},{bin},{member},,{country}\n' for member, (bin, country) in MEMBERS.items()))
         write('tables/interchange.csv', table(COLUMNS, INTERCHANGE))
         write('tables/scheme-fees.csv', table('rule,kind,currency,region,payer,valid_from,ppm', SCHEME_FEES))
-        self.machine.run('cards', 'load', 'tables')
-        self.machine.run('account', 'policy', 'control', '--nobody', killable=False)
+        self.machine.run('cards', 'table', 'import', 'tables')
+        self.machine.run('policy', 'set', 'control', '--no-approvals', killable=False)
 
     def day(self, number, day):
         for member in MEMBERS:
@@ -92,7 +92,7 @@ class CardWeek:
             records.append(original._replace(reversal='R'))
         name = self.machine.write(f'{sender}-{sequence}.tcf', self.text(sender, sequence, day, records))
         rejected = sum(not record.is_known for record in records)
-        done = self.machine.json('cards', 'file', 'submit', name, '--keep', ends_with=(1 if rejected else 0,),
+        done = self.machine.json('cards', 'file', 'import', name, '--keep-file', ends_with=(1 if rejected else 0,),
                                  killable=True)
         same(f'file {sender}/{sequence}', {'accepted': len(records) - rejected, 'rejected': rejected},
              {key: done[key] for key in ('accepted', 'rejected')})
@@ -226,7 +226,7 @@ class CardWeek:
         for currency, amount in amounts.items():
             if amount:
                 purpose = ['--collateral'] if account is self.collateral else []
-                self.machine.run('cards', 'pay-in', member, currency, typed(amount, currency), '--reference', reference,
+                self.machine.run('cards', 'member', 'pay-in', member, currency, typed(amount, currency), '--reference', reference,
                                  *purpose)
                 account[member, currency] += amount
 
@@ -234,13 +234,13 @@ class CardWeek:
         for currency in CURRENCIES:
             amount = self.paid_in[member, currency]
             if amount:
-                self.machine.run('cards', 'pay-out', member, currency, typed(amount, currency), '--reference',
+                self.machine.run('cards', 'member', 'pay-out', member, currency, typed(amount, currency), '--reference',
                                  f'out-{number}')
                 self.paid_in[member, currency] = 0
         self.compare('paid out')
 
     def compare(self, when):
-        found = self.machine.json('cards', 'position')
+        found = self.machine.json('cards', 'position', 'list')
         for name in ['position', 'paid_in', 'collateral']:
             same(f'cards, {when}: {name}', getattr(self, name),
                  {(one['member'], one['currency']): int(one[name]) for one in found})

@@ -29,7 +29,7 @@ class DeskWeek:
               + ''.join(f'{currency},23:59,UTC,1\n' for currency in ['EUR', *RATES]))
         write('desk/matching.csv', 'cut_off,zone\n23:59,UTC\n')
         write('desk/limits.csv', 'member,currency,short_limit\n')
-        self.machine.run('fx', 'load', 'desk')
+        self.machine.run('fx', 'table', 'import', 'desk')
 
     def day(self, number, day):
         deals = [self.deal() for _ in range(self.deals)]
@@ -41,14 +41,14 @@ class DeskWeek:
             yield 'captured again'
         self.compare_nets(day, deals)
         self.machine.run('fx', 'value-date', 'open', day)
-        self.machine.run('fx', 'settle', ends_with=(0, 1))
+        self.machine.run('fx', 'value-date', 'settle', ends_with=(0, 1))
         yield 'open'
         for bank in BANKS:
             self.fund(bank, deals, number)
             if bank == 'SOUTH':
-                self.machine.run('fx', 'settle', ends_with=(0, 1))
+                self.machine.run('fx', 'value-date', 'settle', ends_with=(0, 1))
                 yield 'EAST has not paid'
-        self.machine.run('fx', 'settle')
+        self.machine.run('fx', 'value-date', 'settle')
         for deal in deals:
             self.pay(deal.buyer, deal.seller, deal.quote, deal.quoted)
             self.pay(deal.seller, deal.buyer, 'EUR', deal.euros)
@@ -86,7 +86,7 @@ class DeskWeek:
             else:
                 lines.append(f'{name}-{number}-{index},{deal.seller},{deal.buyer},sell,EUR,{deal.quote},{euros},{quoted},'
                              f'{rate},{dates}')
-        self.machine.run('fx', 'capture', self.machine.write(f'{name}-{number}.csv', '\n'.join(lines) + '\n'),
+        self.machine.run('fx', 'trade', 'import', self.machine.write(f'{name}-{number}.csv', '\n'.join(lines) + '\n'),
                          ends_with=ends_with)
 
     def compare_nets(self, day, deals):
@@ -98,7 +98,7 @@ class DeskWeek:
             nets[deal.seller, deal.quote] += deal.quoted
         same(f'nets of {day}', nets, {
             (net['member'], net['currency']): int(net['net'])
-            for net in self.machine.json('fx', 'schedule')['nets'] if net['value_date'] == str(day)})
+            for net in self.machine.json('fx', 'schedule', 'show')['nets'] if net['value_date'] == str(day)})
 
     def fund(self, bank, deals, number):
         """Pays in all that a bank's trades take, so that none waits for another."""
@@ -109,7 +109,7 @@ class DeskWeek:
         for currency, amount in out.items():
             missing = amount - self.balance[bank, currency]
             if missing > 0:
-                self.machine.run('fx', 'pay-in', bank, currency, decimal(missing), '--reference', f'in-{number}')
+                self.machine.run('fx', 'member', 'pay-in', bank, currency, decimal(missing), '--reference', f'in-{number}')
                 self.balance[bank, currency] += missing
 
     def pay(self, payer, payee, currency, amount):
@@ -119,7 +119,7 @@ class DeskWeek:
     def pay_out(self, bank, currency, number):
         amount = self.balance[bank, currency]
         if amount:
-            self.machine.run('fx', 'pay-out', bank, currency, decimal(amount), '--reference', f'out-{number}')
+            self.machine.run('fx', 'member', 'pay-out', bank, currency, decimal(amount), '--reference', f'out-{number}')
             self.balance[bank, currency] = 0
 
     def compare(self, when):

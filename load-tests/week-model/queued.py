@@ -19,31 +19,31 @@ class QueueWeek:
         amount = self.chance.randrange(1, 10**6)
         circle = zip(BANKS, BANKS[1:] + BANKS[:1])
         rows = ''.join(f'{payer},C{number},{payee},EUR,{amount}.00,\n' for payer, payee in circle)
-        self.machine.run('fx', 'queue', 'load', self.machine.write(
+        self.machine.run('queue', 'import', self.machine.write(
             f'circle-{number}.csv', 'payer,reference,payee,currency,amount,priority\n' + rows))
         self.settled += len(BANKS)
         self.compare('a circle settles without money')
         yield 'circle'
-        self.machine.run('fx', 'queue', 'submit', 'NORTH', 'EAST', 'EUR', '70.00', '--reference', f'P{number}')
+        self.machine.run('queue', 'submit', 'NORTH', 'EAST', 'EUR', '70.00', '--reference', f'P{number}')
         self.pay_in('NORTH', 5_000, f'in-{number}')
-        self.machine.run('fx', 'queue', 'run')
+        self.machine.run('queue', 'run')
         self.compare('a payment waits')
         yield 'waits'
         self.pay_in('NORTH', 2_000, f'late-{number}')
-        self.machine.run('fx', 'queue', 'run')
+        self.machine.run('queue', 'run')
         self.balance['NORTH'] -= 7_000
         self.balance['EAST'] += 7_000
         self.settled += 1
         self.compare('the payment has settled')
         yield 'settled'
         # Each day pays the same amount out.
-        self.machine.run('fx', 'queue', 'pay-out', 'EAST', 'EUR', '70.00', '--reference', f'out-{number}', '--further')
+        self.machine.run('queue', 'pay-out', 'EAST', 'EUR', '70.00', '--reference', f'out-{number}', '--further')
         self.balance['EAST'] = 0
         self.compare('paid out')
         yield 'paid out'
 
     def pay_in(self, bank, amount, reference):
-        self.machine.run('fx', 'queue', 'pay-in', bank, 'EUR', f'{amount // 100}.{amount % 100:02}', '--reference',
+        self.machine.run('queue', 'pay-in', bank, 'EUR', f'{amount // 100}.{amount % 100:02}', '--reference',
                          reference)
         self.balance[bank] += amount
 

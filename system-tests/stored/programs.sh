@@ -56,7 +56,7 @@ clear_file() {
   for record in "${@:4}"; do hash=$(((hash + 10#${record:9:15}) % 10 ** 15)); done
   digest=$(sha256sum <"$file")
   echo "T|$(($# - 3))|$3|$hash|${digest%% *}" >>"$file"
-  repeatable cards file submit "$file" --keep
+  repeatable cards file import "$file" --keep-file
 }
 
 load_card_tables() {
@@ -76,7 +76,7 @@ load_card_tables() {
     table cards/reasons reason,stage,days,fee,currency fraud,chargeback,120,0,EUR fraud,representment,45,0,EUR \
       fraud,pre-arbitration,30,1500,EUR fraud,arbitration,30,25000,EUR
   fi
-  repeatable cards load cards
+  repeatable cards table import cards
 }
 
 # Window 1 is settled and paid out; window 2 stays open.
@@ -85,23 +85,23 @@ run_cards() {
   require_no_approvals
   clear_file A 1 EUR:2:75000:0 "$(sale 1 50000)" "$(sale 2 25000)"
   run cards window close
-  repeatable cards pay-in B EUR 800 --reference in-1
+  repeatable cards member pay-in B EUR 800 --reference in-1
   repeatable cards window settle 1
   if since 0.3; then
     statement CARDS-EUR EUR >EUR.mt940
-    repeatable cards bank load EUR.mt940
-    query cards bank orders
+    repeatable cards bank import EUR.mt940
+    query cards bank order list
   fi
-  repeatable cards pay-out A EUR 700 --reference out-1
+  repeatable cards member pay-out A EUR 700 --reference out-1
   clear_file A 2 EUR:1:1999:0 "$(sale 3 1999)"
-  repeatable cards correct A EUR 10 --to B --reference correction-1
+  repeatable cards position correct A EUR 10 --credit B --reference correction-1
   if since 0.4; then
     clear_file B 1 '' "D|$(arn 2)|C-1|chargeback|25000|EUR|fraud||"
     table cards card,currency,expiry,amount,reference 4111110000000005,EUR,3912,2000,first
-    repeatable cards card load cards.csv
-    query cards disputes
+    repeatable cards card import cards.csv
+    query cards dispute list
   fi
-  query cards position
+  query cards position list
   query cards file list
   query cards window list
   query cards window show 1
@@ -119,7 +119,7 @@ load_fx_tables() {
       "HKD-1,HKD,fx,SETTHKHH,DESK-HKD,DESKCHZZ,$today,0.00"
     table fx/settlement-instructions member,currency,bic,agent,account B,HKD,BBBBDEFF,AGNTHKHH,B-HKD
   fi
-  repeatable fx load fx
+  repeatable fx table import fx
 }
 
 # One match is settled and one is due next week; one trade is alleged and one cancelled.
@@ -131,36 +131,36 @@ run_fx() {
     "1,A,B,buy,SGD,HKD,100.00,610.00,6.1,$today,$today" "1,B,A,sell,SGD,HKD,100.00,610.00,6.1,$today,$today" \
     "2,A,B,sell,SGD,HKD,50.00,305.00,6.1,$today,$later" "2,B,A,buy,SGD,HKD,50.00,305.00,6.1,$today,$later" \
     "3,B,A,sell,SGD,HKD,30.00,183.00,6.1,$today,$later" "4,B,A,sell,SGD,HKD,20.00,122.00,6.1,$today,$later"
-  repeatable fx capture trades.csv
-  run fx cancel B/4
+  repeatable fx trade import trades.csv
+  run fx trade cancel B/4
   repeatable fx value-date open "$today"
   if since 0.3; then
     statement DESK-HKD HKD >HKD.mt940
-    repeatable fx bank load HKD.mt940
-    query fx bank orders
+    repeatable fx bank import HKD.mt940
+    query fx bank order list
   else
-    repeatable fx pay-in A HKD 1000 --reference in-1
+    repeatable fx member pay-in A HKD 1000 --reference in-1
   fi
-  repeatable fx pay-in B SGD 150 --reference in-1
-  repeatable fx settle
-  repeatable fx pay-out B HKD 200 --reference out-1
-  query fx trades
-  query fx schedule
-  query fx risk A
-  query fx risk B
+  repeatable fx member pay-in B SGD 150 --reference in-1
+  repeatable fx value-date settle
+  repeatable fx member pay-out B HKD 200 --reference out-1
+  query fx trade list
+  query fx schedule show
+  query fx risk show A
+  query fx risk show B
 }
 
 # Only A/P1 still waits; the tests fund and settle it.
 run_queue() {
-  repeatable fx queue submit A B EUR 10 --reference P1
+  repeatable queue submit A B EUR 10 --reference P1
   require_no_approvals
-  repeatable fx queue pay-in B EUR 4 --reference in-1
+  repeatable queue pay-in B EUR 4 --reference in-1
   table payments payer,reference,payee,currency,amount,priority \
     A,C1,B,EUR,50.00,high B,C1,C,EUR,50.00, C,C1,A,EUR,50.00,urgent C,C2,A,EUR,900.00,
-  repeatable fx queue load payments.csv
-  run fx queue cancel C/C2
-  repeatable fx queue pay-out B EUR 1 --reference out-1
-  repeatable fx queue run
-  query fx queue list
-  query fx queue list A/P1 A/C1 B/C1 C/C1 C/C2
+  repeatable queue import payments.csv
+  run queue cancel C/C2
+  repeatable queue pay-out B EUR 1 --reference out-1
+  repeatable queue run
+  query queue list
+  query queue list A/P1 A/C1 B/C1 C/C1 C/C2
 }

@@ -11,7 +11,7 @@ run_routed() {
   require_no_approvals
   table cards/bins from,to,member,product,country,routed 541333,541333,A,,AT, 411111,411111,B,,DE,yes
   table cards/links member,certificate,role,dialect A,,acquirer, B,,issuer,
-  repeatable cards load cards
+  repeatable cards table import cards
 
   serve acceptor 'listening on' cards acceptor serve --port 0 --card-numbers card-numbers
   port=$(grep -oP -m 1 '127\.0\.0\.1:\K[0-9]+' ../acceptor.log)
@@ -23,7 +23,7 @@ run_routed() {
   stop_servers
 
   run cards file sample A/1 80.00 --network-id "$presented"
-  repeatable cards file import a-1.tcf --keep
+  repeatable cards file import a-1.tcf --keep-file
   hold_lease cards
   query cards authorisation show "$presented"
   query cards authorisation show "$open"

@@ -1,6 +1,4 @@
 // Each request names its part or attempt: a late copy without one would take the next attempt after a refusal, and pay.
-import { unknownAfter } from './api.js';
-import { NothingEntered, OutcomeUnknown } from './errors.js';
 import { requireFinal } from './late-copies.js';
 import { isState, rowResult, transferState } from './submit.js';
 
@@ -20,18 +18,7 @@ const path = (id, action) => `/v1/transfers/-/${action}?id=${encodeURIComponent(
  */
 export async function reverse(api, id, part) {
   if (part) return send(api, id, part);
-  let first;
-  try {
-    first = await send(api, id, { attempt: 1 });
-  } catch (failure) {
-    const followsLoss = failure instanceof OutcomeUnknown;
-    const last = followsLoss ? failure.cause : failure;
-    if (!(last instanceof NothingEntered) || last.code !== 'field_unknown') throw failure;
-    // Releases up to 0.5.0 choose the attempt themselves.
-    return send(api, id, {}, followsLoss).catch((later) => {
-      throw followsLoss ? unknownAfter(later) : later;
-    });
-  }
+  const first = await send(api, id, { attempt: 1 });
   return first.result === 'id_already_failed' ? reverseAfter(api, id, 1, first) : first;
 }
 
@@ -80,12 +67,12 @@ async function currentAttempt(api, id) {
 /**
  * @param {Api} api
  * @param {Id} id
- * @param {{attempt?: number} | PartialReversal} body
+ * @param {{attempt: number} | PartialReversal} body
  * @returns {Promise<RowResult>}
  */
-async function send(api, id, body, followsLoss = false) {
+async function send(api, id, body) {
   const delivery = await api.deliver(path(id, 'reverse'), body, (found) => 'result' in found || found.state === 'waiting');
   const row = rowResult({ result: 'waiting', ...delivery.response });
-  if (followsLoss || delivery.followsLoss) requireFinal([row], { usesUpIds: Object.keys(body).length > 0 });
+  if (delivery.followsLoss) requireFinal([row], { usesUpIds: true });
   return row;
 }

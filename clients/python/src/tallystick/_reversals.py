@@ -4,7 +4,6 @@ from typing import Any
 from urllib.parse import quote
 
 from ._api import Api
-from ._errors import NothingEntered, OutcomeUnknown, TallystickError, unknown
 from ._ids import Id
 from ._late_copies import require_final
 from ._records import RowResult, TransferState, parse
@@ -20,14 +19,7 @@ def part_of(reversal_id: Id | None, amount: int | None) -> Part:
 def reverse(api: Api, id: Id, part: Part) -> RowResult:
     if part:
         return _send(api, id, part)
-    try:
-        first = _send(api, id, {"attempt": 1})
-    except TallystickError as failure:
-        follows_loss = isinstance(failure, OutcomeUnknown)
-        last = failure.__cause__ if follows_loss else failure
-        if not isinstance(last, NothingEntered) or last.code != "field_unknown":
-            raise
-        return _unnumbered(api, id, follows_loss)
+    first = _send(api, id, {"attempt": 1})
     return _reverse_after(api, id, 1, first) if first.result == "id_already_failed" else first
 
 
@@ -49,20 +41,10 @@ def _reverse_after(api: Api, id: Id, used_up: int, refusal: RowResult) -> RowRes
     return _reverse_after(api, id, attempt, row) if was_taken else row
 
 
-def _unnumbered(api: Api, id: Id, follows_loss: bool) -> RowResult:
-    """Releases up to 0.5.0 choose the attempt themselves."""
-    try:
-        return _send(api, id, {}, follows_loss)
-    except NothingEntered as failure:
-        if follows_loss:
-            raise unknown(f"A response was lost, and the retry failed: {failure}") from failure
-        raise
-
-
-def _send(api: Api, id: Id, body: dict[str, Any], follows_loss: bool = False) -> RowResult:
+def _send(api: Api, id: Id, body: dict[str, Any]) -> RowResult:
     row, lost = api.deliver(_path(id, "reverse"), body, _result)
-    if lost or follows_loss:
-        require_final([row], uses_up_ids=bool(body))
+    if lost:
+        require_final([row], uses_up_ids=True)
     return row
 
 

@@ -22,7 +22,7 @@ fail() {
 # Whether the arguments ask for the help of a program beside the engine, which only that program can print.
 asks_program_help() {
   [ "${1:-}" = help ] || return 1
-  case ${2:-} in cards | fx | queue | lsm | load-test | load | gatling) ;; *) return 1 ;; esac
+  case ${2:-} in cards | fx | queue | load-test | gatling) ;; *) return 1 ;; esac
 }
 
 # --- Java 17 or later ----------------------------------------------------------------------------
@@ -278,8 +278,8 @@ run_program() {
     -cp "$class_path" "$main" "$@"
 }
 
-# Each pattern lists a command's current spelling, then those of earlier releases. Patterns with a dash match an
-# option before the verb, which is then unknown here: they choose what suits all of the noun's commands.
+# Patterns with a dash match an option before the verb, which is then unknown here: they choose what suits all of the
+# noun's commands.
 run_command() {
   on_out_of_memory=
   command=${1:-}
@@ -294,12 +294,12 @@ run_command() {
     cards)
       shift
       case "${1:-} ${2:-}" in
-        "file import" | "file submit") program_options="$program_options $lean_compiler $file_heap" ;;
-        demo* | serve* | "window report" | report*) ;;
+        "file import") program_options="$program_options $lean_compiler $file_heap" ;;
+        demo* | serve* | "window report") ;;
         "acceptor key") program_options=$brief_options ;;
         "acceptor "*) program_options="$program_options $lean_compiler $acceptor_heap" ;;
         "issuer simulate") program_options="$program_options -XX:TieredStopAtLevel=1 $acceptor_heap" ;;
-        "card import" | "card load") ;;
+        "card import") ;;
         -* | "file -"* | "card -"* | "window -"*) ;;
         *) program_options="$brief_options $(archive_option "$cards_archive")" ;;
       esac
@@ -308,21 +308,21 @@ run_command() {
     fx)
       shift
       case "${1:-} ${2:-}" in
-        "trade import" | capture*) program_options="$program_options $lean_compiler $file_heap" ;;
+        "trade import") program_options="$program_options $lean_compiler $file_heap" ;;
         serve*) program_options="$program_options $lean_compiler" ;;
-        demo* | "value-date settle" | settle* | queue*) ;;
+        demo* | "value-date settle") ;;
         -* | "trade -"* | "value-date -"*) ;;
         *) program_options="$brief_options $(archive_option "$fx_archive")" ;;
       esac
       run_program fx io.tallystick.fx.app.cli.FxMain "$@"
       ;;
-    load-test | load)
+    load-test)
       shift
       # shellcheck disable=SC2046,SC2086
       exec "$java" $release_options $(java_options "$driver_options") -cp "$(load_class_path)" \
         io.tallystick.load.LoadDriver --root "$home" "$@"
       ;;
-    queue | lsm)
+    queue)
       shift
       run_program fx io.tallystick.queue.cli.QueueMain "$@"
       ;;
@@ -350,7 +350,7 @@ run_command() {
       class_path=$(whole_class_path)
       ;;
     # They keep a ledger with the classes of a node, and may run for longer than a build lasts.
-    "log monitor" | monitor | "archive mirror" | "archive -"*)
+    "log monitor" | "archive mirror" | "archive -"*)
       options=$walk_options
       class_path=$(server_class_path)
       ;;
@@ -359,8 +359,7 @@ run_command() {
       options=$client_options
       class_path=$(whole_class_path)
       ;;
-    verify | recover | rebuild | restore | "cluster demo" | "cluster rebuild" | "tls create" | "tls issue" | \
-      "tls dev" | "tls client")
+    verify | recover | rebuild | restore | "cluster demo" | "cluster rebuild" | "tls create" | "tls issue" | "tls dev")
       options=$walk_options
       class_path=$(whole_class_path)
       ;;
@@ -369,20 +368,20 @@ run_command() {
       class_path=$(whole_class_path)
       ;;
     # Spreadsheets and report pages require libraries that no other client command needs.
-    import | "approval screen" | screen)
+    import | "approval screen")
       options="$bulk_options $no_log"
       class_path=$(whole_class_path)
       ;;
-    "transfer split" | "transfer trace" | trace)
+    "transfer split" | "transfer trace")
       options="$brief_options $no_log"
       class_path=$(whole_class_path)
       ;;
     # A register or a supply receipt is held in memory.
-    "ledger holder" | "ledger supply" | "receipt verify" | "ledger register" | "receipt check")
+    "ledger holder" | "ledger supply" | "receipt verify")
       options="$brief_options $no_log $(archive_option "$client_archive")"
       class_path=$(client_class_path)
       ;;
-    export | "transfer net" | net)
+    export | "transfer net")
       options="$bulk_options $no_log"
       class_path=$(client_class_path)
       ;;

@@ -11,7 +11,7 @@ esac
 # Other commands run in a resident JVM. These start nodes or threads, open a node's files, or read the caller's
 # descriptors.
 case " $* " in
-  " start "* | " cluster "* | *" demo "* | " simulate "* | " load "* | " load-test "* | " cards drive "*) unset RESIDENTS ;;
+  " start "* | " cluster "* | *" demo "* | " simulate "* | " load-test "*) unset RESIDENTS ;;
   " verify "* | " recover "* | " rebuild "* | " restore "* | *" monitor "* | */dev/*) unset RESIDENTS ;;
 esac
 [ -c /dev/stdin ] || unset RESIDENTS

@@ -94,7 +94,7 @@ final class ClientCommandsTest {
   void anAccountShowsDecimalAmountsOfItsLedger() {
     twoAccounts();
     assertThat(pay("t-1", "12.5").exitCode()).isZero();
-    CliRun run = run("account", "shop:7");
+    CliRun run = run("account", "show", "shop:7");
     assertThat(run.exitCode()).isZero();
     assertThat(run.out().lines())
         .contains(
@@ -110,7 +110,7 @@ final class ClientCommandsTest {
     twoAccounts();
     pay("t-1", "12.5");
     pay("t-2", "1");
-    CliRun run = run("account", "customer:1", "--history");
+    CliRun run = run("account", "show", "customer:1", "--history");
     List<String> lines = run.out().lines().toList();
     assertThat(lines.get(0)).startsWith("time").contains("counterparty", "debit", "value date");
     assertThat(lines).hasSize(3);
@@ -123,7 +123,7 @@ final class ClientCommandsTest {
     twoAccounts();
     String split =
         "transfer split --id s --debit customer:1 --amount 10 --ledger EUR --code 1"
-            + " --to shop:7=2 --to other=1 --dry-run";
+            + " --payee shop:7=2 --payee other=1 --dry-run";
     CliRun run = run(split.split(" ", -1));
     assertThat(run.exitCode()).isZero();
     assertThat(run.out()).containsSubsequence("shop:7", "6.67", "other", "3.33", "10.00 EUR");
@@ -138,14 +138,14 @@ final class ClientCommandsTest {
     for (int i = 0; i < 5; i++) {
       pay("t-" + i, "1");
     }
-    CliRun run = run("account", "customer:1", "--history", "--limit", "3");
+    CliRun run = run("account", "show", "customer:1", "--history", "--limit", "3");
     assertThat(run.out().lines()).hasSize(4);
   }
 
   @Test
   void atAsksForTheTimeInNanoseconds() {
     twoAccounts();
-    CliRun run = run("account", "customer:1", "--at", "2026-09-21T14:13:21.5Z");
+    CliRun run = run("account", "show", "customer:1", "--at", "2026-09-21T14:13:21.5Z");
     assertThat(run.exitCode()).isZero();
     assertThat(server.asked).anyMatch(path -> path.endsWith("customer%3A1?at=1790000001500000000"));
   }
@@ -153,7 +153,7 @@ final class ClientCommandsTest {
   @Test
   void throughAsksForTheLastNanosecondOfTheDayInTheZone() {
     twoAccounts();
-    run("account", "customer:1", "--through", "2026-09-21", "--zone", "Europe/Prague");
+    run("account", "show", "customer:1", "--through", "2026-09-21", "--zone", "Europe/Prague");
     run("transfer sum --since 2026-09-21 --through 2026-09-21 --zone Europe/Prague".split(" "));
     assertThat(server.asked)
         .anyMatch(path -> path.endsWith("customer%3A1?at=1790027999999999999"))
@@ -166,7 +166,7 @@ final class ClientCommandsTest {
   @Test
   void jsonIsTheServersAnswerWithTheAvailableAmount() throws IOException {
     twoAccounts();
-    CliRun run = run("account", "customer:1", "--json");
+    CliRun run = run("account", "show", "customer:1", "--json");
     JsonNode json = MAPPER.readTree(run.out());
     ObjectNode answer = (ObjectNode) MAPPER.readTree(server.account("customer:1").toString());
     assertThat(json).isEqualTo(answer.put("available", "0"));
@@ -174,7 +174,7 @@ final class ClientCommandsTest {
 
   @Test
   void anAccountThatIsNotThereIsRefusedAndNamed() {
-    CliRun run = run("account", "customer:9");
+    CliRun run = run("account", "show", "customer:9");
     assertThat(run.exitCode()).isEqualTo(ExitCode.REFUSED);
     assertThat(run.err()).contains("customer:9").contains("There is no account");
   }
@@ -224,7 +224,7 @@ final class ClientCommandsTest {
   void aTransferIsShownWithItsBatch() {
     twoAccounts();
     pay("t-1", "12.50");
-    CliRun run = run("transfer", "t-1");
+    CliRun run = run("transfer", "show", "t-1");
     assertThat(run.out())
         .contains("debit account   customer:1", "12.50 EUR", "value date      1993-01-31");
   }
@@ -233,10 +233,10 @@ final class ClientCommandsTest {
   void aBatchIsShownWithItsRecords() {
     twoAccounts();
     pay("t-1", "12.50");
-    CliRun run = run("batch", "4", "--records", "10");
+    CliRun run = run("batch", "show", "4", "--records", "10");
     assertThat(run.exitCode()).isZero();
     assertThat(run.out()).contains("hash", "040404").contains("customer:1").contains("12.50");
-    assertThat(run("batch", "7").exitCode()).isEqualTo(ExitCode.REFUSED);
+    assertThat(run("batch", "show", "7").exitCode()).isEqualTo(ExitCode.REFUSED);
   }
 
   @Test
@@ -415,16 +415,12 @@ final class ClientCommandsTest {
   }
 
   @Test
-  void optionsBeforeTheVerbTakeEffectOrAreReported() throws IOException {
+  void optionsBeforeTheVerbTakeEffect() throws IOException {
     twoAccounts();
     String line =
-        "account --url "
-            + server.url()
-            + " --json --history create z --ledger EUR --code 1 --user-data-64 7";
+        "account --url " + server.url() + " --json create z --ledger EUR --code 1 --user-data-64 7";
     CliRun run = CliRun.of(line.split(" "));
     assertThat(MAPPER.readTree(run.out()).findValuesAsText("result")).containsExactly("created");
-    assertThat(run.err())
-        .isEqualTo("warning: --history is ignored: account create has no such option\n");
     assertThat(server.account("z").path("user_data_64").asText()).isEqualTo("7");
   }
 
@@ -433,7 +429,7 @@ final class ClientCommandsTest {
     CliRun run = unwritten(true, "ledger", "list", "--url", server.url());
     assertThat(run.exitCode()).isEqualTo(128 + 13);
     assertThat(run.err()).isEmpty();
-    assertThat(unwritten(true, "account", "nobody", "--url", server.url()).exitCode())
+    assertThat(unwritten(true, "account", "show", "nobody", "--url", server.url()).exitCode())
         .isEqualTo(ExitCode.REFUSED);
   }
 
@@ -456,7 +452,7 @@ final class ClientCommandsTest {
 
   @Test
   void failuresComeInJsonToo() throws IOException {
-    CliRun run = run("account", "customer:9", "--json");
+    CliRun run = run("account", "show", "customer:9", "--json");
     JsonNode json = MAPPER.readTree(run.err());
     assertThat(json.path("error").asText()).isEqualTo("account_not_found");
     assertThat(json.path("exit_code").asInt()).isEqualTo(1);

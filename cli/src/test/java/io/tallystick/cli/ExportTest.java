@@ -17,7 +17,8 @@ final class ExportTest extends ImportCase {
     importFiles(ACCOUNTS + "12345,CZK,7\n", manyTransfers(20));
     server.silentReads = 2;
     Path transfers = folder.resolve("out-transfers.csv");
-    CliRun run = CliRun.of("export", "--url", server.url(), "--transfers", transfers.toString());
+    CliRun run =
+        CliRun.of("export", "--url", server.url(), "--transfers-file", transfers.toString());
     assertThat(run.exitCode()).as(run.err()).isZero();
     assertThat(server.silentReads).isZero();
     assertThat(transfers).content().hasLineCount(21);
@@ -27,7 +28,7 @@ final class ExportTest extends ImportCase {
             "export",
             "--url",
             server.url(),
-            "--transfers",
+            "--transfers-file",
             transfers.toString(),
             "--retry-for",
             "0");
@@ -72,7 +73,7 @@ final class ExportTest extends ImportCase {
   private CliRun export(Path transfers, String... more) {
     List<String> arguments =
         new ArrayList<>(
-            List.of("export", "--url", server.url(), "--transfers", transfers.toString()));
+            List.of("export", "--url", server.url(), "--transfers-file", transfers.toString()));
     arguments.addAll(List.of(more));
     return CliRun.of(arguments.toArray(String[]::new));
   }
@@ -87,9 +88,9 @@ final class ExportTest extends ImportCase {
             "export",
             "--url",
             server.url(),
-            "--accounts",
+            "--accounts-file",
             accounts.toString(),
-            "--transfers",
+            "--transfers-file",
             transfers.toString());
     assertThat(export.exitCode()).as(export.err()).isZero();
     assertThat(export.out()).contains("exported 4 accounts and 20 transfers");
@@ -107,9 +108,9 @@ final class ExportTest extends ImportCase {
               other.url(),
               "--rejects",
               rejects().toString(),
-              "--accounts",
+              "--accounts-file",
               accounts.toString(),
-              "--transfers",
+              "--transfers-file",
               transfers.toString());
       assertThat(run.exitCode()).as(run.err()).isZero();
       assertThat(other.accountCount()).isEqualTo(4);
@@ -121,7 +122,8 @@ final class ExportTest extends ImportCase {
       }
       assertThat(other.settledIds()).isEqualTo(server.settledIds());
     }
-    CliRun back = CliRun.of("import", "--url", server.url(), "--transfers", transfers.toString());
+    CliRun back =
+        CliRun.of("import", "--url", server.url(), "--transfers-file", transfers.toString());
     assertThat(back.out()).containsPattern("transfers +20 +0 +20 +0");
   }
 }

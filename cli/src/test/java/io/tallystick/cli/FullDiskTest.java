@@ -24,7 +24,7 @@ final class FullDiskTest {
     Path accounts = Files.writeString(folder.resolve("a.csv"), "account,currency,code\na,no,1\n");
     try (FakeServer server = FakeServer.start()) {
       String[] command = {
-        "import", "--url", server.url(), "--accounts", accounts.toString(), "--rejects", FULL
+        "import", "--url", server.url(), "--accounts-file", accounts.toString(), "--rejects", FULL
       };
       CliRun run = CliRun.of(command);
       assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.UNREACHABLE);

@@ -45,9 +45,9 @@ abstract class ImportCase {
                 server.url(),
                 "--rejects",
                 rejects().toString(),
-                "--accounts",
+                "--accounts-file",
                 file("accounts.csv", accounts).toString(),
-                "--transfers",
+                "--transfers-file",
                 file("transfers.csv", transfers).toString()));
     arguments.addAll(List.of(more));
     return CliRun.of(arguments.toArray(String[]::new));

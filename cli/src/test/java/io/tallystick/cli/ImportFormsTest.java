@@ -51,7 +51,8 @@ final class ImportFormsTest {
     Path file = Files.write(folder.resolve("transfers.csv"), transfers.getBytes(charset));
     List<String> arguments = new ArrayList<>(List.of("import", "--url", server.url()));
     arguments.addAll(List.of("--rejects", folder.resolve("rejects.csv").toString()));
-    arguments.addAll(List.of("--accounts", accounts.toString(), "--transfers", file.toString()));
+    arguments.addAll(
+        List.of("--accounts-file", accounts.toString(), "--transfers-file", file.toString()));
     arguments.addAll(List.of(more));
     return CliRun.of(arguments.toArray(String[]::new));
   }
@@ -98,9 +99,9 @@ final class ImportFormsTest {
             "import",
             "--url",
             server.url(),
-            "--accounts",
+            "--accounts-file",
             accounts.toString(),
-            "--transfers",
+            "--transfers-file",
             file.toString());
     assertThat(run.exitCode()).as(run.err()).isZero();
     assertThat(server.transfer("12345678901234567890").path("amount").asText()).isEqualTo("170005");
@@ -160,7 +161,7 @@ final class ImportFormsTest {
             "import",
             "--url",
             server.url(),
-            "--accounts",
+            "--accounts-file",
             file.toString(),
             "--encoding",
             "windows-1250");
@@ -175,7 +176,7 @@ final class ImportFormsTest {
     Path file = folder.resolve("names.csv");
     Files.write(file, (ACCOUNTS + "müller,CZK,100\n").getBytes(western));
     String[] command = {
-      "import", "--url", server.url(), "--accounts", file.toString(), "--rejects", "REJECTS"
+      "import", "--url", server.url(), "--accounts-file", file.toString(), "--rejects", "REJECTS"
     };
     command[command.length - 1] = folder.resolve("rejects.csv").toString();
     CliRun run = CliRun.of(command);
@@ -242,7 +243,7 @@ final class ImportFormsTest {
       "import",
       "--url",
       server.url(),
-      "--accounts",
+      "--accounts-file",
       folder.resolve("a.csv").toString(),
       "--separator"
     };

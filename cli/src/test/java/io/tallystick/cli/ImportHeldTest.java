@@ -45,9 +45,9 @@ final class ImportHeldTest {
         server.url(),
         "--rejects",
         folder.resolve("rejects.csv").toString(),
-        "--accounts",
+        "--accounts-file",
         first.toString(),
-        "--transfers",
+        "--transfers-file",
         second.toString());
   }
 

@@ -209,7 +209,11 @@ final class ImportTest extends ImportCase {
   void aFileThatIsNotThereIsWrongUsage() {
     CliRun run =
         CliRun.of(
-            "import", "--url", server.url(), "--accounts", folder.resolve("none.csv").toString());
+            "import",
+            "--url",
+            server.url(),
+            "--accounts-file",
+            folder.resolve("none.csv").toString());
     assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(run.err()).contains("none.csv");
   }
@@ -223,7 +227,7 @@ final class ImportTest extends ImportCase {
             "import",
             "--url",
             server.url(),
-            "--transfers",
+            "--transfers-file",
             transfers.toString(),
             "--rejects",
             link.toString());

@@ -34,7 +34,7 @@ final class LogKeysTest {
   @TempDir Path folder;
 
   private CliRun create(String origin) {
-    return CliRun.of("log", "key", "new", folder.resolve("keys").toString(), "--origin", origin);
+    return CliRun.of("log", "key", "create", folder.resolve("keys").toString(), "--origin", origin);
   }
 
   /** The settings of a node that includes a folder's file. */
@@ -60,7 +60,7 @@ final class LogKeysTest {
     assertThat(Files.getPosixFilePermissions(old.get(0)))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
 
-    String second = CliRun.of("log", "key", "new", folder.resolve("keys").toString()).out();
+    String second = CliRun.of("log", "key", "create", folder.resolve("keys").toString()).out();
     assertThat(signingKeys("keys")).isEqualTo(first + second).hasLineCount(4);
 
     Path file = folder.resolve("keys/log.conf");
@@ -84,7 +84,7 @@ final class LogKeysTest {
 
   @Test
   void theFirstKeysRequireAnOrigin() {
-    CliRun run = CliRun.of("log", "key", "new", folder.toString());
+    CliRun run = CliRun.of("log", "key", "create", folder.toString());
     assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(run.err()).contains("--origin");
   }
@@ -115,10 +115,11 @@ final class LogKeysTest {
     NoteKey own = new WitnessFiles(folder).key(key, "w", Optional.empty());
     CliRun run =
         CliRun.of(
+            "log",
             "witness",
             "--log-key=" + own.verifier(),
-            "--key=" + key,
-            "--state=" + folder,
+            "--witness-key=" + key,
+            "--data=" + folder,
             "--listen=nowhere",
             "--algorithm=" + algorithm);
     assertThat(run.exitCode()).isEqualTo(exitCode);
@@ -167,10 +168,11 @@ final class LogKeysTest {
     assertThat(witness.get(WitnessPaths.checkpoint("log")).status()).isEqualTo(500);
     CliRun run =
         CliRun.of(
+            "log",
             "witness",
             "--log-key=" + log.verifier(),
-            "--key=" + key,
-            "--state=" + folder,
+            "--witness-key=" + key,
+            "--data=" + folder,
             "--listen=nowhere");
     assertThat(run.exitCode()).isEqualTo(ExitCode.REFUSED);
     assertThat(run.err()).contains(file + " is damaged", "Restore the file");

@@ -36,9 +36,9 @@ final class NetTest {
             "import",
             "--url",
             server.url(),
-            "--accounts",
+            "--accounts-file",
             accounts.toString(),
-            "--transfers",
+            "--transfers-file",
             transfers.toString());
     assertThat(run.exitCode()).as(run.err()).isZero();
   }
@@ -63,12 +63,13 @@ final class NetTest {
 
   @Test
   void transfersWithoutAValueDateRequireAChoice() {
-    CliRun refused = CliRun.of("net", "--csv", "--url", server.url());
+    CliRun refused = CliRun.of("transfer", "net", "--csv", "--url", server.url());
     assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(refused.out()).isEmpty();
     assertThat(refused.err()).contains("without a value date: 1 (0x", "--undated settled");
     assertThat(leavingOut("--csv").err()).contains("for lack of a value date: 1 (0x");
-    CliRun run = CliRun.of("net", "--csv", "--undated", "settled", "--url", server.url());
+    CliRun run =
+        CliRun.of("transfer", "net", "--csv", "--undated", "settled", "--url", server.url());
     assertThat(run.err()).isEmpty();
     assertThat(run.out()).contains("2026-09,AB,9.00\n");
   }

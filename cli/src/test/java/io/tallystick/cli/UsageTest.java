@@ -21,11 +21,10 @@ final class UsageTest {
     "help, cards",
     "help transfer submit, Usage: tallystick transfer submit",
     "transfer --help, ./tallystick transfer submit",
-    "account approve --help, Usage: tallystick approval approve",
-    "help account list, Scripts should end",
+    "approval approve --help, Usage: tallystick approval approve",
     "help exit-codes, a second person must approve"
   })
-  void helpIsFoundInEitherSpelling(String line, String text) {
+  void helpIsFoundAsAWordOrAnOption(String line, String text) {
     CliRun run = CliRun.of(line.split(" "));
 
     assertThat(run.exitCode()).isZero();
@@ -60,15 +59,8 @@ final class UsageTest {
   }
 
   @Test
-  void anEscrowShowsOnlyItsOwnOptions() {
-    assertThat(CliRun.of("help", "escrow", "create").out())
-        .contains("--timeout")
-        .doesNotContain("--flags", "--pending-id", "never");
-  }
-
-  @Test
-  void aFileOfArgumentsMayUseReleasedSpellings(@TempDir Path folder) throws IOException {
-    Path file = Files.writeString(folder.resolve("arguments"), "key new --help");
+  void aFileOfArgumentsMayNameTheCommand(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("arguments"), "key create --help");
 
     assertThat(CliRun.of("@" + file).out()).contains("Usage: tallystick key create");
   }
@@ -76,10 +68,14 @@ final class UsageTest {
   @ParameterizedTest
   @CsvSource({
     "frobnicate t-1, unknown command frobnicate",
-    "transfers t-1, transfer list takes no argument t-1",
+    "transfers, unknown command transfers",
+    "key new --help, 'key has no command new; choose from create, show'",
+    "restore confirm --archive a, restore takes no argument confirm",
+    "account --history list, Unknown option: '--history'",
+    "transfer list --from=2026-01-01, Unknown option: '--from=2026-01-01'",
     "ledger frobnicate, 'ledger has no command frobnicate; choose from create, list, holder, supply'",
     "help batch lst, batch has no command lst; choose from show",
-    "batch delete 7, Invalid value for positional parameter at index 0 (HEIGHT): 'delete' is not a long. Note that batch has no command delete; choose from show",
+    "batch 7, batch has no command 7; choose from show",
     "ledger supply delete EUR, ledger supply has no command delete; choose from show",
     "batch show 7 8, batch show takes no argument 8",
     "archive --data=d lst, 'Unknown options: ''--data=d'', ''lst''. A command is required; choose from create, mirror'",
@@ -99,13 +95,13 @@ final class UsageTest {
         "acount x",
         "ledger",
         "account",
-        "account customer:1 --nonsense",
-        "account a%b",
-        "account customer:1 --at yesterday",
-        "account customer:1 --history --through 2026-01-01",
-        "account customer:1 --at 2026-01-01",
+        "account show customer:1 --nonsense",
+        "account show a%b",
+        "account show customer:1 --at yesterday",
+        "account show customer:1 --history --through 2026-01-01",
+        "account show customer:1 --at 2026-01-01",
         "transfer sum --since 2026-02-01 --through 2026-01-31",
-        "account customer:1 --limit 0",
+        "account show customer:1 --limit 0",
         "account create customer:1 --ledger EUR",
         "transfer",
         "transfer submit --ledger EUR --debit a --credit b",
@@ -118,24 +114,24 @@ final class UsageTest {
         "participant",
         "participant key",
         "participant recovery",
-        "participant change bank-a",
+        "participant update bank-a",
         "participant create bank-a --name A",
         "participant key add bank-a --roles submit",
         "participant key add bank-a --public-key 11qYAYKxCrfVS/7TyWQHOg7hcvPapiMlrwIaaPcHURo="
             + " --roles submit --not-after tomorrow",
         "participant key revoke bank-a",
         "key",
-        "key new",
+        "key create",
         "start --security open",
-        "batch 0",
-        "batch x",
+        "batch show 0",
+        "batch show x",
         "import",
         "export",
-        "net --month 1993-13",
+        "transfer net --month 1993-13",
         "status --url nonsense",
         "status --url https://127.0.0.1:1 --certificate a.crt",
         "tls",
-        "tls client",
+        "tls issue",
         "status --url ftp://example.org",
         "start --port 70000",
         "start --cassandra :9042",
@@ -146,7 +142,7 @@ final class UsageTest {
         "start --node 3 --peers 1=a:1,2=b:1",
         "start --role judge",
         "start --role gateway",
-        "start --ledger http://127.0.0.1:8080",
+        "start --ledger-url http://127.0.0.1:8080",
         "start --remoting a:1",
         "start --config no-such-file.conf",
         "cluster",
@@ -166,8 +162,8 @@ final class UsageTest {
         "node transfer-leadership 70000",
         "node remove 3 --wait -1",
         "tls",
-        "tls dev --nodes 0",
-        "tls dev --name a_b/c",
+        "tls create --nodes 0",
+        "tls dev --host-name a_b/c",
         "start --cassandra a:b",
         "start --cassandra a:1 --without-cassandra",
         "demo --clean",
@@ -182,12 +178,12 @@ final class UsageTest {
         "cluster start --data pom.xml",
         "verify --data no-such-folder",
         "verify --data . --url http://127.0.0.1:1 --expect 1:00",
-        "import --unguarded --transfers t.csv",
-        "import --transfers t.csv --rejects ./t.csv",
-        "import --accounts rejects.csv",
-        "export --accounts x.csv --transfers ../cli/x.csv",
-        "export --accounts x.csv.partial --transfers x.csv",
-        "export --accounts x.csv --transfers ../cli/x.csv.partial",
+        "import --unguarded --transfers-file t.csv",
+        "import --transfers-file t.csv --rejects ./t.csv",
+        "import --accounts-file rejects.csv",
+        "export --accounts-file x.csv --transfers-file ../cli/x.csv",
+        "export --accounts-file x.csv.partial --transfers-file x.csv",
+        "export --accounts-file x.csv --transfers-file ../cli/x.csv.partial",
         "ledger create FOO",
         "ledger create FOO --id 100001",
         "rebuild",
@@ -208,7 +204,7 @@ final class UsageTest {
       strings = {
         "account --json",
         "transfer net --csv --json",
-        "account customer:1 --nonsense --json",
+        "account show customer:1 --nonsense --json",
         "transfer submit --json",
       })
   void wrongUsageComesInJsonWhereThatIsAskedFor(String line) throws IOException {
@@ -230,7 +226,7 @@ final class UsageTest {
 
   @Test
   void anExportIntoAFolderThatIsMissingNamesThatFolder() {
-    String[] export = {"export", "--transfers", "/no-such-folder/y.csv"};
+    String[] export = {"export", "--transfers-file", "/no-such-folder/y.csv"};
     CliRun run = CliRun.of(export);
     assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(run.err())

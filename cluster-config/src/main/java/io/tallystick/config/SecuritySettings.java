@@ -43,7 +43,7 @@ final class SecuritySettings {
     read.require(
         settings.gateway().ledgerUrls().isEmpty(),
         CERTIFICATES
-            + "is only for ledger nodes: a gateway (tallystick.gateway.ledger-urls, --ledger) terminates its"
+            + "is only for ledger nodes: a gateway (tallystick.gateway.ledger-urls, --ledger-url) terminates its"
             + " callers' TLS and cannot pass on their certificates");
   }
 }

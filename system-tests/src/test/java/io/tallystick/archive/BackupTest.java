@@ -82,9 +82,9 @@ class BackupTest {
       assertThat(pay(node, "second", 5)).contains("created");
       awaitMetric(node, "archive_failing 1");
       assertThat(mountPoint).isEmptyDirectory();
-      assertThat(TestNode.command("archive", "new", folder + "/disk/archive").exits(1).err())
+      assertThat(TestNode.command("archive", "create", folder + "/disk/archive").exits(1).err())
           .contains("already has an archive");
-      TestNode.command("archive", "new", archive.toString()).ok();
+      TestNode.command("archive", "create", archive.toString()).ok();
       awaitMetric(node, "archive_failing 0");
     }
     assertArchivedDebits("10");

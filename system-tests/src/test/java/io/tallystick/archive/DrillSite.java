@@ -61,7 +61,7 @@ final class DrillSite implements AutoCloseable {
     this.folder = folder;
     this.s3 = SeaweedFs.start(folder.resolve("s3"));
     this.operatorKey = client.writeKey(folder.resolve("operator.pem"));
-    TestNode.command("log", "key", "new", folder + "/keys", "--origin", "drill/main").ok();
+    TestNode.command("log", "key", "create", folder + "/keys", "--origin", "drill/main").ok();
     this.othersConfig = folder.resolve("others.conf");
     Files.writeString(
         othersConfig, firstKeyspace.hocon() + include(folder.resolve("keys/log.conf")));

@@ -71,15 +71,17 @@ class RecoveryDrillTest {
     setPolicy(0, "500000");
     pay("large", "vault", "main", "2000");
     pay("invoice", "main", "load", "12.50").ok();
-    site.run("transfer invoice --receipt " + folder.resolve("invoice.proof")).ok();
+    site.run("transfer show invoice --receipt " + folder.resolve("invoice.proof")).ok();
     String key = site.client().get("/log/keys").body().lines().findFirst().orElseThrow();
     Files.writeString(folder.resolve("trust.txt"), "log " + key + "\nquorum none\n");
 
-    cards("load " + CardTables.write(folder.resolve("tables"))).ok();
-    site.tallystick().inThisJvm("fx load " + CardTables.writeDesk(folder.resolve("desk"))).ok();
-    site.run("account policy control --nobody").ok();
+    cards("table import " + CardTables.write(folder.resolve("tables"))).ok();
+    site.tallystick()
+        .inThisJvm("fx table import " + CardTables.writeDesk(folder.resolve("desk")))
+        .ok();
+    site.run("policy set control --no-approvals").ok();
     cards(
-            "bank load "
+            "bank import "
                 + CardTables.statement(folder, 1, "0,00", "C1000,00NTRFA/funding", "1000,00"))
         .ok();
     site.startPrograms();
@@ -172,15 +174,15 @@ class RecoveryDrillTest {
   @Test
   @Order(4)
   void payOutsAreHeldUntilAnOperatorConfirms() throws Exception {
-    assertThat(cards("pay-out A EUR 100 --reference out-0").exits(1).err())
+    assertThat(cards("member pay-out A EUR 100 --reference out-0").exits(1).err())
         .contains("pay-out resume");
     SignedClient member = site.first().banks().key("bank-a", "submit", "read");
     Path memberKey = member.writeKey(folder.resolve("member.pem"));
     assertThat(
-            site.first().client("restore", "confirm", "--key", memberKey.toString()).exits(1).err())
+            site.first().client("pay-out", "resume", "--key", memberKey.toString()).exits(1).err())
         .contains("operator");
 
-    assertThat(site.run("restore confirm").ok().out()).contains("is confirmed");
+    assertThat(site.run("pay-out resume").ok().out()).contains("is confirmed");
 
     assertEpoch(1000, false);
   }
@@ -211,9 +213,9 @@ class RecoveryDrillTest {
     assertEpoch(2000, true);
     assertThat(pay("too-large", "vault", "main", "6000").text()).contains("transfer_max");
     Path old = folder.resolve("invoice.proof");
-    TestNode.command("receipt", "check", old.toString(), "--policy", folder + "/trust.txt").ok();
+    TestNode.command("receipt", "verify", old.toString(), "--policy", folder + "/trust.txt").ok();
     Path fresh = folder.resolve("invoice-again.proof");
-    site.run("transfer invoice --receipt " + fresh).ok();
+    site.run("transfer show invoice --receipt " + fresh).ok();
     assertThat(recordAndIndex(fresh)).hasSize(2).isEqualTo(recordAndIndex(old));
     assertThat(status().path("public_log").asText()).contains("before as drill/main,");
   }
@@ -307,10 +309,10 @@ class RecoveryDrillTest {
     assertThat(status().path("public_log").asText()).startsWith("log_forked");
     site.stopNodes();
 
-    TestNode.command("log", "key", "new", keys.toString(), "--origin", "drill/second").ok();
+    TestNode.command("log", "key", "create", keys.toString(), "--origin", "drill/second").ok();
 
     site.start(site.alone());
-    site.run("transfer invoice --receipt " + folder.resolve("second.proof")).ok();
+    site.run("transfer show invoice --receipt " + folder.resolve("second.proof")).ok();
     assertThat(folder.resolve("second.proof")).content().contains("drill/second");
   }
 
@@ -318,7 +320,7 @@ class RecoveryDrillTest {
   @Test
   @Order(10)
   void goingBackListsWhatIsUndoneAndPaysNothingTwice() throws Exception {
-    site.run("restore confirm").ok();
+    site.run("pay-out resume").ok();
     pay("noon", "main", "load", "1").ok();
     String noon = site.get("/v1/transfers/noon").path("time").asText();
     afternoon();
@@ -334,7 +336,8 @@ class RecoveryDrillTest {
     assertThat(undone).isNotEmpty().doesNotContainAnyElementsOf(settled());
     assertThat(site.get("/v1/accounts/vault/policy").path("version").asInt()).isEqualTo(1);
     assertThat(
-            site.run("account approve vault large --with " + folder.resolve("approver.pem"))
+            site.run(
+                    "approval approve vault large --approver-key " + folder.resolve("approver.pem"))
                 .ok()
                 .out())
         .contains("settled");
@@ -343,7 +346,7 @@ class RecoveryDrillTest {
   }
 
   private static void afternoon() throws Exception {
-    cards("pay-out A EUR 400 --reference out-1").ok();
+    cards("member pay-out A EUR 400 --reference out-1").ok();
     setPolicy(1, "300000");
     SignedClient leaked = site.first().banks().key("bank-a", "submit");
     site.run("participant key revoke bank-a " + KeyIds.text(leaked.key.id())).ok();
@@ -352,11 +355,13 @@ class RecoveryDrillTest {
   }
 
   private static void resumePayOuts() throws Exception {
-    cards("bank load " + CardTables.statement(folder, 2, "1000,00", "D400,00NTRFout-1", "600,00"));
+    cards(
+        "bank import " + CardTables.statement(folder, 2, "1000,00", "D400,00NTRFout-1", "600,00"));
     cards("bank reconcile").ok();
-    site.run("restore confirm").ok();
-    assertThat(cards("pay-out A EUR 601 --reference out-3").exits(1).err()).contains("600.00");
-    cards("pay-out A EUR 600 --reference out-4").ok();
+    site.run("pay-out resume").ok();
+    assertThat(cards("member pay-out A EUR 601 --reference out-3").exits(1).err())
+        .contains("600.00");
+    cards("member pay-out A EUR 600 --reference out-4").ok();
   }
 
   private static void lose(Path... folders) throws IOException {
@@ -409,7 +414,7 @@ class RecoveryDrillTest {
         """
             .formatted(replaces, transferMax, approver);
     Path file = Files.writeString(folder.resolve("policy.json"), policy);
-    site.run("account policy vault --set " + file).ok();
+    site.run("policy set vault --file " + file).ok();
   }
 
   private static List<String> recordAndIndex(Path receipt) throws IOException {

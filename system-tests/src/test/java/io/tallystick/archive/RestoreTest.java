@@ -52,7 +52,7 @@ class RestoreTest {
         node.create("/v1/transfers", transfer("t-" + life));
         origin = originOf(node);
         if (life == 0) {
-          node.client("transfer", "t-0", "--receipt", folder + "/t-0.proof").ok();
+          node.client("transfer", "show", "t-0", "--receipt", folder + "/t-0.proof").ok();
         }
       }
       HEIGHTS.add(
@@ -120,7 +120,7 @@ class RestoreTest {
           .containsPattern("archive copy +none")
           .containsPattern("pay-outs +HELD");
       assertThat(node.get("/metrics").body()).contains("tallystick_pay_outs_held 1");
-      assertThat(node.client("restore", "confirm").ok().out()).contains("1000 is confirmed");
+      assertThat(node.client("pay-out", "resume").ok().out()).contains("1000 is confirmed");
       assertThat(node.client("status").ok().out()).containsPattern("pay-outs +not held");
       assertThat(node.get("/metrics").body()).contains("tallystick_pay_outs_held 0");
     }
@@ -145,7 +145,7 @@ class RestoreTest {
     assertThat(refusalOf(archiving("back", archive))).isEqualTo("archive_differs");
 
     Path keys = folder.resolve("same-origin");
-    command("log key new " + keys + " --origin " + origin).ok();
+    command("log key create " + keys + " --origin " + origin).ok();
     NodeSetup back = archiving("back", folder.resolve("new")).config(keys.resolve("log.conf"));
     try (TestNode node = back.embed()) {
       assertThat(node.post("/v1/transfers", transfer("t-0")).body()).contains("exists");

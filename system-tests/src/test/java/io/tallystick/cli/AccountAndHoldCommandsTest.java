@@ -49,7 +49,7 @@ final class AccountAndHoldCommandsTest {
   }
 
   @Test
-  void accountsAreListedUnlessOneIsNamedList() {
+  void accountsAreListedAlsoIfOneIsNamedList() {
     assertThat(run("account list --name-prefix customer:").ok().out())
         .contains("customer:1", "customer:2")
         .doesNotContain("shop");
@@ -59,10 +59,8 @@ final class AccountAndHoldCommandsTest {
 
     run("account create list --ledger EUR --code 7").ok();
 
-    Ran named = run("account list --json").ok();
-    assertThat(named.json().path("id").asText()).isEqualTo("list");
-    assertThat(named.err()).contains("add -- at the end");
-    assertThat(run("account --json list").ok().json()).isEqualTo(named.json());
+    assertThat(run("account --json list").ok().json().has("accounts")).isTrue();
+    assertThat(run("account show list --json").ok().json().path("id").asText()).isEqualTo("list");
     assertThat(TestNode.command("account", "list", "--url", node.url().toString(), "--").ok().out())
         .contains("customer:1", "list");
   }
@@ -77,7 +75,7 @@ final class AccountAndHoldCommandsTest {
 
     assertThat(run("hold post h-1 --amount 38.20 --id p-1").ok().out()).startsWith("exists");
     assertThat(run("hold post h-1").exits(1).err()).contains("already_posted");
-    assertThat(run("account customer:1 --json").json().path("debits_posted").asText())
+    assertThat(run("account show customer:1 --json").json().path("debits_posted").asText())
         .isEqualTo("3820");
     assertThat(run("hold list --account customer:1").out()).isEqualTo("No hold is open.\n");
     assertThat(run("hold show h-1").ok().out()).containsPattern("pending state +posted");

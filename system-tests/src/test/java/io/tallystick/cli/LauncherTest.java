@@ -160,7 +160,7 @@ final class LauncherTest {
 
     Files.writeString(source, "class A { }");
     run("status");
-    run("lsm", "--help");
+    run("queue", "--help");
     assertThat(builds()).as("the engine's build left the programs outdated").isEqualTo(4);
 
     Files.writeString(source, "class A {  }");
@@ -364,7 +364,7 @@ final class LauncherTest {
 
   @Test
   void programsBesideTheEngineStartWithTheirOwnJarsAlone() throws Exception {
-    Run run = run("lsm", "solve", "two  words");
+    Run run = run("queue", "solve", "two  words");
     assertThat(run.output())
         .contains("-Xmx512m", "/fx/app/target/lib/*", "QueueMain solve two  words")
         .doesNotContain("cli/target/lib");

@@ -33,8 +33,7 @@ final class CommandReference {
       Results go to standard output, and progress to standard error. The server is `--url`, else `TALLYSTICK_URL`, else
       `http://127.0.0.1:8080`. `TALLYSTICK_TRACE=1` adds the stack trace to a failure.
 
-      Options may also stand between the words of a command. An account or transfer named like a verb takes precedence, so
-      scripts should end `account list` and `transfer list`, `sum`, `net` and `trace` with `--`.
+      Options may also stand between the words of a command.
       """;
 
   /** A command without its program's name. Cards and fx share those that are equal. */

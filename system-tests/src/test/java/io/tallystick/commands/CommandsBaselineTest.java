@@ -15,7 +15,6 @@ import io.tallystick.options.grammar.Word;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The commands and options of the last release still exist, under all their spellings. */
+/** The commands and options of the last release still exist. */
 @Tag("verify")
 final class CommandsBaselineTest {
   @Test
@@ -36,28 +35,17 @@ final class CommandsBaselineTest {
     for (Grammar grammar : Programs.runners().map(CommandRunner::grammar).toList()) {
       grammar.tasks().stream()
           .flatMap(task -> task.words().stream())
-          .forEach(word -> add(surface, grammar.name(), grammar.name(), word));
+          .forEach(word -> add(surface, grammar.name(), word));
     }
-    return CommandSurface.add(surface, "tallystick load-test", new DriverCommand(), Map.of());
+    return CommandSurface.add(surface, "tallystick load-test", new DriverCommand());
   }
 
-  private static void add(Surface surface, String program, String parent, Word word) {
+  private static void add(Surface surface, String parent, Word word) {
     String words = parent + " " + word.name();
     if (word instanceof Noun noun) {
-      noun.words().forEach(below -> add(surface, program, words, below));
+      noun.words().forEach(below -> add(surface, words, below));
     } else if (word instanceof Verb verb) {
-      Object command = verb.command().get();
-      CommandSurface.add(surface, words, command, verb.optionAliases());
-      if (verb.mayBeName()) {
-        surface.add(words, "yields to a record of this name");
-      }
-      if (!verb.alias().isEmpty()) {
-        String alias = program + " " + String.join(" ", verb.alias());
-        CommandSurface.add(surface, alias, command, verb.optionAliases());
-        if (verb.wasParent()) {
-          surface.add(alias, "accepts its options before a verb");
-        }
-      }
+      CommandSurface.add(surface, words, verb.command().get());
     }
   }
 
@@ -73,23 +61,16 @@ final class CommandsBaselineTest {
             noun("key", "", show),
             "t key list was removed or changed"),
         new Change(show, show.hidden()),
-        new Change(show.hidden(), list, "t show was removed or changed"),
-        new Change(show, list.alias("show")),
-        new Change(list.alias("show"), list, "t show was removed or changed"),
-        new Change(show.unlessName(), show, "t show lost: yields to a record of this name"),
-        new Change(
-            show.alias("key").releasedAsParent(),
-            show.alias("key"),
-            "t key lost: accepts its options before a verb"));
+        new Change(show.hidden(), list, "t show was removed or changed"));
   }
 
   @ParameterizedTest
   @MethodSource("changes")
-  void findsEachLostSpelling(Change change) {
+  void findsEachLostCommand(Change change) {
     Surface released = new Surface();
-    add(released, "t", "t", change.released());
+    add(released, "t", change.released());
     Surface current = new Surface();
-    add(current, "t", "t", change.current());
+    add(current, "t", change.current());
     assertThat(current.breaksOf(released)).isEqualTo(List.of(change.breaks()));
   }
 }

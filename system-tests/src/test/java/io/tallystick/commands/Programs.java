@@ -48,8 +48,8 @@ final class Programs {
   private static Optional<CommandRunner> program(String word) {
     return switch (word) {
       case "cards" -> Optional.of(CardsCommandLine.create(context()));
-      case "fx" -> Optional.of(FxCommandLine.create(context(), context()));
-      case "queue", "lsm" -> Optional.of(QueueCommandLine.create(context()));
+      case "fx" -> Optional.of(FxCommandLine.create(context()));
+      case "queue" -> Optional.of(QueueCommandLine.create(context()));
       default -> Optional.empty();
     };
   }

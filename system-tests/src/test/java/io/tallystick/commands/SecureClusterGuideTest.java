@@ -42,13 +42,13 @@ final class SecureClusterGuideTest {
       throws IOException {
     CzechBank.assumeData();
     session.run(
-        "./tallystick import --accounts '%s' --transfers '%s'"
+        "./tallystick import --accounts-file '%s' --transfers-file '%s'"
             .formatted(
                 CzechBank.DATA.resolve("accounts.csv"), CzechBank.DATA.resolve("transfers.csv")));
     for (int node = 1; node <= 3; node++) {
       Path exported = folder.resolve("accounts-" + node + ".csv");
       session.run(
-          "./tallystick export --accounts '%s' --url https://%s%d:8443"
+          "./tallystick export --accounts-file '%s' --url https://%s%d:8443"
               .formatted(exported, SecureClusterSession.NODE, node));
       CzechBank.assertBalancesAreExact(Files.readAllLines(exported));
     }

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Remoting over TLS as {@code tallystick-tls.conf} sets it, with certificates of {@code tls dev}.
+ * Remoting over TLS as {@code tallystick-tls.conf} sets it, with certificates of {@code tls
+ * create}.
  */
 @Tag("cluster")
 final class ArteryTlsTest {

@@ -78,11 +78,11 @@ final class PackageTest {
       String url = line.replaceFirst(".*(http://[0-9.:]+).*", "$1");
       assertThat(folder).isDirectoryContaining(DEMO_FOLDER);
       aFileIsImported(url);
-      Ran monitor = run("monitor", "--url", url);
+      Ran monitor = run("log", "monitor", "--url", url);
       assertThat(monitor.exitCode()).as(monitor.output()).isZero();
       assertThat(monitor.output()).contains("Intact");
       // The run fails if nothing settles, so it must outlast a stall of a busy machine.
-      Ran load = run("load", "--url", url, "--seconds=8", "--warm-up=0", "--accounts=100");
+      Ran load = run("load-test", "--url", url, "--seconds=8", "--warm-up=0", "--accounts=100");
       assertThat(load.exitCode()).as(load.output()).isZero();
       demo.destroy();
       assertThat(demo.waitFor(SECONDS_MAX, TimeUnit.SECONDS)).isTrue();
@@ -120,7 +120,7 @@ final class PackageTest {
   private void aFileIsImported(String url) throws Exception {
     Path accounts = folder.resolve("accounts.csv");
     Files.writeString(accounts, "account,currency,code\nshop,EUR,1\n");
-    Ran ran = run("import", "--url", url, "--accounts", accounts.toString());
+    Ran ran = run("import", "--url", url, "--accounts-file", accounts.toString());
     assertThat(ran.exitCode()).as(ran.output()).isZero();
     assertThat(ran.output()).containsPattern("accounts +1 +1 +0 +0");
   }
@@ -151,11 +151,12 @@ final class PackageTest {
     assertThat(run("--help").output()).contains("demo", "cards", "fx", "queue", "gatling");
     assertThat(run("status", "--url", "http://127.0.0.1:" + FreePorts.next()).exitCode())
         .isEqualTo(3);
-    assertThat(run("tls", "dev", "--nodes=1").exitCode()).isZero();
+    assertThat(run("tls", "create", "--nodes=1").exitCode()).isZero();
     assertThat(run("simulate", "--help").exitCode()).isZero();
     assertThat(run("import", "--help").exitCode()).isZero();
-    assertThat(run("fx", "calendar", "2026-11-10", "EUR/USD").output()).contains("2026-11-12");
-    assertThat(run("lsm", "--help").output()).contains("payment queue");
+    assertThat(run("fx", "calendar", "show", "2026-11-10", "EUR/USD").output())
+        .contains("2026-11-12");
+    assertThat(run("queue", "--help").output()).contains("payment queue");
   }
 
   @Test

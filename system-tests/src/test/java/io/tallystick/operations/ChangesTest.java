@@ -35,7 +35,7 @@ class ChangesTest {
       Object[] follow = {
         "export",
         "--follow",
-        "--transfers",
+        "--transfers-file",
         file,
         "--url",
         group.node(leader).url(),
@@ -48,7 +48,7 @@ class ChangesTest {
         awaitLines(file, 10);
         assertThat(
                 other
-                    .client("export", "--after", "start", "--transfers", file.toString())
+                    .client("export", "--after", "start", "--transfers-file", file.toString())
                     .exits(1)
                     .text())
             .contains("Another export");
@@ -161,15 +161,15 @@ class ChangesTest {
       assertThat(Payments.field("note", rest)).endsWith("Zürich");
       assertThat(rest).isASCII();
       Path file = folder.resolve("changes.jsonl");
-      one.client("export", "--after", "start", "--transfers", file.toString()).ok();
+      one.client("export", "--after", "start", "--transfers-file", file.toString()).ok();
       Files.move(file, folder.resolve("rotated.jsonl"));
       Payments.pay(one, 5, 6);
-      one.client("export", "--after", "start", "--transfers", file.toString()).ok();
+      one.client("export", "--after", "start", "--transfers-file", file.toString()).ok();
       assertThat(Payments.field("name", Files.readString(file))).isEqualTo(Payments.ids(5, 6));
       assertThat(other.client("export", "--after", cursor).exits(1).text())
           .contains("another ledger");
       assertThat(one.client("export", "--after", "17").text()).contains("must be start");
-      one.client("export", "--follow", "--accounts", "accounts.csv").exits(2);
+      one.client("export", "--follow", "--accounts-file", "accounts.csv").exits(2);
     }
   }
 }

@@ -113,7 +113,8 @@ class DebianPackageTest {
       assertThat(jars.toList()).anyMatch(Files::isSymbolicLink).allMatch(Files::isRegularFile);
     }
     Launcher installed = Launcher.in(root).of(home.resolve("bin/tallystick"));
-    assertThat(installed.line("fx calendar 2026-11-10 EUR/USD").ok().out()).contains("2026-11-12");
+    assertThat(installed.line("fx calendar show 2026-11-10 EUR/USD").ok().out())
+        .contains("2026-11-12");
   }
 
   @Test

@@ -61,7 +61,8 @@ class MonitoringFilesTest {
   static void scrape() throws Exception {
     Path tls = folder.resolve("tls");
     DevCertificates.withShortKeys().make(tls, 2, List.of());
-    TestNode.command("log", "key", "new", folder.toString(), "--origin", "example.com/main").ok();
+    TestNode.command("log", "key", "create", folder.toString(), "--origin", "example.com/main")
+        .ok();
     NoteKey witness =
         NoteKey.create(
             "witness.example.com", SignatureType.COSIGNATURE_ED25519, new SecureRandom());

@@ -65,7 +65,7 @@ class SurvivorTest {
   @Test
   void withoutCassandraTheLogSuppliesWhatTheSegmentsLackAndOldFoldersStayOut() throws Exception {
     Path keys = folder.resolve("keys");
-    TestNode.command("log", "key", "new", keys.toString(), "--origin", "example.com/main").ok();
+    TestNode.command("log", "key", "create", keys.toString(), "--origin", "example.com/main").ok();
     try (TestCluster group =
         TestCluster.embed(folder, 3, (number, node) -> node.config(keys.resolve("log.conf")))) {
       String lostCursor = loseTwoNodes(group);

@@ -106,7 +106,7 @@ class RecoverTest {
   private long settledAfterStart(long epoch) throws Exception {
     try (TestNode node = TestNode.in(data).embed();
         LedgerClient client = node.ledger()) {
-      assertThat(RestoreState.read(client.api())).isEqualTo(new RestoreState(epoch, false));
+      assertThat(RestoreState.read(client.api())).isEqualTo(new RestoreState(epoch, false, 0));
       long settled = node.client("export", "--after", "start").ok().out().lines().count();
       assertThat(NodeFixture.transfers(node.url(), 0, 1)).contains("exists");
       assertThat(NodeFixture.transfers(node.url(), Math.toIntExact(epoch), 1)).contains("created");

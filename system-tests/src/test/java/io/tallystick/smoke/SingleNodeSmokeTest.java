@@ -35,7 +35,7 @@ class SingleNodeSmokeTest {
           .containsPattern("value date \\S+ is closed");
 
       tallystick.line("account create till --ledger EUR --code 1").ok();
-      assertThat(tallystick.line("account till").ok().out()).contains("till", "EUR");
+      assertThat(tallystick.line("account show till").ok().out()).contains("till", "EUR");
 
       node.awaitJournalled();
 

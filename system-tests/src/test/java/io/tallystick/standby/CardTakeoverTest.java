@@ -137,7 +137,7 @@ class CardTakeoverTest {
   }
 
   private JsonNode positions() {
-    return servers.command("cards position --json").ok().json();
+    return servers.command("cards position list --json").ok().json();
   }
 
   private long positionOfA() {

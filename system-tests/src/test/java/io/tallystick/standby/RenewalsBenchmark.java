@@ -28,7 +28,7 @@ class RenewalsBenchmark {
                 "cards window close",
                 "cards window report " + day,
                 "cards posting check",
-                "cards position",
+                "cards position list",
                 "status",
                 "verify --without-cassandra --data " + scheme.node.data())) {
           scheme.requests.set(0);

@@ -24,7 +24,7 @@ public final class CzechBank {
   /**
    * Compares the debits and credits of every account with values computed independently.
    *
-   * @param exported the lines of {@code export --accounts}
+   * @param exported the lines of {@code export --accounts-file}
    */
   public static void assertBalancesAreExact(List<String> exported) throws IOException {
     List<String> header = List.of(exported.get(0).split(","));

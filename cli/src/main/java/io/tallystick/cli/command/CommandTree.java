@@ -94,11 +94,10 @@ import io.tallystick.options.Invocation;
 import io.tallystick.options.grammar.CommandRunner;
 import io.tallystick.options.grammar.Grammar;
 import io.tallystick.options.grammar.Noun;
-import io.tallystick.options.grammar.Verb;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The engine's commands, with the spellings of earlier releases. */
+/** The engine's commands. */
 public final class CommandTree {
   private final Invocation invocation;
 
@@ -129,14 +128,13 @@ public final class CommandTree {
             task(
                 "Get started",
                 verb("demo", () -> new DemoCommand(launcher)),
-                verb("start", () -> new StartCommand(launcher))
-                    .optionAlias("--ledger", "--ledger-url"),
+                verb("start", () -> new StartCommand(launcher)),
                 verb("status", () -> new StatusCommand())),
             task("Move money", ledger(), account(), transfer(), hold(), escrow()),
             task(
                 "Work with files",
-                withFiles(verb("import", () -> new ImportCommand())),
-                withFiles(verb("export", () -> new ExportCommand()))),
+                verb("import", () -> new ImportCommand()),
+                verb("export", () -> new ExportCommand())),
             task("Clear cards").programs("cards"),
             task("Settle FX and payments").programs("fx", "queue"),
             task("Control access", participant(), key(), tls(), policy(), approval()),
@@ -159,19 +157,6 @@ public final class CommandTree {
         List.of("demo", "account show customer:1 --history", "help transfer submit"));
   }
 
-  private static Verb withFiles(Verb verb) {
-    return verb.optionAlias("--accounts", "--accounts-file")
-        .optionAlias("--transfers", "--transfers-file");
-  }
-
-  private static Verb withPeriod(Verb verb) {
-    return verb.optionAlias("--from", "--since").optionAlias("--to", "--until");
-  }
-
-  private static Verb withApprover(Verb verb) {
-    return verb.optionAlias("--with", "--approver-key");
-  }
-
   private Noun ledger() {
     return noun(
         "ledger",
@@ -181,13 +166,11 @@ public final class CommandTree {
         noun(
             "holder",
             "List the holders of an issued ledger.",
-            verb("list", () -> new HolderListCommand())
-                .alias("ledger register")
-                .optionAlias("--csv", "--out")),
+            verb("list", () -> new HolderListCommand())),
         noun(
             "supply",
             "Show and prove the supply of an issued ledger.",
-            verb("show", () -> new LedgerSupplyCommand()).alias("ledger supply")));
+            verb("show", () -> new LedgerSupplyCommand())));
   }
 
   private Noun account() {
@@ -195,11 +178,8 @@ public final class CommandTree {
         "account",
         "Create, list, show and block accounts.",
         verb("create", () -> new AccountCreateCommand()),
-        verb("list", () -> new AccountListCommand()).unlessName(),
-        verb("show", () -> new AccountShowCommand())
-            .alias("account")
-            .unlessName()
-            .releasedAsParent(),
+        verb("list", () -> new AccountListCommand()),
+        verb("show", () -> new AccountShowCommand()),
         verb("restrict", () -> new AccountRestrictCommand()),
         verb("block", () -> new AccountBlockCommand()),
         verb("unblock", () -> new AccountUnblockCommand()));
@@ -210,19 +190,16 @@ public final class CommandTree {
         "transfer",
         "Submit, search, reverse and trace transfers.",
         verb("submit", () -> new TransferSubmitCommand()),
-        withPeriod(verb("list", () -> new TransferListCommand())).alias("transfers").unlessName(),
-        verb("show", () -> new TransferShowCommand())
-            .alias("transfer")
-            .unlessName()
-            .releasedAsParent(),
-        verb("create", TransferCreateCommand::new).unlessName().hidden(),
+        verb("list", () -> new TransferListCommand()),
+        verb("show", () -> new TransferShowCommand()),
+        verb("create", TransferCreateCommand::new).hidden(),
         verb("state", () -> new TransferStateCommand()),
         verb("abandon", () -> new TransferAbandonCommand()),
         verb("reverse", () -> new TransferReverseCommand()),
-        verb("split", () -> new TransferSplitCommand()).optionAlias("--to", "--payee"),
-        withPeriod(verb("sum", () -> new TransferSumCommand())).alias("sums").unlessName(),
-        verb("net", () -> new NetCommand()).alias("net").unlessName(),
-        verb("trace", () -> new TraceCommand()).alias("trace").unlessName());
+        verb("split", () -> new TransferSplitCommand()),
+        verb("sum", () -> new TransferSumCommand()),
+        verb("net", () -> new NetCommand()),
+        verb("trace", () -> new TraceCommand()));
   }
 
   private Noun hold() {
@@ -247,7 +224,7 @@ public final class CommandTree {
         noun(
             "secret",
             "Create the secret of a hash lock.",
-            verb("create", () -> new EscrowSecretCommand()).alias("escrow secret")));
+            verb("create", () -> new EscrowSecretCommand())));
   }
 
   private Noun participant() {
@@ -257,14 +234,13 @@ public final class CommandTree {
         verb("create", () -> new ParticipantCreateCommand()),
         verb("list", () -> new ParticipantListCommand()),
         verb("show", () -> new ParticipantShowCommand()),
-        verb("update", () -> new ParticipantUpdateCommand()).alias("participant change"),
+        verb("update", () -> new ParticipantUpdateCommand()),
         noun(
             "key",
             "Add, list, rotate and revoke a participant's keys.",
-            verb("add", () -> new ParticipantKeyAddCommand()).optionAlias("--limit", "--allow"),
+            verb("add", () -> new ParticipantKeyAddCommand()),
             verb("list", () -> new ParticipantKeyListCommand()),
-            verb("rotate", () -> new ParticipantKeyRotateCommand())
-                .optionAlias("--limit", "--allow"),
+            verb("rotate", () -> new ParticipantKeyRotateCommand()),
             verb("revoke", () -> new ParticipantKeyRevokeCommand())),
         noun(
             "recovery",
@@ -277,7 +253,7 @@ public final class CommandTree {
     return noun(
         "key",
         "Create and show signing keys, which are local files. Sends nothing to a server.",
-        verb("create", () -> new KeyCreateCommand()).alias("key new"),
+        verb("create", () -> new KeyCreateCommand()),
         verb("show", () -> new KeyShowCommand()));
   }
 
@@ -285,50 +261,44 @@ public final class CommandTree {
     return noun(
         "tls",
         "Create certificates for TLS between nodes and with clients.",
-        verb("create", () -> new TlsCreateCommand())
-            .alias("tls dev")
-            .optionAlias("--name", "--host-name"),
-        verb("issue", () -> new TlsIssueCommand()).alias("tls client"));
+        verb("create", () -> new TlsCreateCommand()),
+        verb("issue", () -> new TlsIssueCommand()),
+        // The error reference of 0.8 gives this name as a remedy.
+        verb("dev", () -> new TlsCreateCommand()).hidden());
   }
 
   private Noun policy() {
     return noun(
         "policy",
         "Show and set the limits and approvers of a guarded account.",
-        verb("show", () -> new PolicyShowCommand()).alias("account policy"),
-        verb("set", () -> new PolicySetCommand())
-            .alias("account policy")
-            .optionAlias("--set", "--file")
-            .optionAlias("--nobody", "--no-approvals"));
+        verb("show", () -> new PolicyShowCommand()),
+        verb("set", () -> new PolicySetCommand()));
   }
 
   private Noun approval() {
     return noun(
         "approval",
         "List, approve and decline requests that wait for a second person.",
-        verb("list", () -> new ApprovalListCommand())
-            .alias("account approvals")
-            .optionAlias("--for", "--approver-key"),
+        verb("list", () -> new ApprovalListCommand()),
         verb("history", () -> new ApprovalHistoryCommand()),
-        withApprover(verb("approve", () -> new ApproveCommand())).alias("account approve"),
-        withApprover(verb("decline", () -> new DeclineCommand())).alias("account decline"),
-        withApprover(verb("screen", () -> new ScreenCommand())).alias("screen"));
+        verb("approve", () -> new ApproveCommand()),
+        verb("decline", () -> new DeclineCommand()),
+        verb("screen", () -> new ScreenCommand()));
   }
 
   private Noun receipt() {
     return noun(
         "receipt",
         "Verify payment receipts offline.",
-        verb("verify", () -> new ReceiptVerifyCommand()).alias("receipt check"),
+        verb("verify", () -> new ReceiptVerifyCommand()),
         noun(
             "page",
             "Write a page that verifies receipts in a browser.",
-            verb("create", () -> new ReceiptPageCommand()).alias("receipt page")));
+            verb("create", () -> new ReceiptPageCommand())));
   }
 
   private Noun batch() {
-    return noun(
-        "batch", "Show settled batches.", verb("show", () -> new BatchCommand()).alias("batch"));
+    return noun("batch", "Show settled batches.", verb("show", () -> new BatchCommand()));
   }
 
   private Noun log() {
@@ -338,14 +308,9 @@ public final class CommandTree {
         noun(
             "key",
             "Create the keys that sign the public log.",
-            verb("create", () -> new LogKeyCreateCommand()).alias("log key new")),
-        verb("witness", () -> new WitnessCommand())
-            .alias("witness")
-            .optionAlias("--state", "--data")
-            .optionAlias("--key", "--witness-key"),
-        verb("monitor", () -> new MonitorCommand())
-            .alias("monitor")
-            .optionAlias("--state", "--data"));
+            verb("create", () -> new LogKeyCreateCommand())),
+        verb("witness", () -> new WitnessCommand()),
+        verb("monitor", () -> new MonitorCommand()));
   }
 
   private Noun cluster() {
@@ -358,8 +323,7 @@ public final class CommandTree {
         verb("restart", () -> new ClusterRestartCommand()),
         verb("rolling-restart", () -> new ClusterRollingRestartCommand()),
         verb("stop", () -> new ClusterStopCommand()),
-        verb("demo", () -> new ClusterDemoCommand(launcher))
-            .optionAlias("--keep", "--keep-running"),
+        verb("demo", () -> new ClusterDemoCommand(launcher)),
         verb("rebuild", () -> new ClusterRebuildCommand(launcher)),
         verb("keep-cassandra", () -> new ClusterKeepCassandraCommand()).hidden());
   }
@@ -381,16 +345,14 @@ public final class CommandTree {
         noun(
             "archive",
             "Begin a node's continuous backup, or mirror it at a second site.",
-            verb("create", () -> new ArchiveCreateCommand(launcher)).alias("archive new"),
+            verb("create", () -> new ArchiveCreateCommand(launcher)),
             verb("mirror", () -> new ArchiveMirrorCommand(launcher))),
-        verb("recover", () -> new RecoverCommand(launcher))
-            .optionAlias("--from", "--other-data")
-            .optionAlias("--keep", "--keep-source"),
+        verb("recover", () -> new RecoverCommand(launcher)),
         verb("rebuild", () -> new RebuildCommand(launcher)),
-        verb("restore", () -> new RestoreCommand(launcher)).releasedAsParent(),
+        verb("restore", () -> new RestoreCommand(launcher)),
         noun(
             "pay-out",
             "Resume the pay-outs that a recovery has stopped.",
-            verb("resume", () -> new PayOutResumeCommand()).alias("restore confirm")));
+            verb("resume", () -> new PayOutResumeCommand())));
   }
 }

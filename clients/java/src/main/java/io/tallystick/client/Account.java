@@ -23,12 +23,6 @@ public record Account(
     long height,
     String name)
     implements JsonRecord {
-  /** Creates an account without a separate name. */
-  public Account(
-      NewAccount opened, String internalId, Balances balances, long timestampNs, long height) {
-    this(opened, internalId, balances, timestampNs, height, "");
-  }
-
   static Account of(JsonNode json) {
     Set<AccountFlag> flags = EnumSet.noneOf(AccountFlag.class);
     Json.texts(json, "flags").forEach(name -> flags.add(AccountFlag.of(name)));

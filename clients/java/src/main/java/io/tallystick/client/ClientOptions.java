@@ -56,114 +56,6 @@ public record ClientOptions(
     otherUrls = List.copyOf(otherUrls);
   }
 
-  /** Options of a client that adds no headers. */
-  public ClientOptions(
-      URI url,
-      Optional<RequestSigner> signer,
-      String participant,
-      Optional<SSLContext> tls,
-      boolean certificateSpeaks,
-      Duration answerTimeout,
-      Duration retryFor,
-      int bodiesInFlight,
-      BiConsumer<TallystickException, Long> onRetry,
-      boolean combines,
-      Optional<ExternalSigner> externalSigner,
-      List<URI> otherUrls) {
-    this(
-        url,
-        signer,
-        participant,
-        tls,
-        certificateSpeaks,
-        answerTimeout,
-        retryFor,
-        bodiesInFlight,
-        onRetry,
-        combines,
-        externalSigner,
-        otherUrls,
-        CallHeaders.NONE);
-  }
-
-  /** Options of a client with one URL. */
-  public ClientOptions(
-      URI url,
-      Optional<RequestSigner> signer,
-      String participant,
-      Optional<SSLContext> tls,
-      boolean certificateSpeaks,
-      Duration answerTimeout,
-      Duration retryFor,
-      int bodiesInFlight,
-      BiConsumer<TallystickException, Long> onRetry,
-      boolean combines,
-      Optional<ExternalSigner> externalSigner) {
-    this(
-        url,
-        signer,
-        participant,
-        tls,
-        certificateSpeaks,
-        answerTimeout,
-        retryFor,
-        bodiesInFlight,
-        onRetry,
-        combines,
-        externalSigner,
-        List.of());
-  }
-
-  /** Options of a client that holds its own key, if any. */
-  public ClientOptions(
-      URI url,
-      Optional<RequestSigner> signer,
-      String participant,
-      Optional<SSLContext> tls,
-      boolean certificateSpeaks,
-      Duration answerTimeout,
-      Duration retryFor,
-      int bodiesInFlight,
-      BiConsumer<TallystickException, Long> onRetry,
-      boolean combines) {
-    this(
-        url,
-        signer,
-        participant,
-        tls,
-        certificateSpeaks,
-        answerTimeout,
-        retryFor,
-        bodiesInFlight,
-        onRetry,
-        combines,
-        Optional.empty());
-  }
-
-  /** Options of a client that sends each call in a request of its own. */
-  public ClientOptions(
-      URI url,
-      Optional<RequestSigner> signer,
-      String participant,
-      Optional<SSLContext> tls,
-      boolean certificateSpeaks,
-      Duration answerTimeout,
-      Duration retryFor,
-      int bodiesInFlight,
-      BiConsumer<TallystickException, Long> onRetry) {
-    this(
-        url,
-        signer,
-        participant,
-        tls,
-        certificateSpeaks,
-        answerTimeout,
-        retryFor,
-        bodiesInFlight,
-        onRetry,
-        false);
-  }
-
   /** Options for a ledger that requires no credentials, such as a development node. */
   public static ClientOptions of(URI url) {
     return new ClientOptions(
@@ -175,7 +67,11 @@ public record ClientOptions(
         ApiClient.ANSWER_TIMEOUT,
         RETRY_FOR,
         BODIES_IN_FLIGHT,
-        (failure, pauseMs) -> {});
+        (failure, pauseMs) -> {},
+        /* combines= */ false,
+        Optional.empty(),
+        List.of(),
+        Map::of);
   }
 
   /** Options for a URL such as {@code http://127.0.0.1:8080}, or several separated by commas. */

@@ -28,12 +28,6 @@ public record ConnectionChoice(
   /** The default server. */
   public static final String DEFAULT_URL = "http://127.0.0.1:8080";
 
-  /** A choice of one server. */
-  public ConnectionChoice(
-      URI url, Optional<Path> key, Optional<Path> certificate, Optional<Path> tls) {
-    this(url, key, certificate, tls, List.of());
-  }
-
   /** A command's options; null if not given. */
   public record Typed(String url, Path key, Path certificate, Path tls) {}
 

@@ -51,9 +51,6 @@ public final class LedgerClient extends LedgerReader implements AutoCloseable {
   /** Timestamp that means the current balance. */
   public static final long NOW = 0;
 
-  /** Error code while a node of the group cannot store restricted accounts; no row entered. */
-  public static final String UPGRADE_UNFINISHED = "upgrade_unfinished";
-
   private final ClientOptions options;
   private final NodeList nodes;
   private final Submitter submitter;
@@ -154,7 +151,6 @@ public final class LedgerClient extends LedgerReader implements AutoCloseable {
    * @param ids up to {@link #ROWS_MAX}
    * @return for each, in order, {@code created}, {@code exists} (already restricted), {@code
    *     account_not_found} or {@code account_not_owned}
-   * @throws TallystickException {@link #UPGRADE_UNFINISHED} (UNAVAILABLE), without retries
    */
   public List<RowResult> restrictAccounts(List<String> ids) {
     return submitter.restrictions(ids);

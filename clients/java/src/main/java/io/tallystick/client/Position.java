@@ -26,7 +26,7 @@ public record Position(
     boolean isOwnCap,
     boolean isAlarming)
     implements JsonRecord {
-  /** Parses the positions of a participant; none from an earlier release. */
+  /** Parses the positions of a participant. */
   public static List<Position> allOf(JsonNode participant) {
     List<Position> positions = new ArrayList<>();
     for (JsonNode row : participant.path("positions")) {

@@ -12,11 +12,6 @@ import io.tallystick.protocol.Restores;
  * @param confirmedNs when, in nanoseconds since 1970; 0 unless it is confirmed
  */
 public record RestoreState(long epoch, boolean isConfirmed, long confirmedNs) {
-  /** A state without the time of its confirmation. */
-  public RestoreState(long epoch, boolean isConfirmed) {
-    this(epoch, isConfirmed, 0);
-  }
-
   /** Asks a node or a gateway. */
   public static RestoreState read(ApiClient api) {
     JsonNode answer = api.get("/v1/ledgers");
@@ -27,7 +22,7 @@ public record RestoreState(long epoch, boolean isConfirmed, long confirmedNs) {
         return new RestoreState(epoch, /* isConfirmed= */ true, Json.number(ledger, "timestamp"));
       }
     }
-    return new RestoreState(epoch, /* isConfirmed= */ false);
+    return new RestoreState(epoch, /* isConfirmed= */ false, 0);
   }
 
   public boolean holdsPayOuts() {

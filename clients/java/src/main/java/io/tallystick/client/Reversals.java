@@ -3,9 +3,6 @@ package io.tallystick.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
-import io.tallystick.protocol.error.ProtocolError;
 import java.util.List;
 
 /**
@@ -27,17 +24,7 @@ public final class Reversals {
 
   /** See {@link LedgerClient#reverse(TransferId)}. */
   public JsonNode reverse() {
-    JsonNode first;
-    try {
-      first = send(body(1));
-    } catch (TallystickException failure) {
-      boolean followsLoss = failure.kind() == ErrorKind.OUTCOME_UNKNOWN;
-      if ((followsLoss ? failure.getCause() : failure) instanceof TallystickException last
-          && last.is(ProtocolError.FIELD_UNKNOWN)) {
-        return followsLoss ? Outcomes.afterSubmission(() -> unnumbered(true)) : unnumbered(false);
-      }
-      throw failure;
-    }
+    JsonNode first = send(body(1));
     return isUsedUp(first) ? reverseAfter(1, first) : first;
   }
 
@@ -83,24 +70,13 @@ public final class Reversals {
 
   private JsonNode send(ObjectNode body) {
     Delivery<JsonNode> delivery = api.deliver(path("reverse"), body);
-    LateCopies.ofTransfers(result(delivery), delivery.followsLoss());
-    return delivery.response();
-  }
-
-  /** Releases up to 0.5.0 choose the attempt themselves. */
-  private JsonNode unnumbered(boolean followsLoss) {
-    Delivery<JsonNode> delivery =
-        api.deliver(path("reverse"), JsonNodeFactory.instance.objectNode());
-    LateCopies.ofRowsWithFreeIds(result(delivery), followsLoss || delivery.followsLoss());
+    LateCopies.ofTransfers(
+        List.of(Reversal.of(delivery.response()).result()), delivery.followsLoss());
     return delivery.response();
   }
 
   private int currentAttempt() {
     return state().path("attempt").asInt(1);
-  }
-
-  private static List<RowResult> result(Delivery<JsonNode> delivery) {
-    return List.of(Reversal.of(delivery.response()).result());
   }
 
   private static ObjectNode body(int attempt) {

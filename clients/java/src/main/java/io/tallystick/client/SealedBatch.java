@@ -189,7 +189,9 @@ public final class SealedBatch {
         "",
         name,
         "",
-        Optional.empty());
+        Optional.empty(),
+        /* reversedBy= */ "",
+        /* reversedAmount= */ 0);
   }
 
   private TransferId listed(Id id, String name) {

@@ -75,10 +75,7 @@ final class Submitter {
       return List.of();
     }
     checkRows(rows.size());
-    byte[] body = TransferJson.accounts(rows);
-    boolean restricts = rows.stream().anyMatch(row -> row.flags().contains(AccountFlag.RESTRICTED));
-    Delivery<JsonNode> answer =
-        restricts ? RestrictingRequest.post(api, retries, ACCOUNTS, body) : post(ACCOUNTS, body);
+    Delivery<JsonNode> answer = post(ACCOUNTS, TransferJson.accounts(rows));
     return Outcomes.afterSubmission(
         () ->
             LateCopies.ofRowsWithFreeIds(
@@ -90,10 +87,7 @@ final class Submitter {
       return List.of();
     }
     checkRows(ids.size());
-    JsonNode answer =
-        RestrictingRequest.post(
-                api, retries, ACCOUNTS + "/restrictions", TransferJson.restrictions(ids))
-            .response();
+    JsonNode answer = post(ACCOUNTS + "/restrictions", TransferJson.restrictions(ids)).response();
     return Outcomes.afterSubmission(() -> results(answer, ids.size()));
   }
 

@@ -54,34 +54,6 @@ public record Transfer(
   /** Means that the transfer names no amount. */
   public static final long NO_AMOUNT = -1;
 
-  /** A transfer that concerns no escrow. */
-  public Transfer(
-      TransferId id,
-      String debitAccount,
-      String creditAccount,
-      long amount,
-      String ledger,
-      int code,
-      int flagBits,
-      TransferId pendingId,
-      int timeoutSeconds,
-      UserData userData,
-      String note) {
-    this(
-        id,
-        debitAccount,
-        creditAccount,
-        amount,
-        ledger,
-        code,
-        flagBits,
-        pendingId,
-        timeoutSeconds,
-        userData,
-        note,
-        EscrowTerms.NONE);
-  }
-
   /** Begins a transfer with an id of any form that {@link TransferId#of(String)} reads. */
   public static Builder withId(String id) {
     return withId(TransferId.of(id));

@@ -27,12 +27,6 @@ public record TransferState(
     String expiresAt,
     String hold)
     implements JsonRecord {
-  /** Creates the state of a transfer that is no hold. */
-  public TransferState(
-      String id, String state, boolean isFinal, String result, long timestampNs, String expiresAt) {
-    this(id, state, isFinal, result, timestampNs, expiresAt, "");
-  }
-
   /** Parses a row of a response. */
   public static TransferState of(JsonNode json) {
     Checks.that(json.hasNonNull("state"), "a row of the response has no state");

@@ -77,7 +77,9 @@ class JsonRecordTest {
             "",
             "t-1",
             "",
-            Optional.empty());
+            Optional.empty(),
+            "",
+            0);
     return Stream.of(
         arguments(
             new Change(settled, "c"),
@@ -85,7 +87,7 @@ class JsonRecordTest {
                 + PAYMENT_JSON.replace("t-1", "0x1")
                 + ",'name':'t-1','result':'created','timestamp':'5','height':6"),
         arguments(
-            new Account(NewAccount.of("a", "EUR", 1).asRestricted(), "0x2", BALANCES, 5, 6),
+            new Account(NewAccount.of("a", "EUR", 1).asRestricted(), "0x2", BALANCES, 5, 6, ""),
             "'id':'a','ledger':'EUR','code':1,'flags':[],'restricted':true,'internal_id':'0x2',"
                 + BALANCES_JSON
                 + ",'timestamp':'5','height':6"),

@@ -24,7 +24,7 @@ final class TransferStateTest {
           """)
   void aCallerMayPayAnotherWayOnlyIfNothingHasSettledOrCan(
       String state, boolean isFinal, boolean mayPay) {
-    assertThat(new TransferState("t-1", state, isFinal, "", 0, "").canNeverSettle())
+    assertThat(new TransferState("t-1", state, isFinal, "", 0, "", "").canNeverSettle())
         .isEqualTo(mayPay);
   }
 }

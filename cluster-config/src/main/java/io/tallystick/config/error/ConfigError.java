@@ -23,7 +23,7 @@ public enum ConfigError implements ErrorCode {
       "The option `remoting` is only for gateways. A ledger node takes its address from"
           + " `--peers`."),
   TLS_CA_MISSING(
-      UNPROCESSABLE, "The folder lacks `ca.crt` or `ca.key`. Create them with `tls dev`."),
+      UNPROCESSABLE, "The folder lacks `ca.crt` or `ca.key`. Create them with `tls create`."),
   TLS_EXISTS(UNPROCESSABLE, "Creating the certificates would overwrite an existing CA or file."),
   TLS_NOT_WRITTEN(
       UNAVAILABLE, "The development certificates could not be created in the output folder."),

@@ -17,8 +17,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
 /**
- * TLS for clients, from a folder like those created by {@code tls dev}: {@code ca.crt} contains the
- * CAs of servers; {@code tls.crt} and {@code tls.key}, if present, are the client's own.
+ * TLS for clients, from a folder like those created by {@code tls create}: {@code ca.crt} contains
+ * the CAs of servers; {@code tls.crt} and {@code tls.key}, if present, are the client's own.
  */
 public final class ClientTls {
   private ClientTls() {}

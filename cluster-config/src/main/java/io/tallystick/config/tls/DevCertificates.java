@@ -144,7 +144,7 @@ public final class DevCertificates {
     if (!Files.exists(ca) || !Files.exists(caKey)) {
       throw ConfigError.TLS_CA_MISSING.error(
           authority
-              + " does not contain ca.crt and ca.key: create them with tls dev, or choose another"
+              + " does not contain ca.crt and ca.key: create them with tls create, or choose another"
               + " folder");
     }
     if (Files.exists(out)) {

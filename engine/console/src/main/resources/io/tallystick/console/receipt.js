@@ -88,7 +88,7 @@ async function check(path, transfer) {
   return { ...found, receipt };
 }
 
-/** The text of a receipt, as `transfer --receipt` writes it; null while no checkpoint covers the transfer. */
+/** The text of a receipt, as `transfer show --receipt` writes it; null while no checkpoint covers the transfer. */
 async function build(path, transfer) {
   for (let tries = 0; tries < TRIES; tries++) {
     const checkpoint = await find('/log/checkpoint', text);

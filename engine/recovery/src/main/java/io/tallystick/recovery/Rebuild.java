@@ -104,7 +104,7 @@ public final class Rebuild {
     BatchHead head = epoch.begin(terms, kept.discards(), run.space());
     if (endsOrigin && !run.settings().log().publication().origin().isEmpty()) {
       run.note(
-          "Lost nodes may have signed missing records: begin a new origin with log key new DIR --origin NAME.");
+          "Lost nodes may have signed missing records: begin a new origin with log key create DIR --origin NAME.");
     }
     return run.report(head, epoch);
   }

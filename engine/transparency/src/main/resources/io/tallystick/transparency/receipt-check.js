@@ -1,4 +1,4 @@
-// Checks receipts of payments offline, like `tallystick receipt check`. Used by receipt.html and by the console.
+// Checks receipts of payments offline, like `tallystick receipt verify`. Used by receipt.html and by the console.
 import {
   ReceiptError, equal, fromBase64, hex, normal, readCheckpoint, readNote, readPolicy, refuse, require, sha256, utf8,
   view, vouch,
@@ -276,7 +276,7 @@ async function checked(receipt, policy) {
   };
   if (!isMet) {
     refuse('ml_dsa_needed', 'Under this policy the receipt needs an ML-DSA signature, which this page does not ' +
-      'verify. Use "tallystick receipt check".');
+      'verify. Use "tallystick receipt verify".');
   }
   return payment;
 }

@@ -38,15 +38,10 @@ public final class LedgerSetup {
   private final LedgerClient client;
 
   /**
-   * @param url where the node or gateway listens
+   * @param urls where the nodes or gateways listen
    * @param signer signs the requests; empty if the node requires no signatures
    * @param tls certificates for https; empty for those of the JDK
    */
-  public LedgerSetup(URI url, Optional<RequestSigner> signer, Optional<ClientTls> tls) {
-    this(List.of(url), signer, tls);
-  }
-
-  /** The same with several nodes of one ledger. Requests move on from one that fails. */
   public LedgerSetup(List<URI> urls, Optional<RequestSigner> signer, Optional<ClientTls> tls) {
     client = new LedgerClient(urls, signer, tls);
   }

@@ -4,7 +4,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.Histogram;
@@ -28,13 +27,9 @@ public final class Measurements {
    *
    * @param sentMs when it was sent, milliseconds since 1970
    * @param responseMs time until the response was complete
+   * @param micros the same in microseconds, for comparisons with a baseline
    * @param settled number of transfers that it settled; 0 for a read
    */
-  public void succeeded(String request, long sentMs, int responseMs, int settled) {
-    succeeded(request, sentMs, responseMs, TimeUnit.MILLISECONDS.toMicros(responseMs), settled);
-  }
-
-  /** The same with the response time also in microseconds, for comparisons with a baseline. */
   public void succeeded(String request, long sentMs, int responseMs, long micros, int settled) {
     fine.recordValue(Math.max(0, micros));
     all.add(responseMs);

@@ -36,11 +36,6 @@ public record TestScheme(int fundedCards, boolean isRouted) {
   private static final long LOW_CENTS = 50;
   private static final YearMonth EXPIRY = YearMonth.of(2049, 12);
 
-  /** A scheme whose cards are kept on the ledger. */
-  public TestScheme(int fundedCards) {
-    this(fundedCards, /* isRouted= */ false);
-  }
-
   public TestCard drawFunded(RandomGenerator random) {
     return card(FUNDED_FIRST + random.nextInt(fundedCards));
   }

@@ -55,17 +55,6 @@ public record LedgerProtocol(
   /** With several URLs. Gatling's own minute would hold up the users of a silent node. */
   static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /** One node or gateway. */
-  public LedgerProtocol(
-      URI url, Optional<RequestSigner> signer, Optional<ClientTls> tls, Optional<BankKeys> keys) {
-    this(url, signer, tls, keys, new Nodes(List.of(url), tls));
-  }
-
-  /** One key, or none, for all requests. */
-  public LedgerProtocol(URI url, Optional<RequestSigner> signer, Optional<ClientTls> tls) {
-    this(url, signer, tls, Optional.empty());
-  }
-
   /** Reads the parameters {@code url}, {@code key}, {@code keyId}, {@code keys} and {@code tls}. */
   public static LedgerProtocol ofSystem() {
     Settings settings = Settings.ofSystem();

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import javax.net.ssl.SSLContext;
 
 /**
- * A folder for https, as created by {@code tallystick tls dev}: {@code ca.crt} is the trusted CA;
- * {@code tls.crt} and {@code tls.key}, if present, are the client certificate.
+ * A folder for https, as created by {@code tallystick tls create}: {@code ca.crt} is the trusted
+ * CA; {@code tls.crt} and {@code tls.key}, if present, are the client certificate.
  */
 public final class ClientTls {
   /** Protects nothing: the same keys are beside these temporary files in plain text. */
@@ -45,7 +45,7 @@ public final class ClientTls {
       throw new IllegalArgumentException(
           "-Dtls="
               + folder
-              + ": must be a folder with ca.crt, such as tls dev makes: "
+              + ": must be a folder with ca.crt, such as tls create makes: "
               + e.getMessage(),
           e);
     }

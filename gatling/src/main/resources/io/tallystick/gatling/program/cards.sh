@@ -9,7 +9,7 @@ case $tallystick in /*) ;; *) tallystick=$PWD/$tallystick ;; esac
 cd "$(dirname "$0")"
 export TALLYSTICK_CARDS_PASSWORD="${TALLYSTICK_CARDS_PASSWORD:-load-test}"
 
-if members=$("$tallystick" cards tables members 2>/dev/null) && ! echo "$members" | grep -q TESTACQ; then
+if members=$("$tallystick" cards table show members 2>/dev/null) && ! echo "$members" | grep -q TESTACQ; then
   echo "this ledger has other members, which the test would replace: start a new node" >&2
   exit 1
 fi
@@ -24,7 +24,7 @@ set -- --port @PORT@
 if [ -n "${LISTEN_HOST:-}" ]; then
   command -v openssl >/dev/null || { echo "LISTEN_HOST requires openssl" >&2; exit 2; }
   if [ ! -d tls ]; then
-    "$tallystick" tls dev --out tls --nodes 2 --name "$LISTEN_HOST"
+    "$tallystick" tls create --out tls --nodes 2 --host-name "$LISTEN_HOST"
     mv tls/node-2 tls/client/TESTISS
   fi
   set -- "$@" --host "$LISTEN_HOST" --link-tls tls/node-1
@@ -35,7 +35,7 @@ if "$routed"; then
   set -- "$@" --card-numbers card-numbers
 fi
 
-"$tallystick" cards load tables
+"$tallystick" cards table import tables
 "$tallystick" policy set control --no-approvals
-"$routed" || "$tallystick" cards card load cards.csv >tokens.txt
-exec "$tallystick" cards acceptor "$@"
+"$routed" || "$tallystick" cards card import cards.csv >tokens.txt
+exec "$tallystick" cards acceptor serve "$@"

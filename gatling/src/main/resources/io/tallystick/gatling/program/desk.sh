@@ -9,7 +9,7 @@ case $tallystick in /*) ;; *) tallystick=$PWD/$tallystick ;; esac
 cd "$(dirname "$0")"
 host=${LISTEN_HOST:-127.0.0.1}
 
-if members=$("$tallystick" fx tables members 2>/dev/null) && ! echo "$members" | grep -q 'Load test'; then
+if members=$("$tallystick" fx table show members 2>/dev/null) && ! echo "$members" | grep -q 'Load test'; then
   echo "this ledger has other members, which the test would replace: start a new node" >&2
   exit 1
 fi
@@ -17,7 +17,7 @@ fi
 # The desk requires a certificate for each bank. The first one is its own.
 if [ ! -d tls ]; then
   banks=$(($(wc -l <tables/fix-sessions.csv) - 1))
-  "$tallystick" tls dev --out tls --nodes $((banks + 1)) --name "$host" >/dev/null
+  "$tallystick" tls create --out tls --nodes $((banks + 1)) --host-name "$host" >/dev/null
   for node in $(seq 2 $((banks + 1))); do mv "tls/node-$node" "tls/client/BANK$((node - 2))"; done
 fi
 # Limits require an approval policy for the account control, which the first load opens.
@@ -25,9 +25,9 @@ if ! echo "$members" | grep -q 'Load test'; then
   mkdir -p no-limits
   cp tables/* no-limits
   head -n 1 tables/limits.csv >no-limits/limits.csv
-  "$tallystick" fx load no-limits
+  "$tallystick" fx table import no-limits
 fi
 "$tallystick" policy set control --no-approvals
-"$tallystick" fx load tables
+"$tallystick" fx table import tables
 "$tallystick" fx value-date open "$(date -u +%Y-%m-%d)"
 exec "$tallystick" fx serve --fix --fix-tls tls/node-1 --fix-address "$host"

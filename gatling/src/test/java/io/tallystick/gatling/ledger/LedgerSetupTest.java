@@ -20,7 +20,8 @@ final class LedgerSetupTest {
                 request.target().startsWith("/v1/ledgers")
                     ? ScriptedServer.json(403, "{\"status\":403,\"code\":\"role_missing\"}")
                     : ScriptedServer.json(200, "[{\"result\":\"ledger_not_found\"}]"))) {
-      LedgerSetup setup = new LedgerSetup(server.url(), Optional.empty(), Optional.empty());
+      LedgerSetup setup =
+          new LedgerSetup(List.of(server.url()), Optional.empty(), Optional.empty());
       assertThatThrownBy(() -> setup.open("EUR", List.of("a")))
           .hasMessageContaining("there is no ledger EUR")
           .hasMessageContaining("./tallystick ledger create EUR --key operator.pem");
@@ -39,7 +40,8 @@ final class LedgerSetupTest {
                     request.target().startsWith("/v1/ledgers")
                         ? "{\"result\":\"exists\"}"
                         : accounts))) {
-      LedgerSetup setup = new LedgerSetup(server.url(), Optional.empty(), Optional.empty());
+      LedgerSetup setup =
+          new LedgerSetup(List.of(server.url()), Optional.empty(), Optional.empty());
       assertThatThrownBy(() -> setup.open("EUR", List.of("a", "b")))
           .hasMessageContainingAll("account b exists without the mark", "omit --url");
       Accounts customers = new Accounts(Accounts.Kind.CUSTOMER, Currency.EUR, 2);

@@ -72,7 +72,7 @@ class SolverCommandsTest {
     Path queue = Files.writeString(folder.resolve("queue.json"), out.toString());
     assertThat(run("solve", queue.toString(), "--mode", "multilateral")).isZero();
     Path chart = folder.resolve("delay.svg");
-    assertThat(run("chart", queue.toString(), "--output", chart.toString())).isZero();
+    assertThat(run("chart", queue.toString(), "--out", chart.toString())).isZero();
     assertThat(chart).content().startsWith("<svg").contains("<polyline").endsWith("</svg>\n");
   }
 

@@ -228,7 +228,7 @@ final class Office {
     CommandRunner commands =
         switch (program) {
           case CARDS -> CardsCommandLine.create(context);
-          case FX -> FxCommandLine.create(context, context);
+          case FX -> FxCommandLine.create(context);
           case QUEUE -> QueueCommandLine.create(context);
         };
     return world.as(program, () -> commands.executeLiterally(words.subList(1, words.size())));

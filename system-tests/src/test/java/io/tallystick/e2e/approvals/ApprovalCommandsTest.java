@@ -67,15 +67,15 @@ class ApprovalCommandsTest {
       "expire after +86400 s +same",
       "policy changes +1 approval +same"
     };
-    Ran list = node.client("account", "approvals", "vault");
-    Ran all = node.client("account", "approvals");
+    Ran list = node.client("approval", "list", "vault");
+    Ran all = node.client("approval", "list");
     JsonNode json =
-        Json.mapper().readTree(node.client("account", "approvals", "vault", "--json").out());
+        Json.mapper().readTree(node.client("approval", "list", "vault", "--json").out());
     JsonNode proposed = json.at("/waiting/0/proposed");
     assertThat(proposed.path("version").asInt()).isEqualTo(2);
     assertThat(proposed.at("/policy/transfer_max").asText()).isEqualTo("9000");
     assertThat(proposed.at("/policy/frozen").asBoolean()).isTrue();
-    JsonNode ofAll = Json.mapper().readTree(node.client("account", "approvals", "--json").out());
+    JsonNode ofAll = Json.mapper().readTree(node.client("approval", "list", "--json").out());
     assertThat(ofAll.at("/accounts/0/waiting/0/proposed")).isEqualTo(proposed);
     Ran approved = alice.approve(node, "vault", id);
     assertThat(approved.exitCode()).as(approved.err()).isZero();
@@ -87,7 +87,7 @@ class ApprovalCommandsTest {
     JsonNode now = Json.mapper().readTree(node.get("/v1/accounts/vault/policy").body());
     assertThat(now.path("digest")).isEqualTo(proposed.path("digest"));
     assertThat(now.at("/policy/counterparties/0").asText()).isEqualTo("shop");
-    assertThat(node.client("account", "policy", "vault").out())
+    assertThat(node.client("policy", "show", "vault").out())
         .containsPattern("per transfer +90.00 EUR")
         .containsPattern("counterparties +shop\n")
         .containsPattern("approvals +1 above 0.00 EUR");
@@ -111,19 +111,19 @@ class ApprovalCommandsTest {
     String account = "{\"id\":\"control\",\"ledger\":\"EUR\",\"code\":1,\"flags\":[\"guarded\"]}";
     node.post("/v1/accounts", account);
     for (int time = 0; time < 2; time++) {
-      assertThat(node.client("account", "policy", "control", "--nobody").out())
+      assertThat(node.client("policy", "set", "control", "--no-approvals").out())
           .containsPattern("version +1\n")
           .containsPattern("approvals +none required\n");
     }
 
-    String[] command = {"account", "policy", "vault", "--nobody"};
+    String[] command = {"policy", "set", "vault", "--no-approvals"};
     assertThat(node.client(command).out())
         .startsWith("The policy change is waiting for approvals:");
     JsonNode policy = policyOf("vault");
     assertThat(policy.path("approvals").asInt()).isEqualTo(1);
     String id =
         Json.mapper()
-            .readTree(node.client("account", "approvals", "vault", "--json").out())
+            .readTree(node.client("approval", "list", "vault", "--json").out())
             .at("/waiting/0/id")
             .asText();
     assertThat(alice.approve(node, "vault", id).exitCode()).isZero();
@@ -133,7 +133,7 @@ class ApprovalCommandsTest {
     assertThat(policy.path("approvals").asInt()).isZero();
     assertThat(policy.path("change_approvals").asInt()).isZero();
 
-    assertThat(node.client("account", "policy", "shop", "--nobody").err())
+    assertThat(node.client("policy", "set", "shop", "--no-approvals").err())
         .contains("created with the flag guarded");
   }
 
@@ -146,20 +146,20 @@ class ApprovalCommandsTest {
   @Test
   void whatWaitsIsShownInDecimalsToWhoSubmitsAndWhoApproves() {
     Ran submitted = pay("pay:1", "--note", "invoice 17");
-    assertThat(node.client("account", "approvals", "vault").out())
+    assertThat(node.client("approval", "list", "vault").out())
         .endsWith("name: pay:1\nnote: invoice 17\n");
     // The first 16 bytes of the note's SHA-256.
     pay("pay:2", "--note", "invoice 18", "--user-data-128", "0x596c9612a5988d56dcc4ff1891876b74");
-    assertThat(node.client("account", "approvals", "vault").out())
+    assertThat(node.client("approval", "list", "vault").out())
         .endsWith("name: pay:2\nnote, signed by its digest: invoice 18\n");
     assertThat(submitted.out())
         .containsPattern("id +pay:1\n")
         .containsPattern("amount +12.50 EUR\n");
     for (String[] command :
         new String[][] {
-          {"account", "approvals", "vault"},
-          {"account", "approvals"},
-          {"account", "policy", "vault"}
+          {"approval", "list", "vault"},
+          {"approval", "list"},
+          {"policy", "show", "vault"}
         }) {
       assertThat(node.client(command).out())
           .containsPattern(" transfer +12.50 EUR +0 of 1 ")

@@ -77,7 +77,8 @@ class ApprovedExchangeTest {
   }
 
   private String approve(TestNode node, String account, String id, String name) {
-    Ran ran = node.client("account", "approve", account, id, "--with", file(name).toString());
+    Ran ran =
+        node.client("approval", "approve", account, id, "--approver-key", file(name).toString());
     assertThat(ran.err()).isEmpty();
     // Each approver sees both legs, regardless of the approver's own account.
     assertThat(ran.out()).contains("bank-a:eur", "bank-b:usd", "100.00", "108.50");
@@ -119,7 +120,7 @@ class ApprovedExchangeTest {
       assertThat(told.get("accounts")).hasSize(2);
       assertThat(told.get("accounts").get(1).get("rows").get(0).asInt()).isEqualTo(1);
       assertThat(told.get("accounts").findValuesAsText("approvals_needed")).containsOnly("2");
-      assertThat(node.client("account", "approvals", "bank-b:usd").out())
+      assertThat(node.client("approval", "list", "bank-b:usd").out())
           .contains(id, "2 legs", "0 of 2", "bank-a:eur", "100.00", "108.50");
       assertThat(approve(node, "bank-a:eur", id, "alice")).contains("1 of 2");
       assertThat(approve(node, "bank-a:eur", id, "bob")).contains("bank-b:usd", "0 of 2");
@@ -132,8 +133,8 @@ class ApprovedExchangeTest {
       assertThat(balance(node, "bank-b:eur")).isEqualTo(10_000);
       assertThat(balance(node, "bank-a:usd")).isEqualTo(10_850);
       assertThat(pair(node, "fx-1").body()).contains("\"result\":\"exists\"");
-      assertThat(node.client("account", "approvals", "bank-a:eur").out()).contains("Nothing waits");
-      assertThat(node.client("account", "approvals", "bank-b:usd").out()).contains("Nothing waits");
+      assertThat(node.client("approval", "list", "bank-a:eur").out()).contains("Nothing waits");
+      assertThat(node.client("approval", "list", "bank-b:usd").out()).contains("Nothing waits");
     }
   }
 
@@ -149,7 +150,7 @@ class ApprovedExchangeTest {
         """);
     try (TestNode node = node()) {
       setUp(node);
-      Ran ran = node.client("import", "--transfers", csv.toString());
+      Ran ran = node.client("import", "--transfers-file", csv.toString());
       assertThat(ran.exitCode()).isNotZero();
       assertThat(ran.err()).contains("wait for approvals");
       assertThat(balance(node, "bank-b:eur")).isZero();

@@ -31,7 +31,7 @@ record Approver(SigningKey key, Path file) {
   /** Approves on the command line. */
   Ran approve(TestNode node, String account, String what, String... more) {
     String[] all = new String[more.length + 6];
-    String[] first = {"account", "approve", account, what, "--with", file.toString()};
+    String[] first = {"approval", "approve", account, what, "--approver-key", file.toString()};
     System.arraycopy(first, 0, all, 0, first.length);
     System.arraycopy(more, 0, all, first.length, more.length);
     return node.client(all);

@@ -86,7 +86,7 @@ class GuardedNodeTest {
       assertThat(single(node, "t:1", 60)).contains("\"result\":\"exists\"");
       assertThat(single(node, "t:5", 41)).contains("window_amount");
       assertThat(single(node, "t:6", 40)).contains("\"result\":\"created\"");
-      Ran shown = node.client("account", "policy", "vault");
+      Ran shown = node.client("policy", "show", "vault");
       assertThat(shown.exitCode()).isZero();
       assertThat(shown.out()).contains("1.00 EUR of 1.00 EUR").contains("0.80 EUR");
       assertThat(node.get("/v1/accounts/vault").body()).contains("\"debits_posted\":\"100\"");
@@ -310,8 +310,9 @@ class GuardedNodeTest {
       assertThat(gateway.post("/v1/transfers", bulk).body())
           .doesNotContain("created")
           .contains("authorisation_required");
-      assertThat(gateway.client("account", "policy", "vault").out()).contains("0 of 1");
-      Ran ran = gateway.client("account", "approve", "vault", "8003", "--with", file.toString());
+      assertThat(gateway.client("policy", "show", "vault").out()).contains("0 of 1");
+      Ran ran =
+          gateway.client("approval", "approve", "vault", "8003", "--approver-key", file.toString());
       assertThat(ran.err()).isEmpty();
       assertThat(ran.out()).contains("created");
       assertThat(NotesTest.noteOf(gateway, "8001")).isEqualTo("invoice 8001");
@@ -345,31 +346,34 @@ class GuardedNodeTest {
               + PublicKeyText.write(alice.publicKey())
               + "\",\"roles\":[\"approve\"]}";
       assertThat(node.post("/v1/participants/bank-a/keys", key).body()).contains("created");
-      assertThat(node.client("account", "policy", "vault", "--set", policy.toString()).err())
+      assertThat(node.client("policy", "set", "vault", "--file", policy.toString()).err())
           .isEmpty();
       assertThat(node.post("/v1/transfers", ROW.formatted("7001", 5)).statusCode()).isEqualTo(202);
-      assertThat(node.client("account", "policy", "vault").out()).contains("0 of 1");
+      assertThat(node.client("policy", "show", "vault").out()).contains("0 of 1");
       assertThat(node.get("/v1/accounts/vault/approvals").body())
           .contains("\"id\":\"7001\"")
           .contains("\"cursor\":null");
       assertThat(node.get("/v1/accounts/vault/approvals?cursor=x").statusCode()).isEqualTo(400);
       assertThat(node.get("/v1/accounts/shop/approvals").body()).contains("account_not_guarded");
       assertThat(node.get("/v1/accounts/none/approvals").statusCode()).isEqualTo(404);
-      assertThat(node.client("account", "approvals", "vault").out()).contains("7001", "0 of 1");
-      assertThat(node.client("account", "approvals", "vault", "--json").out())
+      assertThat(node.client("approval", "list", "vault").out()).contains("7001", "0 of 1");
+      assertThat(node.client("approval", "list", "vault", "--json").out())
           .contains("\"statement\"");
       allAccountsAreListed(node, file, KeyIds.text(alice.id()));
-      Ran ran = node.client("account", "approve", "vault", "7001", "--with", file.toString());
+      Ran ran =
+          node.client("approval", "approve", "vault", "7001", "--approver-key", file.toString());
       assertThat(ran.err()).isEmpty();
       assertThat(ran.out()).contains("created");
       assertThat(node.get("/v1/accounts/shop").body()).contains("\"credits_posted\":\"5\"");
-      Ran again = node.client("account", "approve", "vault", "7001", "--with", file.toString());
+      Ran again =
+          node.client("approval", "approve", "vault", "7001", "--approver-key", file.toString());
       assertThat(again.ok().out()).contains("settled", "exists");
       assertThat(
-              node.client("account", "approve", "vault", "7002", "--with", file.toString()).err())
+              node.client("approval", "approve", "vault", "7002", "--approver-key", file.toString())
+                  .err())
           .contains("No request with this id is waiting");
-      assertThat(node.client("account", "approvals", "vault").out()).contains("Nothing waits");
-      assertThat(node.client("account", "approvals").out()).contains("Nothing waits");
+      assertThat(node.client("approval", "list", "vault").out()).contains("Nothing waits");
+      assertThat(node.client("approval", "list").out()).contains("Nothing waits");
     }
   }
 
@@ -383,14 +387,14 @@ class GuardedNodeTest {
     assertThat(node.get("/v1/approvals?approver=alice").body())
         .contains("32 lower-case hex digits");
     assertThat(node.get("/v1/approvals?cursor=x").body()).contains("cursor_invalid");
-    assertThat(node.client("account", "approvals").out()).contains("vault", "7001", "0 of 1");
-    assertThat(node.client("account", "approvals", "--for", alice.toString()).out())
+    assertThat(node.client("approval", "list").out()).contains("vault", "7001", "0 of 1");
+    assertThat(node.client("approval", "list", "--approver-key", alice.toString()).out())
         .contains("vault", "7001");
     Path bob = folder.resolve("bob.pem");
     KeyFile.write(bob, SigningKey.generate());
-    assertThat(node.client("account", "approvals", "--for", bob.toString()).out())
+    assertThat(node.client("approval", "list", "--approver-key", bob.toString()).out())
         .contains("Nothing waits");
-    assertThat(node.client("account", "approvals", "vault", "--for", bob.toString()).out())
+    assertThat(node.client("approval", "list", "vault", "--approver-key", bob.toString()).out())
         .contains("Nothing waits");
   }
 }

@@ -56,11 +56,11 @@ class SignedApprovalTest {
     return document.findValue("credit_account_id").asText();
   }
 
-  /** Output of {@code account approvals} for a key. */
+  /** Output of {@code approval list} for a key. */
   private String approvals(TestNode node, SignedClient approver) throws Exception {
     Path file = data.resolve(KeyIds.text(approver.key.id()) + ".pem");
     KeyFile.write(file, approver.key);
-    return node.client("account", "approvals", "--key", file.toString()).out();
+    return node.client("approval", "list", "--key", file.toString()).out();
   }
 
   @Test
@@ -135,7 +135,12 @@ class SignedApprovalTest {
     }
     String key = file.toString();
     return node.client(
-        ("account approve vault " + id + " --participant operator --with " + key + " --key " + key)
+        ("approval approve vault "
+                + id
+                + " --participant operator --approver-key "
+                + key
+                + " --key "
+                + key)
             .split(" "));
   }
 

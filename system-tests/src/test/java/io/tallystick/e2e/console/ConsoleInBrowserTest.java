@@ -270,7 +270,7 @@ class ConsoleInBrowserTest extends BrowserCase {
   /** A receipt from the command line is also valid here, and a forged one is detected. */
   private void receipts(TestNode node) throws Exception {
     Path receipt = folder.resolve("payment.tlog-proof");
-    Ran ran = node.client("transfer", "clear-1", "--receipt", receipt.toString());
+    Ran ran = node.client("transfer", "show", "clear-1", "--receipt", receipt.toString());
     assertThat(ran.exitCode()).as(ran.err()).isZero();
     browser.click("[data-page=receipts]");
     browser.await("Drop a receipt");

@@ -45,7 +45,7 @@ class WordsInBrowserTest extends BrowserCase {
     assertThat(browser.text()).contains("It proves no payment").doesNotContain("paid");
 
     Path receipt = folder.resolve("zero.tlog-proof");
-    assertThat(node.client("transfer", "zero", "--receipt", receipt.toString()).out())
+    assertThat(node.client("transfer", "show", "zero", "--receipt", receipt.toString()).out())
         .doesNotContain("paid");
     browser.open(base + "#/receipts");
     browser.type(".receipt", receipt.toString());

@@ -43,7 +43,7 @@ class CzechBankYearTest {
     try (TestNode node = TestNode.in(data).journal(journal).embed()) {
       importTheYear(node, 28_205, 0);
       balancesAreExact(node);
-      assertThat(node.client("net", "--csv").out().lines().toList())
+      assertThat(node.client("transfer", "net", "--csv").out().lines().toList())
           .isEqualTo(lines("expected-interbank-net.csv"));
       importTheYear(node, 0, 28_205);
       balancesAreExact(node);
@@ -58,9 +58,9 @@ class CzechBankYearTest {
         node.client(
             "import",
             "--json",
-            "--accounts",
+            "--accounts-file",
             DATA.resolve("accounts.csv").toString(),
-            "--transfers",
+            "--transfers-file",
             DATA.resolve("transfers.csv").toString());
     assertThat(ran.exitCode()).as(ran.err()).isZero();
     assertThat(ran.out().replaceAll("\\s", ""))
@@ -70,7 +70,7 @@ class CzechBankYearTest {
 
   private void balancesAreExact(TestNode node) throws IOException {
     Path out = folder.resolve("exported-accounts.csv");
-    Ran ran = node.client("export", "--accounts", out.toString());
+    Ran ran = node.client("export", "--accounts-file", out.toString());
     assertThat(ran.exitCode()).as(ran.err()).isZero();
     CzechBank.assertBalancesAreExact(Files.readAllLines(out));
   }

@@ -59,9 +59,9 @@ class ExportImportTest {
   private String[] files(String command, String... more) {
     String[] all = new String[more.length + 5];
     all[0] = command;
-    all[1] = "--accounts";
+    all[1] = "--accounts-file";
     all[2] = folder.resolve("accounts.csv").toString();
-    all[3] = "--transfers";
+    all[3] = "--transfers-file";
     all[4] = folder.resolve("transfers.csv").toString();
     System.arraycopy(more, 0, all, 5, more.length);
     return all;
@@ -167,7 +167,7 @@ class ExportImportTest {
         """
             .formatted(lastAmount));
     String rejects = folder.resolve("rejects.csv").toString();
-    return node.client("import", "--transfers", csv.toString(), "--rejects", rejects);
+    return node.client("import", "--transfers-file", csv.toString(), "--rejects", rejects);
   }
 
   @Test
@@ -192,7 +192,7 @@ class ExportImportTest {
     Files.writeString(
         csv, "account,currency,code,flags\nx,EUR,1,linked\ny,EUR,1,linked\nz,EUR,1,\n");
     try (TestNode node = TestNode.in(folder.resolve("one")).embed()) {
-      String[] command = {"import", "--accounts", csv.toString()};
+      String[] command = {"import", "--accounts-file", csv.toString()};
       assertThat(node.client(command).out()).containsPattern("accounts +3 +3 +0 +0");
       assertThat(node.client(command).out()).containsPattern("accounts +3 +0 +3 +0");
     }
@@ -256,7 +256,7 @@ class ExportImportTest {
       Ran refused =
           node.client(
               "import",
-              "--transfers",
+              "--transfers-file",
               one.toString(),
               "--rejects",
               folder.resolve("late-rejects.csv").toString());
@@ -276,7 +276,7 @@ class ExportImportTest {
             + "c:3,leaver,shop,1,EUR,1,\n"
             + "d:1,leaver,shop,1,EUR,1,linked\nd:2,leaver,nobody,1,EUR,1,\n");
     String[] command = {
-      "import", "--transfers", csv.toString(), "--rejects", folder.resolve("r.csv").toString()
+      "import", "--transfers-file", csv.toString(), "--rejects", folder.resolve("r.csv").toString()
     };
     try (TestNode node = TestNode.in(folder.resolve("one")).embed()) {
       accounts(node);
@@ -294,7 +294,7 @@ class ExportImportTest {
       csv.append("a:" + i + ",leaver,shop,1,EUR,1,linked\nb:" + i + ",shop,leaver,1,EUR,1,\n");
     }
     Path file = Files.writeString(folder.resolve("pairs.csv"), csv);
-    String[] command = {"import", "--transfers", file.toString()};
+    String[] command = {"import", "--transfers-file", file.toString()};
     try (TestNode node = TestNode.in(folder.resolve("one")).embed()) {
       accounts(node);
       assertThat(node.client(command).out()).containsPattern("transfers +4,000 +4,000 +0 +0");
@@ -323,7 +323,8 @@ class ExportImportTest {
     try (TestNode node = TestNode.in(folder.resolve("one")).embed()) {
       accounts(node);
       Ran ran =
-          node.client("import", "--transfers", csv.toString(), "--rejects", rejects.toString());
+          node.client(
+              "import", "--transfers-file", csv.toString(), "--rejects", rejects.toString());
       assertThat(ran.exitCode()).isEqualTo(1);
       assertThat(ran.out()).containsPattern("transfers +1 +0 +0 +1");
       assertThat(Files.readAllLines(rejects).get(1))

@@ -23,8 +23,8 @@ class FilesAndNamesTest {
 
   private Ran run(TestNode node, String command, String... more) {
     List<String> all = new ArrayList<>(List.of(command));
-    all.addAll(List.of("--accounts", folder.resolve("accounts.csv").toString()));
-    all.addAll(List.of("--transfers", folder.resolve("transfers.csv").toString()));
+    all.addAll(List.of("--accounts-file", folder.resolve("accounts.csv").toString()));
+    all.addAll(List.of("--transfers-file", folder.resolve("transfers.csv").toString()));
     if (command.equals("import")) {
       all.addAll(List.of("--rejects", folder.resolve("rejects.csv").toString()));
     }
@@ -155,7 +155,7 @@ class FilesAndNamesTest {
       assertThat(account(other, "m%C3%BCller:1").path("debits_posted").asText()).isEqualTo("15");
       assertThat(account(other, "mu%CC%88ller:1").path("id").asText()).isEqualTo("müller:1");
       assertThat(account(other, "2026-12-21%2F17").path("credits_posted").asText()).isEqualTo("15");
-      assertThat(other.client("transfer", "9a3b").exitCode()).isZero();
+      assertThat(other.client("transfer", "show", "9a3b").exitCode()).isZero();
     }
   }
 }

@@ -49,9 +49,9 @@ class NamesInFilesTest {
   private Ran importing(TestNode to, Path transfers) {
     return to.client(
         "import",
-        "--accounts",
+        "--accounts-file",
         folder.resolve("accounts.csv").toString(),
-        "--transfers",
+        "--transfers-file",
         transfers.toString(),
         "--rejects",
         folder.resolve("rejects.csv").toString());
@@ -119,7 +119,7 @@ class NamesInFilesTest {
   /** Exported rows without their times. */
   private List<String> exported(TestNode from, String name) throws Exception {
     Path file = folder.resolve(name);
-    assertThat(from.client("export", "--transfers", file.toString()).exitCode()).isZero();
+    assertThat(from.client("export", "--transfers-file", file.toString()).exitCode()).isZero();
     return Files.readAllLines(file).stream().map(row -> row.replaceAll(",\\d{19},", ",,")).toList();
   }
 
@@ -183,9 +183,9 @@ class NamesInFilesTest {
     };
     String[] command = {
       "import",
-      "--accounts",
+      "--accounts-file",
       accounts.toString(),
-      "--transfers",
+      "--transfers-file",
       file(header, rows).toString(),
       "--rejects",
       folder.resolve("rejects.csv").toString()
@@ -221,9 +221,9 @@ class NamesInFilesTest {
         List.of(hold, "f-4,a,late,5,EUR,1,,", hold, "p-4,,,,EUR,,post_pending_transfer,h-4")) {
       node.client(
           "import",
-          "--accounts",
+          "--accounts-file",
           accounts.toString(),
-          "--transfers",
+          "--transfers-file",
           file(header, row).toString(),
           "--rejects",
           folder.resolve("rejects.csv").toString(),

@@ -99,10 +99,11 @@ final class ForkedLogTest extends PublicLogCase {
       assertThat(state(node)).as("without the witness").startsWith("log_forked");
       assertThat(signedSize(node)).isEqualTo(4);
       assertNoReceipt(node, "t6");
-      Ran earlier = node.client("transfer", "t1", "--receipt", folder.resolve("t1").toString());
+      Ran earlier =
+          node.client("transfer", "show", "t1", "--receipt", folder.resolve("t1").toString());
       assertThat(earlier.exitCode()).as(earlier.err()).isZero();
       assertThat(earlier.err()).contains("may contradict", "log_forked");
-      Ran monitor = node.client("monitor", "--state", folder.resolve("monitor").toString());
+      Ran monitor = node.client("log", "monitor", "--data", folder.resolve("monitor").toString());
       assertThat(monitor.exitCode()).as(monitor.err()).isEqualTo(1);
       assertThat(monitor.out()).contains("NOT INTACT", "log_forked");
       assertThat(node.get("/metrics").body()).contains("\ntallystick_public_log_forked 1.0");
@@ -146,7 +147,7 @@ final class ForkedLogTest extends PublicLogCase {
 
   private void assertNoReceipt(TestNode node, String transfer) {
     Path file = folder.resolve("receipt");
-    Ran ran = node.client("transfer", transfer, "--receipt", file.toString());
+    Ran ran = node.client("transfer", "show", transfer, "--receipt", file.toString());
     assertThat(ran.exitCode()).as(ran.err()).isEqualTo(1);
     assertThat(ran.err()).contains("is recorded", "log_forked", "begin a new origin");
     assertThat(file).doesNotExist();
@@ -157,13 +158,13 @@ final class ForkedLogTest extends PublicLogCase {
   }
 
   private static void receipt(TestNode node, Path file) {
-    Ran ran = node.client("transfer", "t1", "--receipt", file.toString());
+    Ran ran = node.client("transfer", "show", "t1", "--receipt", file.toString());
     assertThat(ran.exitCode()).as(ran.err()).isZero();
   }
 
   private int check(Path receipt, String policy) throws Exception {
     Path file = Files.writeString(folder.resolve("policy.txt"), policy);
-    return TestNode.command("receipt", "check", receipt.toString(), "--policy", file.toString())
+    return TestNode.command("receipt", "verify", receipt.toString(), "--policy", file.toString())
         .exitCode();
   }
 }

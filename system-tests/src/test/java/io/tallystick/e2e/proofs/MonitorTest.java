@@ -46,7 +46,8 @@ final class MonitorTest extends PublicLogCase {
   }
 
   private JsonNode monitor(TestNode node, int exitCode) throws Exception {
-    Ran ran = node.client("monitor", "--state", folder.resolve("monitor").toString(), "--json");
+    Ran ran =
+        node.client("log", "monitor", "--data", folder.resolve("monitor").toString(), "--json");
     assertThat(ran.exitCode()).as(ran.out() + ran.err()).isEqualTo(exitCode);
     return Json.mapper().readTree(ran.out());
   }
@@ -74,7 +75,7 @@ final class MonitorTest extends PublicLogCase {
     Path newest = folder.resolve("monitor/verified/checkpoint-" + height);
     byte[] intact = Files.readAllBytes(newest);
     Files.write(newest, Arrays.copyOf(intact, 20));
-    String[] command = {"monitor", "--state", folder.resolve("monitor").toString()};
+    String[] command = {"log", "monitor", "--data", folder.resolve("monitor").toString()};
     for (int run = 0; run < 2; run++) {
       Ran ran = node.client(command);
       assertThat(ran.exitCode()).as(ran.out()).isEqualTo(1);
@@ -126,7 +127,7 @@ final class MonitorTest extends PublicLogCase {
       assertThat(fault.path("code").asText()).isEqualTo("checkpoint_root");
       assertThat(fault.path("message").asText()).contains("this monitor has verified");
       Path receipt = folder.resolve("receipt");
-      assertThat(node.client("transfer", "t1", "--receipt", receipt.toString()).exitCode())
+      assertThat(node.client("transfer", "show", "t1", "--receipt", receipt.toString()).exitCode())
           .isEqualTo(1);
       assertThat(receipt).as("it would be invalid").doesNotExist();
     }

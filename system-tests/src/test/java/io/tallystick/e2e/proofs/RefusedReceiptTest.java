@@ -26,7 +26,7 @@ class RefusedReceiptTest {
       pay(node, "t-1", "a", "b");
       pay(node, "t-2", "b", "a");
 
-      Ran refused = node.client("transfer", "t-1", "--proof");
+      Ran refused = node.client("transfer", "show", "t-1", "--proof");
       assertThat(refused.exitCode()).isZero();
       assertThat(refused.out())
           .containsPattern("result +refused: exceeds_credits")
@@ -34,11 +34,11 @@ class RefusedReceiptTest {
           .containsPattern("recorded +20")
           .containsPattern("receipt +of a refusal, no money moved")
           .doesNotContain("settled", "holds");
-      assertThat(node.client("transfer", "t-1", "--proof", "--json").out())
+      assertThat(node.client("transfer", "show", "t-1", "--proof", "--json").out())
           .containsPattern("\"holds\" ?: ?true")
           .containsPattern("\"refused\" ?: ?true");
 
-      assertThat(node.client("transfer", "t-2", "--proof").out())
+      assertThat(node.client("transfer", "show", "t-2", "--proof").out())
           .containsPattern("settled +20")
           .containsPattern("receipt +valid")
           .doesNotContain("refus");

@@ -194,7 +194,7 @@ class HistoryModelTest {
         int hops = 1 + first % 4;
         Map<String, Long> found = new HashMap<>();
         for (JsonNode holding :
-            node.client("trace", posted.get(first).id(), "--hops", "" + hops, "--json")
+            node.client("transfer", "trace", posted.get(first).id(), "--hops", "" + hops, "--json")
                 .ok()
                 .json()
                 .path("holdings")) {
@@ -212,7 +212,9 @@ class HistoryModelTest {
   @Test
   void aTruncatedTraceSaysSoAndStillAddsUp() {
     JsonNode trace =
-        node.client("trace", posted.get(0).id(), "--transfers-max", "10", "--json").exits(1).json();
+        node.client("transfer", "trace", posted.get(0).id(), "--transfers-max", "10", "--json")
+            .exits(1)
+            .json();
     assertThat(trace.path("truncated").asBoolean()).isTrue();
     assertThat(trace.at("/holdings/0/amount").asLong()).isEqualTo(posted.get(0).amount());
   }

@@ -87,17 +87,17 @@ class SignedQuestionsTest {
         folder.resolve(name + ".json"),
         "{\"version\":0,\"approvers\":[\"%s\",\"%s\"],\"approvals\":1,\"change_approvals\":1}"
             .formatted(KeyIds.text(auditor.key.id()), KeyIds.text(alice.key.id())));
-    by("a", "account policy " + name + " --set ~" + name + ".json").ok();
+    by("a", "policy set " + name + " --file ~" + name + ".json").ok();
   }
 
   private static void approve(String account) {
     String id =
-        by("operator", "account approvals @a/" + account + " --json")
+        by("operator", "approval list @a/" + account + " --json")
             .ok()
             .json()
             .findValue("id")
             .asText();
-    by("alice", "account approve @a/" + account + " " + id + " --with ~alice.pem --json");
+    by("alice", "approval approve @a/" + account + " " + id + " --approver-key ~alice.pem --json");
   }
 
   @Test
@@ -107,14 +107,18 @@ class SignedQuestionsTest {
     Map.of("a", "100", "b", "2100", "acme", "2000", "audit", "2100")
         .forEach(
             (key, sum) ->
-                assertThat(by(key, "sums --code 71 --json").ok().json().findValuesAsText("sum"))
+                assertThat(
+                        by(key, "transfer sum --code 71 --json")
+                            .ok()
+                            .json()
+                            .findValuesAsText("sum"))
                     .as(key)
                     .containsExactly(sum));
-    assertThat(by("a", "sums --account @b/cash --json").exits(1).text())
+    assertThat(by("a", "transfer sum --account @b/cash --json").exits(1).text())
         .contains("account_not_found");
-    assertThat(by("a", "transfers --ledger EUR --code 71 --amount-min 2").ok().out())
+    assertThat(by("a", "transfer list --ledger EUR --code 71 --amount-min 2").ok().out())
         .contains("No matching");
-    assertThat(by("a", "trace s1 --json").exits(1).text()).contains("role_missing");
+    assertThat(by("a", "transfer trace s1 --json").exits(1).text()).contains("role_missing");
   }
 
   @Test
@@ -142,24 +146,24 @@ class SignedQuestionsTest {
     pay("a", "r1", "@acme/of-a", "@acme/issued", "150" + acme).ok();
     pay("a", "d1", "@acme/of-a", "@acme/of-b", "5" + acme).ok();
     pay("a", "d2", "@acme/of-a", "@acme/of-b", "9" + acme + " --flags pending").ok();
-    Awaitility.await().until(() -> by("acme", "transfer i2 --json").out().contains("expired"));
+    Awaitility.await().until(() -> by("acme", "transfer show i2 --json").out().contains("expired"));
 
-    by("acme", "ledger register ACME --csv ~register.csv").ok();
+    by("acme", "ledger holder list ACME --out ~register.csv").ok();
     assertThat(folder.resolve("register.csv"))
         .hasContent("owner,account,balance,holds\na,of-a,845,9\nb,of-b,35,0");
     assertThat(
-            by("audit", "ledger register ACME --json --at " + issued)
+            by("audit", "ledger holder list ACME --json --at " + issued)
                 .ok()
                 .json()
                 .findValuesAsText("balance"))
         .containsExactly("1000");
-    assertThat(by("acme", "ledger register ACME --through 2200-01-01 --json").exits(1).text())
+    assertThat(by("acme", "ledger holder list ACME --through 2200-01-01 --json").exits(1).text())
         .contains("time_not_final");
-    assertThat(by("a", "ledger register ACME").exits(1).text()).contains("may not read it");
-    assertThat(by("acme", "sums --ledger ACME --json").ok().json().findValuesAsText("sum"))
+    assertThat(by("a", "ledger holder list ACME").exits(1).text()).contains("may not read it");
+    assertThat(by("acme", "transfer sum --ledger ACME --json").ok().json().findValuesAsText("sum"))
         .containsExactly("1185");
 
-    assertThat(by("acme", "ledger supply ACME --receipt ~supply.txt").ok().out())
+    assertThat(by("acme", "ledger supply show ACME --receipt ~supply.txt").ok().out())
         .contains("880 ACME");
     Files.writeString(
         folder.resolve("policy.txt"),
@@ -181,7 +185,7 @@ class SignedQuestionsTest {
   private static Ran check(List<String> lines) throws IOException {
     Files.writeString(
         folder.resolve("saved.txt"), String.join("\r\n", lines), StandardCharsets.UTF_16);
-    return TestNode.command(words("receipt check ~saved.txt --policy ~policy.txt --json"));
+    return TestNode.command(words("receipt verify ~saved.txt --policy ~policy.txt --json"));
   }
 
   @Test
@@ -191,16 +195,16 @@ class SignedQuestionsTest {
     pay("b", "h0", "cash", "card", "9" + eur).ok();
     assertThat(pay("b", "h1", "card", "cash", "5 --flags pending" + eur).ok().out())
         .contains("transfer h1, held ");
-    assertThat(by("b", "transfer h1").ok().out()).contains("held ").doesNotContain("settled");
+    assertThat(by("b", "transfer show h1").ok().out()).contains("held ").doesNotContain("settled");
     String end = "transfer submit --ledger EUR --pending-id ";
     assertThat(by("b", end + "h1 --flags void_pending_transfer").ok().out()).contains(", voided ");
     pay("b", "h2", "card", "cash", "4 --flags pending" + eur).ok();
     assertThat(by("b", end + "h2 --flags post_pending_transfer --amount 3").ok().out())
         .contains(", settled ");
     pay("b", "h3", "cash", "card", "2 --flags pending --timeout 1" + eur).ok();
-    Awaitility.await().until(() -> by("b", "transfer h3 --json").out().contains("expired"));
+    Awaitility.await().until(() -> by("b", "transfer show h3 --json").out().contains("expired"));
 
-    List<String> lines = by("b", "account card --history").ok().out().lines().toList();
+    List<String> lines = by("b", "account show card --history").ok().out().lines().toList();
     assertThat(column(lines, "debit")).containsExactly("3.00");
     assertThat(column(lines, "credit")).containsExactly("9.00");
     assertThat(column(lines, "balance")).startsWith("6.00");
@@ -298,7 +302,9 @@ class SignedQuestionsTest {
     by("a", "policy set cold --file ~frozen.json").ok();
     Files.writeString(folder.resolve("one.csv"), "account\n@b/cash\n");
     assertThat(
-            by("audit", "screen --list ~one.csv --account @a/cold --with ~audit.pem --once")
+            by(
+                    "audit",
+                    "approval screen --list ~one.csv --account @a/cold --approver-key ~audit.pem --once")
                 .exits(1)
                 .out())
         .contains("a change of the policy");
@@ -322,7 +328,7 @@ class SignedQuestionsTest {
   })
   void theScreenWarnsIfTheOwnerCanChangeThePolicyAlone(
       String owner, int own, int required, boolean distinct, boolean warns) throws Exception {
-    by("operator", "participant change a --roles submit,read,admin,approve").ok();
+    by("operator", "participant update a --roles submit,read,admin,approve").ok();
     List<SignedClient> approvers = new ArrayList<>(List.of(auditor, alice));
     for (int added = 0; added < own; added++) {
       approvers.add(node.banks().key(owner, "approve"));
@@ -336,11 +342,14 @@ class SignedQuestionsTest {
                 required,
                 distinct));
     by(owner, "account create " + name + " --ledger EUR --code 1 --flags guarded").ok();
-    by(owner, "account policy " + name + " --set ~alone.json").ok();
+    by(owner, "policy set " + name + " --file ~alone.json").ok();
     Files.writeString(folder.resolve("any.csv"), "account\n@b/cash\n");
     String account = (owner.equals("a") ? "@a/" : "@/") + name;
     String said =
-        by("audit", "screen --list ~any.csv --with ~audit.pem --once --account " + account)
+        by(
+                "audit",
+                "approval screen --list ~any.csv --approver-key ~audit.pem --once --account "
+                    + account)
             .ok()
             .text();
     assertThat(said.contains("can change its policy alone")).as(said).isEqualTo(warns);
@@ -368,19 +377,20 @@ class SignedQuestionsTest {
     String terms =
         "\"approvers\":[\"%s\"],\"approvals\":1,\"approvals_above\":\"1000\",\"change_approvals\":0";
     String policy = terms.formatted(KeyIds.text(auditor.key.id()));
-    String screen = "screen --list ~petty.csv --with ~audit.pem --once --account @a/petty";
+    String screen =
+        "approval screen --list ~petty.csv --approver-key ~audit.pem --once --account @a/petty";
     String ten = "10 --ledger EUR --code 1";
     Files.writeString(folder.resolve("petty.csv"), "account\n@b/cash\n");
     by("a", "account create petty --ledger EUR --code 1 --flags guarded").ok();
     Files.writeString(folder.resolve("petty.json"), "{\"version\":0," + policy + "}");
-    by("a", "account policy petty --set ~petty.json").ok();
+    by("a", "policy set petty --file ~petty.json").ok();
     pay("a", "part-1", "petty", "cash", ten).ok();
     pay("a", "part-2", "petty", "cash", ten).ok();
     assertThat(by("audit", screen).ok().text()).contains("without a window");
 
     String window = ",\"windows\":[{\"seconds\":86400,\"amount_max\":\"3000\"}]}";
     Files.writeString(folder.resolve("petty.json"), "{\"version\":1," + policy + window);
-    by("a", "account policy petty --set ~petty.json").ok();
+    by("a", "policy set petty --file ~petty.json").ok();
     pay("a", "part-3", "petty", "cash", ten).ok();
     assertThat(pay("a", "part-4", "petty", "cash", ten + " --json").exits(1).text())
         .contains("window_amount");
@@ -400,14 +410,15 @@ class SignedQuestionsTest {
       zeros.append("zero-").append(id).append(",chf,@acme/francs,0,CHF,1\n");
     }
     Files.writeString(folder.resolve("zeros.csv"), zeros);
-    by("b", "import --transfers ~zeros.csv --rejects ~zeros-rejected.csv").ok();
+    by("b", "import --transfers-file ~zeros.csv --rejects ~zeros-rejected.csv").ok();
     by("acme", "account restrict francs").ok();
     assertThat(pay("b", "zero", "chf", "@acme/francs", "0" + chf).exits(1).text())
         .contains("credit_account_restricted");
     by("acme", "account create returns --ledger CHF" + LIMITED).ok();
     pay("b", "chf-2", "chf", "@acme/returns", "2" + chf).ok();
     pay("acme", "chf-3", "returns", "francs", "2" + chf).ok();
-    assertThat(by("acme", "ledger supply CHF --receipt ~chf.txt").ok().out()).contains("3.00 CHF");
+    assertThat(by("acme", "ledger supply show CHF --receipt ~chf.txt").ok().out())
+        .contains("3.00 CHF");
   }
 
   @Test
@@ -423,18 +434,19 @@ class SignedQuestionsTest {
     pay("acme", "to-usd", "mint", "@a/usd", "5" + usd).ok();
     pay("a", "u1", "usd", "@b/clean", "1" + usd).ok();
     Files.writeString(folder.resolve("holder.csv"), "account\n@b/listed\n");
-    String screen = "screen --list ~holder.csv --hops 2 --account @a/usd --with ~audit.pem --once";
+    String screen =
+        "approval screen --list ~holder.csv --hops 2 --account @a/usd --approver-key ~audit.pem --once";
     assertThat(by("audit", screen).ok().out()).contains("approved: @a/usd");
   }
 
   @Test
   void aColumnOwnerIsRefusedOnlyInAPrivateLedger() throws IOException {
     by("operator", "ledger create GUILD --id 30003 --scale 2 --registrar acme").ok();
-    String load = "import --accounts ~owners.csv --rejects ~rejects.csv";
+    String load = "import --accounts-file ~owners.csv --rejects ~rejects.csv";
     Path file = folder.resolve("owners.csv");
     Files.writeString(file, "account,currency,code,owner\nplain,EUR,1,b\nguild,GUILD,1,b\n");
     assertThat(by("acme", load).exits(1).text()).contains("'owner' it reads owning_participant");
-    by("acme", "account plain").exits(1);
+    by("acme", "account show plain").exits(1);
     Files.writeString(file, "account,currency,code,owner\nplain,EUR,1,Ann Smith\n");
     assertThat(by("acme", load).ok().text()).contains("skipped columns: \"owner\"");
   }
@@ -452,7 +464,7 @@ class SignedQuestionsTest {
 
     assertThat(by("a", "escrow release @acme/claim --amount 3200").ok().out())
         .contains("3200.00 CLUB");
-    assertThat(by("acme", "account payee --json").ok().json().path("credits_posted").asText())
+    assertThat(by("acme", "account show payee --json").ok().json().path("credits_posted").asText())
         .isEqualTo("320000");
   }
 
@@ -465,15 +477,16 @@ class SignedQuestionsTest {
     pay("b", "mn", "M", "N", "1 --ledger EUR --code 1").ok();
     pay("b", "np", "N", "P", "1 --ledger EUR --code 1").ok();
     String split =
-        "transfer split --debit vault --amount 10 --ledger EUR --code 5 --to @b/Q=1 --id ";
-    assertThat(by("a", split + "clean --to @b/R=1").exits(4).out())
+        "transfer split --debit vault --amount 10 --ledger EUR --code 5 --payee @b/Q=1 --id ";
+    assertThat(by("a", split + "clean --payee @b/R=1").exits(4).out())
         .contains("waiting for approvals");
-    by("a", split + "near --to @b/P=1").exits(4);
-    assertThat(by("a", split + "clean --to @b/R=1 --return --json").exits(1).text())
+    by("a", split + "near --payee @b/P=1").exits(4);
+    assertThat(by("a", split + "clean --payee @b/R=1 --return --json").exits(1).text())
         .contains("split_not_booked");
 
     Files.writeString(folder.resolve("listed.csv"), "account\n@b/M\nM\n");
-    String screen = "screen --list ~listed.csv --account @a/vault --with ~audit.pem --once";
+    String screen =
+        "approval screen --list ~listed.csv --account @a/vault --approver-key ~audit.pem --once";
     assertThat(by("alice", screen + " --json").exits(1).text()).contains("role_missing");
     assertThat(by("audit", screen).exits(1).text())
         .contains(
@@ -481,19 +494,19 @@ class SignedQuestionsTest {
             "@b/M - @b/N - @b/P",
             "replaces a second person",
             "do not exist: M");
-    by("a", split + "clean --to @b/R=1").ok();
-    by("a", split + "near --to @b/P=1").exits(4);
-    assertThat(by("b", "account Q --json").ok().json().path("credits_posted").asText())
+    by("a", split + "clean --payee @b/R=1").ok();
+    by("a", split + "near --payee @b/P=1").exits(4);
+    assertThat(by("b", "account show Q --json").ok().json().path("credits_posted").asText())
         .isEqualTo("500");
 
     // The waiting chain and a staged funding of the same split exclude each other.
-    by("a", split + "near --to @b/P=1 --staged").exits(4);
+    by("a", split + "near --payee @b/P=1 --staged").exits(4);
     approve("vault");
-    by("a", split + "near --to @b/P=1").ok();
+    by("a", split + "near --payee @b/P=1").ok();
     assertThat(by("operator", "approval list @a/vault --json").ok().json().findValue("id"))
         .as("the overtaken request has ended")
         .isNull();
-    assertThat(by("a", "account vault --json").ok().json().path("debits_posted").asText())
+    assertThat(by("a", "account show vault --json").ok().json().path("debits_posted").asText())
         .isEqualTo("2000");
   }
 }

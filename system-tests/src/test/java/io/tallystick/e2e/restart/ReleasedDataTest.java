@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.program.ledger.Codes;
 import io.tallystick.system.Launcher;
+import io.tallystick.system.StoredCommands;
 import io.tallystick.system.StoredFolders;
 import io.tallystick.system.TestNode;
 import java.io.IOException;
@@ -96,12 +97,12 @@ class ReleasedDataTest {
 
       assertThat(answers.required("repeats")).isNotEmpty();
       for (JsonNode command : answers.get("repeats")) {
-        tallystick.inThisJvm(clock, command.asText()).ok();
+        tallystick.inThisJvm(clock, StoredCommands.current(command.asText())).ok();
       }
 
       onlyNewKindsOfBookkeepingWereAdded(usedCodes, booked, transfers(node));
       showTheSame(answers, tallystick, clock);
-      if (answers.get("queries").has("fx queue list")) {
+      if (answers.get("queries").has("fx queue list") || answers.get("queries").has("queue list")) {
         tallystick.inThisJvm(clock, "queue pay-in A EUR 10 --reference new").ok();
         tallystick.inThisJvm(clock, "queue run").ok();
         assertThat(tallystick.inThisJvm(clock, "queue list A/P1").ok().out()).contains("settled");
@@ -184,7 +185,11 @@ class ReleasedDataTest {
   private static void showTheSame(JsonNode answers, Launcher tallystick, Clock clock) {
     assertThat(answers.required("queries")).isNotEmpty();
     for (Map.Entry<String, JsonNode> query : answers.get("queries").properties()) {
-      JsonNode now = tallystick.inThisJvm(clock, query.getKey() + " --json").ok().json();
+      JsonNode now =
+          tallystick
+              .inThisJvm(clock, StoredCommands.current(query.getKey()) + " --json")
+              .ok()
+              .json();
       keeps(query.getValue(), now, query.getKey());
     }
   }

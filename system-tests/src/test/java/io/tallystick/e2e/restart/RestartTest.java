@@ -37,12 +37,14 @@ class RestartTest {
           .contains("\"result\":\"exists\"");
       assertThat(node.post("/v1/transfers", TRANSFER.formatted("t-7", 8)).body())
           .contains("exists_with_different_amount");
-      assertThat(node.client("account", "bob").out()).contains("0.55").doesNotContain("final");
-      assertThat(node.client("account", "bob", "--through", "2099-01-01").out())
+      assertThat(node.client("account", "show", "bob").out())
+          .contains("0.55")
+          .doesNotContain("final");
+      assertThat(node.client("account", "show", "bob", "--through", "2099-01-01").out())
           .contains("0.55")
           .containsPattern("final +no: transfers can settle until then");
-      assertThat(node.client("transfer", "t-3").exitCode()).isZero();
-      assertThat(node.client("transfer", "t-none").exitCode()).isEqualTo(1);
+      assertThat(node.client("transfer", "show", "t-3").exitCode()).isZero();
+      assertThat(node.client("transfer", "show", "t-none").exitCode()).isEqualTo(1);
     }
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.system.Launcher;
+import io.tallystick.system.StoredCommands;
 import io.tallystick.system.StoredFolders;
 import io.tallystick.system.TestNode;
 import java.io.IOException;
@@ -50,18 +51,22 @@ class StoredProgramsTest {
       StoredNotes.arePrintedBack(node);
       List<JsonNode> before = postedMoney(node);
 
-      tallystick.inThisJvm("fx capture data/fx/fx/demo/trades-ALPHA.csv").ok();
+      tallystick.inThisJvm("fx trade import data/fx/fx/demo/trades-ALPHA.csv").ok();
       for (String program : List.of("cards", "fx")) {
         loadAgain(
             tallystick, program, work.resolve(Path.of("data", program, program, "bank/done")));
       }
 
       assertThat(postedMoney(node)).isEqualTo(before);
-      assertThat(tallystick.inThisJvm("cards check --json").ok().json().required("unbacked"))
+      assertThat(
+              tallystick.inThisJvm("cards posting check --json").ok().json().required("unbacked"))
           .isEmpty();
       for (String query : QUERIES) {
         if (answers.has(query)) {
-          keeps(answers.get(query), tallystick.inThisJvm(query + " --json").ok().json(), query);
+          keeps(
+              answers.get(query),
+              tallystick.inThisJvm(StoredCommands.current(query) + " --json").ok().json(),
+              query);
         }
       }
     }
@@ -70,7 +75,7 @@ class StoredProgramsTest {
   private static void loadAgain(Launcher tallystick, String program, Path done) throws IOException {
     if (Files.isDirectory(done)) {
       try (Stream<Path> files = Files.list(done)) {
-        tallystick.inThisJvm(program + " bank load", files.sorted().toArray()).ok();
+        tallystick.inThisJvm(program + " bank import", files.sorted().toArray()).ok();
       }
     }
   }

@@ -244,12 +244,12 @@ class ClientCertificateNodeTest {
 
   @Test
   void commandsAskByCertificate() throws Exception {
-    Ran issued = TestNode.command("tls", "client", pem("a"), "--ca", tls.toString());
+    Ran issued = TestNode.command("tls", "issue", pem("a"), "--ca", tls.toString());
     assertThat(issued.exitCode()).as(issued.err()).isZero();
     assertThat(issued.out()).contains("a.crt", KeyIds.text(keyA.id()));
-    assertThat(TestNode.command("tls", "client", pem("a"), "--ca", tls.toString()).err())
+    assertThat(TestNode.command("tls", "issue", pem("a"), "--ca", tls.toString()).err())
         .contains("already exists");
-    assertThat(TestNode.command("tls", "client", pem("operator"), "--ca", tls.toString()).err())
+    assertThat(TestNode.command("tls", "issue", pem("operator"), "--ca", tls.toString()).err())
         .isEmpty();
     assertThat(asked("operator", "participant", "list")).contains("bank-a", "bank-b");
     assertThat(
@@ -275,7 +275,7 @@ class ClientCertificateNodeTest {
         csv,
         "id,debit_account,credit_account,amount,currency,code\n"
             + "imported,main,@bank-b/main,0.05,EUR,1\n");
-    assertThat(asked("a", "import", "--transfers", csv.toString())).contains("transfers");
+    assertThat(asked("a", "import", "--transfers-file", csv.toString())).contains("transfers");
     assertThat(a.get("/v1/transfers/imported").body())
         .as("ids are the participant's own, as when it signs")
         .contains("\"created\"");

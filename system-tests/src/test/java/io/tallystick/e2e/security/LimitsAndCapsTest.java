@@ -81,8 +81,8 @@ class LimitsAndCapsTest {
   void onlyAnOperatorChangesACapAndOtherChangesKeepIt() throws Exception {
     SignedClient bank = member("capped");
     member("payee");
-    command("participant change capped --cap EUR=10.50").ok();
-    command("participant change capped --name Renamed").ok();
+    command("participant update capped --cap EUR=10.50").ok();
+    command("participant update capped --name Renamed").ok();
 
     assertThat(bank.result(TRANSFERS, payment("t", "main", "@payee/main", 1051)))
         .isEqualTo("exceeds_net_debit_cap");
@@ -112,11 +112,11 @@ class LimitsAndCapsTest {
       delimiter = '|',
       textBlock =
           """
-          participant change operator --cap EUR=5                 | 1 | cap_not_applicable
-          participant change operator --cap EUR                   | 2 | LEDGER=AMOUNT
-          participant change operator --cap EUR=1.001             | 2 | decimal places
-          participant change operator --cap XXX=5                 | 1 | XXX
-          participant change operator --cap EUR=5 --cap 978=6     | 1 | caps_malformed
+          participant update operator --cap EUR=5                 | 1 | cap_not_applicable
+          participant update operator --cap EUR                   | 2 | LEDGER=AMOUNT
+          participant update operator --cap EUR=1.001             | 2 | decimal places
+          participant update operator --cap XXX=5                 | 1 | XXX
+          participant update operator --cap EUR=5 --cap 978=6     | 1 | caps_malformed
           """)
   void aWrongCapIsRefusedWithItsRemedy(String line, int exitCode, String words) {
     assertThat(command(line).exits(exitCode).text()).contains(words);
@@ -189,7 +189,7 @@ class LimitsAndCapsTest {
     SignedClient first = new SignedClient(node.url(), SigningKey.generate());
     SignedClient till = new SignedClient(node.url(), SigningKey.generate());
     command(
-            "participant key add program --roles submit,read --limit mark:1:20:1:own,hold:1:20:1:any --public-key "
+            "participant key add program --roles submit,read --allow mark:1:20:1:own,hold:1:20:1:any --public-key "
                 + PublicKeyText.write(first.key.publicKey()))
         .ok();
     command(
@@ -219,7 +219,7 @@ class LimitsAndCapsTest {
         .hasSize(2);
     assertThat(
             command(
-                    "participant key add program --roles submit --limit hold:1:20 --public-key "
+                    "participant key add program --roles submit --allow hold:1:20 --public-key "
                         + PublicKeyText.write(till.key.publicKey()))
                 .exits(2)
                 .text())

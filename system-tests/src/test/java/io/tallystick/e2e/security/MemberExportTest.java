@@ -58,7 +58,7 @@ class MemberExportTest extends SignedCase {
 
     assertThat(ran.out()).containsPattern("transfers +2 +1 +1 +0");
     assertThat(ran.err()).doesNotContain("names ignored");
-    assertThat(done("a", "transfer", "x-2", "--json")).contains("\"'=A1&B1\"");
+    assertThat(done("a", "transfer", "show", "x-2", "--json")).contains("\"'=A1&B1\"");
   }
 
   @Test

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three real nodes with certificates of {@code tls dev}, which use TLS among themselves and with
+ * Three real nodes with certificates of {@code tls create}, which use TLS among themselves and with
  * clients.
  */
 @Tag("cluster")

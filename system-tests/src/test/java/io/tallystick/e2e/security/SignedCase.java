@@ -52,7 +52,7 @@ abstract class SignedCase {
   }
 
   JsonNode newKey(String name) throws IOException {
-    Ran ran = TestNode.command("key", "new", pem(name).toString(), "--json");
+    Ran ran = TestNode.command("key", "create", pem(name).toString(), "--json");
     assertThat(ran.exitCode()).as(ran.err()).isZero();
     printed.add(ran.out() + ran.err());
     return Json.mapper().readTree(ran.out());

@@ -52,7 +52,7 @@ class SignedCommandsTest extends SignedCase {
                 "--code",
                 "1"))
         .startsWith("created: transfer t-1");
-    assertThat(done("a", "account", "customer:1")).contains("12.50");
+    assertThat(done("a", "account", "show", "customer:1")).contains("12.50");
     assertThat(done("a", "status")).contains("settled");
     assertThat(done("a", "ledger", "list")).contains("EUR");
     assertThat(done("a", "participant", "show", "--participant", "bank-a"))
@@ -61,12 +61,13 @@ class SignedCommandsTest extends SignedCase {
         .contains("valid");
     assertThat(done("a", "participant", "list")).contains("bank-a").doesNotContain("operator");
     assertThat(done("operator", "participant", "list")).contains("bank-a").contains("operator");
-    Ran unsigned = node.client("account", "customer:1");
+    Ran unsigned = node.client("account", "show", "customer:1");
     assertThat(unsigned.exitCode()).isEqualTo(1);
     assertThat(unsigned.err()).contains("--key FILE");
-    Ran foreign = by("operator", "account", "customer:1");
+    Ran foreign = by("operator", "account", "show", "customer:1");
     assertThat(foreign.err()).contains("There is no account customer:1");
-    assertThat(done("operator", "account", "@bank-a/customer:1")).contains("@bank-a/customer:1");
+    assertThat(done("operator", "account", "show", "@bank-a/customer:1"))
+        .contains("@bank-a/customer:1");
   }
 
   @Test
@@ -163,11 +164,11 @@ class SignedCommandsTest extends SignedCase {
   @Test
   void aParticipantIsChangedByCommands() throws IOException {
     bankA();
-    done("operator", "participant", "change", "bank-a", "--suspended", "true");
+    done("operator", "participant", "update", "bank-a", "--suspended", "true");
     assertThat(by("a", "participant", "show", "bank-a").err()).contains("suspended");
-    done("operator", "participant", "change", "bank-a", "--suspended", "false", "--roles", "read");
+    done("operator", "participant", "update", "bank-a", "--suspended", "false", "--roles", "read");
     assertThat(done("a", "participant", "show", "bank-a")).contains("version").contains("read");
-    assertThat(by("a", "participant", "change", "bank-a", "--roles", "submit").err())
+    assertThat(by("a", "participant", "update", "bank-a", "--roles", "submit").err())
         .contains("role");
   }
 

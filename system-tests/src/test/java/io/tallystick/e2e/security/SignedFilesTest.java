@@ -30,9 +30,9 @@ class SignedFilesTest extends SignedCase {
             + "x-3,c:1,c:2,1.50,EUR,1,post_pending_transfer,17,\n");
     String[] command = {
       "import",
-      "--accounts",
+      "--accounts-file",
       accounts.toString(),
-      "--transfers",
+      "--transfers-file",
       transfers.toString(),
       "--rejects",
       folder.resolve("rejects.csv").toString(),
@@ -43,10 +43,10 @@ class SignedFilesTest extends SignedCase {
     JsonNode again = Json.mapper().readTree(done("a", command));
     assertThat(again.path("transfers").path("created").asInt()).as("%s", again).isZero();
     assertThat(again.path("rejects_file").isNull()).isTrue();
-    assertThat(done("a", "account", "c:1")).contains("2.75");
-    assertThat(done("a", "transfer", "x-3")).contains("1.50");
+    assertThat(done("a", "account", "show", "c:1")).contains("2.75");
+    assertThat(done("a", "transfer", "show", "x-3")).contains("1.50");
     Path exported = folder.resolve("exported.csv");
-    done("a", "export", "--accounts", exported.toString());
+    done("a", "export", "--accounts-file", exported.toString());
     assertThat(Files.readString(exported)).contains("c:1,EUR,100");
   }
 
@@ -66,16 +66,16 @@ class SignedFilesTest extends SignedCase {
             + "x-5,c:2,c:1,1,EUR,1,,,\n");
     assertThat(imported(accounts, transfers)).isEqualTo(5);
     Path exported = folder.resolve("exported.csv");
-    done("a", "export", "--transfers", exported.toString());
+    done("a", "export", "--transfers-file", exported.toString());
     assertThat(imported(accounts, exported)).isZero();
-    assertThat(done("a", "account", "c:1")).contains("5.75");
+    assertThat(done("a", "account", "show", "c:1")).contains("5.75");
 
     node.close();
     node = start("elsewhere");
     bankA();
     assertThat(imported(accounts, exported)).isEqualTo(5);
     assertThat(imported(accounts, exported)).isZero();
-    assertThat(done("a", "account", "c:1")).contains("5.75");
+    assertThat(done("a", "account", "show", "c:1")).contains("5.75");
   }
 
   @Test
@@ -93,10 +93,18 @@ class SignedFilesTest extends SignedCase {
     assertThat(imported(accounts, transfers)).isEqualTo(3);
     await()
         .atMost(60, TimeUnit.SECONDS)
-        .until(() -> done("a", "account", "2", "--json").contains("\"debits_pending\" : \"0\""));
+        .until(
+            () ->
+                done("a", "account", "show", "2", "--json").contains("\"debits_pending\" : \"0\""));
     Path movedAccounts = folder.resolve("moved-accounts.csv");
     Path moved = folder.resolve("moved.csv");
-    done("a", "export", "--accounts", movedAccounts.toString(), "--transfers", moved.toString());
+    done(
+        "a",
+        "export",
+        "--accounts-file",
+        movedAccounts.toString(),
+        "--transfers-file",
+        moved.toString());
     List<String> before = balances(movedAccounts);
 
     node.close();
@@ -104,7 +112,7 @@ class SignedFilesTest extends SignedCase {
     bankA();
     assertThat(imported(movedAccounts, moved)).as("with the void of what expired").isEqualTo(4);
     assertThat(imported(movedAccounts, moved)).isZero();
-    done("a", "export", "--accounts", accounts.toString());
+    done("a", "export", "--accounts-file", accounts.toString());
     assertThat(balances(accounts)).isEqualTo(before).contains("0.00,1.25,0.00,1.50");
   }
 
@@ -123,9 +131,9 @@ class SignedFilesTest extends SignedCase {
         done(
             "a",
             "import",
-            "--accounts",
+            "--accounts-file",
             accounts.toString(),
-            "--transfers",
+            "--transfers-file",
             transfers.toString(),
             "--rejects",
             folder.resolve("rejects.csv").toString(),

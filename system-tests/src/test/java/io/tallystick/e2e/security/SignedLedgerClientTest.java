@@ -77,7 +77,7 @@ class SignedLedgerClientTest {
 
   private static Path newKey(String name) {
     Path pem = folder.resolve(name + ".pem");
-    assertThat(TestNode.command("key", "new", pem.toString()).exitCode()).isZero();
+    assertThat(TestNode.command("key", "create", pem.toString()).exitCode()).isZero();
     return pem;
   }
 

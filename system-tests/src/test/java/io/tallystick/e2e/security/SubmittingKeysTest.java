@@ -111,15 +111,15 @@ class SubmittingKeysTest {
       KeyFile.write(pem, root);
     }
     String[] signed = {"--key", pem.toString()};
-    assertThat(run(node, signed, "transfer", "@bank-a/x-1")).contains("bank-a", id);
-    assertThat(run(node, signed, "transfers", "--signed-by", id))
+    assertThat(run(node, signed, "transfer", "show", "@bank-a/x-1")).contains("bank-a", id);
+    assertThat(run(node, signed, "transfer", "list", "--signed-by", id))
         .contains("x-1", "x-3")
         .doesNotContain("a-1");
-    assertThat(run(node, signed, "transfers", "--submitter", "bank-b"))
+    assertThat(run(node, signed, "transfer", "list", "--submitter", "bank-b"))
         .contains("b-1")
         .doesNotContain("a-1");
     Path file = folder.resolve("transfers.csv");
-    run(node, signed, "export", "--transfers", file.toString());
+    run(node, signed, "export", "--transfers-file", file.toString());
     assertThat(Files.readAllLines(file))
         .anySatisfy(line -> assertThat(line).contains(",submitter,key,"))
         .anySatisfy(line -> assertThat(line).contains(",x-1,bank-a," + id + ","));

@@ -261,16 +261,16 @@ class ContractsTest {
               hold("open", "payee").agent("main").build(),
               hold("lock", "payee").condition(EscrowTerms.conditionOf(SECRET)).build(),
               Transfer.withId("take").posts(TransferId.of("lock")).fulfilment(SECRET).build()));
-      first.client("export", "--accounts", accounts, "--transfers", transfers).ok();
+      first.client("export", "--accounts-file", accounts, "--transfers-file", transfers).ok();
     }
     try (TestNode second = TestNode.in(files.resolve("second")).embed();
         LedgerClient ledger = second.ledger()) {
       second
           .client(
               "import",
-              "--accounts",
+              "--accounts-file",
               accounts,
-              "--transfers",
+              "--transfers-file",
               transfers,
               "--rejects",
               files.resolve("rejects.csv").toString())

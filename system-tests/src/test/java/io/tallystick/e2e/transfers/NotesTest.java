@@ -68,10 +68,10 @@ public class NotesTest {
     assertThat(node.get("/v1/batches/" + height + "/records").body())
         .contains("Miete März ", "\"name\":\"t-1\"");
     assertThat(node.get("/v1/transfers/t-1/proof").statusCode()).isEqualTo(200);
-    assertThat(node.client("transfer", "t-1").out()).contains("Miete März 🏠");
-    assertThat(node.client("account", "a", "--history").out()).contains("invoice", "t-2");
+    assertThat(node.client("transfer", "show", "t-1").out()).contains("Miete März 🏠");
+    assertThat(node.client("account", "show", "a", "--history").out()).contains("invoice", "t-2");
     Path file = folder.resolveSibling(folder.getFileName() + "-transfers.csv");
-    assertThat(node.client("export", "--transfers", file.toString()).exitCode()).isZero();
+    assertThat(node.client("export", "--transfers-file", file.toString()).exitCode()).isZero();
     assertThat(Files.readString(file)).contains(",note,name,").contains(",invoice,t-2,");
   }
 

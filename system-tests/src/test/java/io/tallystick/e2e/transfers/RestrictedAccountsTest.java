@@ -49,7 +49,7 @@ class RestrictedAccountsTest {
   @BeforeAll
   static void start() throws IOException {
     for (String name : List.of("operator", "cards", "bank")) {
-      assertThat(TestNode.command("key", "new", pem(name).toString()).exitCode()).isZero();
+      assertThat(TestNode.command("key", "create", pem(name).toString()).exitCode()).isZero();
     }
     startNode();
     done("operator", "ledger create EUR");
@@ -159,7 +159,7 @@ class RestrictedAccountsTest {
     assertThat(done("cards", "account restrict old vault pool"))
         .isEqualTo(
             "restricted: account old\nrestricted: account vault\nalready restricted: account pool\n");
-    assertThat(done("cards", "account old")).contains("only its owner and operators");
+    assertThat(done("cards", "account show old")).contains("only its owner and operators");
     assertThat(program.createAccounts(old)).extracting(RowResult::result).containsOnly("exists");
     assertThat(result(member, earlier)).isEqualTo("exists");
     assertThat(result(member, payment("later", "air", "@cards/old"))).isEqualTo(RESTRICTED);
@@ -202,11 +202,11 @@ class RestrictedAccountsTest {
   @Test
   void anExportKeepsTheRestriction() throws IOException {
     Path file = folder.resolve("accounts.csv");
-    done("operator", "export --accounts", file);
+    done("operator", "export --accounts-file", file);
     assertThat(Files.readString(file)).contains("@cards/pool,EUR,1,history|restricted,");
 
     Files.writeString(file, "account,currency,code,flags\ncopy,EUR,1,history|restricted\n");
-    done("cards", "import --accounts", file);
+    done("cards", "import --accounts-file", file);
     assertThat(program.account("copy").orElseThrow().opened().flags())
         .containsExactlyInAnyOrder(AccountFlag.HISTORY, AccountFlag.RESTRICTED);
   }

@@ -181,9 +181,7 @@ final class BackOffice implements AutoCloseable {
               options -> new RemoteLedger(serverClient, Code::isOurs),
               (threads, report) -> new CollectedTasks(),
               () -> Duration.ofMillis(now().toEpochMilli()).toNanos());
-      assertThat(FxCommandLine.create(context, context).execute("serve"))
-          .as("%s", serverLog)
-          .isZero();
+      assertThat(FxCommandLine.create(context).execute("serve")).as("%s", serverLog).isZero();
     }
     int logged;
     do {

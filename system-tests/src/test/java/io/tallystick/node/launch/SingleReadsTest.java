@@ -82,7 +82,8 @@ class SingleReadsTest {
   private String shown(String id, String... more) {
     StringWriter out = new StringWriter();
     Console console = new Console(new PrintWriter(out), new PrintWriter(out), false);
-    List<String> command = new ArrayList<>(List.of("transfer", id, "--url", node.url().toString()));
+    List<String> command =
+        new ArrayList<>(List.of("transfer", "show", id, "--url", node.url().toString()));
     command.addAll(List.of(more));
     new Main(console, EmbeddedLauncher::new).run(command.toArray(String[]::new));
     return out.toString();

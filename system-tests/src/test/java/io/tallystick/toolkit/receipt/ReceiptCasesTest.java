@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code receipt check}, and {@code receipt.html} in a real Chromium, on {@code cases.txt}. */
+/** {@code receipt verify}, and {@code receipt.html} in a real Chromium, on {@code cases.txt}. */
 @Tag("ci")
 final class ReceiptCasesTest {
   private static final String PLAIN = "log {log}; quorum none";
@@ -78,7 +78,7 @@ final class ReceiptCasesTest {
     samples = new SampleReceipts();
     if (Browser.isInstalled()) {
       Path page = folder.resolve("receipt.html");
-      assertThat(CliRun.of("receipt", "page", page.toString()).exitCode()).isZero();
+      assertThat(CliRun.of("receipt", "page", "create", page.toString()).exitCode()).isZero();
       browser = Browser.start(folder.resolve("profile"));
       browser.open(page.toUri().toString());
     }
@@ -115,7 +115,7 @@ final class ReceiptCasesTest {
     Stream<String> arguments =
         Stream.of(
             "receipt",
-            "check",
+            "verify",
             Files.write(folder.resolve("receipt"), receipt).toString(),
             "--policy=" + Files.write(folder.resolve("policy"), policy));
     return CliRun.of(Stream.concat(arguments, Stream.of(options)).toArray(String[]::new));

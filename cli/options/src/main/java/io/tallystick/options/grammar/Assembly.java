@@ -44,9 +44,6 @@ final class Assembly {
             word instanceof Verb verb ? verb.command().get() : new GroupCommand(invocation));
     line.setCommandName(word.name());
     line.getCommandSpec().usageMessage().hidden(word.isHidden());
-    if (word instanceof Verb verb && verb.mayBeName() && !verb.wasParent()) {
-      HelpPages.ofAmbiguousVerb(line, place.path());
-    }
     if (word instanceof Noun noun) {
       int depth = place.path().size();
       place

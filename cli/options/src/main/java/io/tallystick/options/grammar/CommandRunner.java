@@ -6,9 +6,9 @@ import io.tallystick.options.ExitCode;
 import io.tallystick.options.ExplainedFailure;
 import io.tallystick.options.Failure;
 import io.tallystick.options.Invocation;
+import io.tallystick.options.grammar.Grammar.Place;
 import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
@@ -20,9 +20,9 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
- * Runs the commands of the engine and of every program. It translates released spellings, reports
- * failures as text or JSON, and checks that the output was written. It never ends the process and
- * keeps no state between commands.
+ * Runs the commands of the engine and of every program. It reports failures as text or JSON, and
+ * checks that the output was written. It never ends the process and keeps no state between
+ * commands.
  */
 public final class CommandRunner {
   /** Set to 1 to print the stack trace of a failure. */
@@ -56,13 +56,11 @@ public final class CommandRunner {
    */
   public int executeLiterally(List<String> typed) {
     try {
-      if (typed.equals(List.of(Spelling.HELP, HelpPages.EXIT_CODES))) {
+      if (typed.equals(List.of(HelpPages.HELP, HelpPages.EXIT_CODES))) {
         HelpPages.exitCodes().print(console.out());
         return ExitCode.DONE;
       }
-      OptionOrder order = OptionOrder.of(grammar, typed);
-      order.warnings().forEach(warning -> console.err().println("warning: " + warning));
-      return run(order.arguments());
+      return run(OptionOrder.of(grammar, typed));
     } finally {
       console.out().flush();
       console.err().flush();
@@ -73,27 +71,44 @@ public final class CommandRunner {
     return grammar;
   }
 
-  /** All commands under their current names, for completion and the reference. */
+  /** All commands, for completion and the reference. */
   public CommandLine commands() {
     return assemble(List.of());
   }
 
   /**
-   * Parses arguments of any release without running the command or asking a server.
+   * Parses arguments without running the command.
    *
    * @return the result for the last word
    * @throws ParameterException if they are invalid
    */
   public ParseResult parse(String... typed) {
-    List<String> ordered = OptionOrder.of(grammar, List.of(typed)).arguments();
-    return parse(firstValid(Spelling.of(grammar, ordered).candidates()));
+    return deepest(parse(OptionOrder.of(grammar, List.of(typed))));
   }
 
-  private ParseResult parse(List<String> arguments) {
-    return deepest(assemble(arguments).parseArgs(arguments.toArray(String[]::new)));
+  private ParseResult parse(List<String> ordered) {
+    List<String> arguments = untilUnknownWord(withHelpAsOption(ordered));
+    return assemble(arguments).parseArgs(arguments.toArray(String[]::new));
   }
 
-  /** A file may contain a released spelling, so it is read before the command is known. */
+  private static List<String> withHelpAsOption(List<String> arguments) {
+    return arguments.indexOf(HelpPages.HELP) == 0
+        ? Grammar.joined(arguments.subList(1, arguments.size()), List.of("--help"))
+        : arguments;
+  }
+
+  /** Before {@code --help}, picocli would overlook a word that is no command. */
+  private List<String> untilUnknownWord(List<String> arguments) {
+    Place known = grammar.find(arguments);
+    int next = known.path().size();
+    boolean isUnknown =
+        known.word() instanceof Noun
+            && next < arguments.size()
+            && !arguments.get(next).startsWith("-");
+    return isUnknown ? arguments.subList(0, next + 1) : arguments;
+  }
+
+  /** A file may contain the command's words, so it is read before the command is known. */
   private static List<String> withArgumentFiles(String... typed) {
     if (Stream.of(typed).noneMatch(argument -> argument.startsWith("@"))) {
       return List.of(typed);
@@ -108,53 +123,19 @@ public final class CommandRunner {
     return new Assembly(grammar, invocation, arguments).build();
   }
 
-  private List<String> choose(Spelling spelling) {
-    for (List<String> lookup : spelling.lookups()) {
-      if (command(lookup).orElse(this) instanceof Lookup record && record.exists()) {
-        List<String> path = grammar.find(spelling.candidates().get(0)).path();
-        console
-            .err()
-            .printf(
-                "This is the %s named %s. To run the command %s instead, add %s at the end.%n",
-                path.get(0), path.get(1), String.join(" ", path), Spelling.END_OF_OPTIONS);
-        return lookup;
-      }
-    }
-    return firstValid(spelling.candidates());
-  }
-
-  private List<String> firstValid(List<List<String>> candidates) {
-    int last = candidates.size() - 1;
-    return candidates.subList(0, last).stream()
-        .filter(arguments -> command(arguments).isPresent())
-        .findFirst()
-        .orElse(candidates.get(last));
-  }
-
-  /** The command with its options set; empty if the arguments are invalid. */
-  private Optional<Object> command(List<String> arguments) {
-    try {
-      return Optional.of(parse(arguments).commandSpec().userObject());
-    } catch (ParameterException invalid) {
-      return Optional.empty();
-    }
-  }
-
   private int run(List<String> ordered) {
-    Spelling spelling = Spelling.of(grammar, ordered);
     // Parsing may fail before the option is read.
     boolean asJson = ordered.contains(JSON);
     FailureReport applicable = report;
     try {
-      List<String> arguments = choose(spelling);
-      ParseResult parsed = assemble(arguments).parseArgs(arguments.toArray(String[]::new));
+      ParseResult parsed = parse(ordered);
       asJson = deepest(parsed).hasMatchedOption(JSON) || deepest(parsed).unmatched().contains(JSON);
       if (deepest(parsed).commandSpec().userObject() instanceof FailureReport own) {
         applicable = own;
       }
       return checkOutput(new CommandLine.RunLast().execute(parsed), applicable);
     } catch (ParameterException e) {
-      return reportUsage(e, Spelling.withoutHelp(ordered), asJson);
+      return reportUsage(e, asJson);
     } catch (RuntimeException | Error e) {
       Failure failure = applicable.explain(unwrap(e));
       console.err().println(asJson ? failure.json() : applicable.text(failure));
@@ -184,8 +165,8 @@ public final class CommandRunner {
     };
   }
 
-  private int reportUsage(ParameterException thrown, List<String> arguments, boolean asJson) {
-    Failure usage = UsageErrors.explain(thrown, grammar, arguments);
+  private int reportUsage(ParameterException thrown, boolean asJson) {
+    Failure usage = UsageErrors.explain(thrown, grammar);
     if (asJson) {
       console.err().println(usage.json());
     } else {

@@ -56,7 +56,7 @@ public record Grammar(String name, String description, List<Task> tasks, List<St
 
   Place root() {
     List<Word> words = tasks.stream().flatMap(task -> task.words().stream()).toList();
-    return new Place(List.of(), new Noun(name, description, words, false));
+    return new Place(List.of(), new Noun(name, description, words));
   }
 
   /** The last word of the grammar that the arguments reach; the root if they begin with none. */

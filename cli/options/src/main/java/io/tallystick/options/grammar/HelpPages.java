@@ -18,6 +18,8 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** The help of programs and nouns. That of a command is in its annotations. */
 final class HelpPages {
+  static final String HELP = "help";
+
   /** The argument of {@code help} that lists the exit codes. */
   static final String EXIT_CODES = "exit-codes";
 
@@ -27,16 +29,6 @@ final class HelpPages {
   static void ofNoun(CommandLine line, Noun noun) {
     line.getCommandSpec().usageMessage().description(noun.description());
     line.getHelpSectionMap().put(SECTION_KEY_FOOTER, HelpPages::borrowedExamples);
-  }
-
-  /** Warns that a record may take the verb's place; see {@link Lookup}. */
-  static void ofAmbiguousVerb(CommandLine line, List<String> path) {
-    UsageMessageSpec usage = line.getCommandSpec().usageMessage();
-    String warning =
-        "Scripts should end the command with --. Otherwise it may show the %s named %s, if one exists."
-            .formatted(path.get(0), path.get(1));
-    usage.description(
-        Grammar.joined(List.of(usage.description()), List.of(warning)).toArray(String[]::new));
   }
 
   private static String borrowedExamples(Help help) {
@@ -50,7 +42,7 @@ final class HelpPages {
   static void ofProgram(CommandLine line, Grammar grammar) {
     List<String> footer = new ArrayList<>(List.of("", "Examples:"));
     grammar.examples().forEach(words -> footer.add("  ./" + grammar.name() + " " + words));
-    footer.add("  ./" + grammar.name() + " " + Spelling.HELP + " " + EXIT_CODES);
+    footer.add("  ./" + grammar.name() + " " + HELP + " " + EXIT_CODES);
     UsageMessageSpec usage = line.getCommandSpec().usageMessage();
     usage.footer(footer.toArray(String[]::new));
     usage.sectionKeys(

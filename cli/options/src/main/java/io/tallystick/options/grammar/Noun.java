@@ -7,13 +7,8 @@ import java.util.List;
  *
  * @param words in the order of the help, which borrows the example of the first command
  */
-public record Noun(String name, String description, List<Word> words, boolean isHidden)
-    implements Word {
+public record Noun(String name, String description, List<Word> words) implements Word {
   public static Noun noun(String name, String description, Word... words) {
-    return new Noun(name, description, List.of(words), false);
-  }
-
-  public Noun hidden() {
-    return new Noun(name, description, words, true);
+    return new Noun(name, description, List.of(words));
   }
 }

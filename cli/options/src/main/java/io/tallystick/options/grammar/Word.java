@@ -6,5 +6,7 @@ public sealed interface Word permits Noun, Verb {
   String name();
 
   /** Whether help, completion and the reference leave it out. */
-  boolean isHidden();
+  default boolean isHidden() {
+    return false;
+  }
 }

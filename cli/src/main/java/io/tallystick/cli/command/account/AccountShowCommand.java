@@ -13,7 +13,6 @@ import io.tallystick.client.Ledgers;
 import io.tallystick.client.Pages;
 import io.tallystick.options.ExitCode;
 import io.tallystick.options.ThroughOption;
-import io.tallystick.options.grammar.Lookup;
 import io.tallystick.toolkit.format.Times;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +35,7 @@ import picocli.CommandLine.Parameters;
       "  ./tallystick account show customer:1 --at 2026-11-24T10:15:00Z",
       "  ./tallystick account show customer:1 --through 2026-11-30 --zone +01:00"
     })
-public final class AccountShowCommand extends ClientCommand implements Lookup {
+public final class AccountShowCommand extends ClientCommand {
   private static final int LIMIT_MAX = 8_190;
 
   @Parameters(index = "0", paramLabel = "NAME", description = "Name, number, UUID or internal id.")
@@ -60,11 +59,6 @@ public final class AccountShowCommand extends ClientCommand implements Lookup {
       defaultValue = "20",
       description = "Maximum number of transfers (default: ${DEFAULT-VALUE}).")
   int limit;
-
-  @Override
-  public boolean exists() {
-    return serverHas("/v1/accounts", name);
-  }
 
   @Override
   protected int run(LedgerClient client) {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.TerminalText;
 import io.tallystick.cli.console.Remedies;
-import io.tallystick.client.ApiClient;
 import io.tallystick.client.ClientOptions;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.LedgerInfo;
@@ -19,7 +18,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.ParameterException;
 
 /** Base class of commands that send requests to a server. */
 public abstract class ClientCommand extends ResultCommand implements FailureReport {
@@ -46,17 +44,6 @@ public abstract class ClientCommand extends ResultCommand implements FailureRepo
   @Override
   public final int exitCodeIfReaderLeft() {
     return ExitCode.READER_LEFT;
-  }
-
-  /** Whether the server has a resource; false if it cannot be asked. */
-  protected final boolean serverHas(String collection, String id) {
-    try (LedgerClient client = LedgerClient.connect(server.options())) {
-      client.api().get(collection + "/" + ApiClient.encode(id));
-      return true;
-    } catch (IOException | TallystickException | ParameterException unknown) {
-      // The command that runs instead reports the same failure.
-      return false;
-    }
   }
 
   /** Whether {@code --participant} must name the owner of the key. */

@@ -9,8 +9,6 @@ import io.tallystick.cli.command.common.UserData;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.TransferId;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,13 +41,6 @@ public final class EscrowCreateCommand extends SubmissionCommand {
       description = "The amount returns to the payer after this time: " + Seconds.FORMS + ".")
   long timeout;
 
-  /** Released options of {@code transfer submit}, which an escrow rarely needs. */
-  @Option(names = "--flags", split = ",", hidden = true)
-  List<String> flags = new ArrayList<>();
-
-  @Option(names = "--pending-id", hidden = true)
-  String pendingId;
-
   @Option(
       names = "--agent",
       paramLabel = "ACCOUNT",
@@ -67,8 +58,6 @@ public final class EscrowCreateCommand extends SubmissionCommand {
       Optional<String> condition,
       @JsonUnwrapped HoldOptions.Terms terms,
       long timeout,
-      List<String> flags,
-      Optional<String> pendingId,
       @JsonUnwrapped UserData userData) {}
 
   public EscrowCreateCommand() {
@@ -92,8 +81,6 @@ public final class EscrowCreateCommand extends SubmissionCommand {
         Optional.ofNullable(condition).map(typed -> hex("--condition", typed)),
         hold.terms(this, api),
         timeout,
-        flags,
-        optionalId("--pending-id", pendingId),
         references.userData(this));
   }
 

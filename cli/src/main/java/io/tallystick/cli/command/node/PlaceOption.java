@@ -33,7 +33,7 @@ public final class PlaceOption extends CommandOptions {
       defaultValue = "ledger",
       description =
           "ledger: holds a replica. gateway: serves HTTP and forwards requests to --peers, without"
-              + " being in that list, or to --ledger (default: ${DEFAULT-VALUE}).")
+              + " being in that list, or to --ledger-url (default: ${DEFAULT-VALUE}).")
   public String role;
 
   @Option(

@@ -8,7 +8,6 @@ import io.tallystick.client.ApiClient;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Ledgers;
 import io.tallystick.options.ExitCode;
-import io.tallystick.options.grammar.Lookup;
 import io.tallystick.toolkit.Toolkit;
 import io.tallystick.toolkit.receipt.LogState;
 import java.io.IOException;
@@ -28,7 +27,7 @@ import picocli.CommandLine.Parameters;
       "  ./tallystick transfer show t-1 --proof",
       "  ./tallystick transfer show t-1 --receipt payment.tlog-proof"
     })
-public final class TransferShowCommand extends ClientCommand implements Lookup {
+public final class TransferShowCommand extends ClientCommand {
   @Parameters(index = "0", paramLabel = "ID", description = "Name, number, UUID or internal id.")
   String id;
 
@@ -46,11 +45,6 @@ public final class TransferShowCommand extends ClientCommand implements Lookup {
   Path receiptFile;
 
   record Proved(JsonNode transfer, JsonNode receipt) {}
-
-  @Override
-  public boolean exists() {
-    return serverHas("/v1/transfers", id);
-  }
 
   @Override
   protected int run(LedgerClient client) throws IOException {

@@ -52,7 +52,11 @@ class PolicyRulesTest {
       String policy, long amount, long credited, int approved, String expected) {
     Verdict verdict =
         PolicyRules.judge(
-            policy(policy), new Debit(amount, new Id(0, credited), false), approved, use(), NOW);
+            policy(policy),
+            new Debit(amount, new Id(0, credited), false, false),
+            approved,
+            use(),
+            NOW);
     assertThat(words(verdict)).isEqualTo(expected);
   }
 
@@ -66,7 +70,7 @@ class PolicyRulesTest {
   })
   void whatClosesAnAccountNeedsApprovalsWhateverItsAmountIs(
       String policy, long amount, int approved, String expected) {
-    Debit closing = new Debit(amount, FRIEND, true);
+    Debit closing = new Debit(amount, FRIEND, true, false);
     assertThat(words(PolicyRules.judge(policy(policy), closing, approved, use(), NOW)))
         .isEqualTo(expected);
   }

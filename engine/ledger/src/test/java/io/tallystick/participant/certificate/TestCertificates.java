@@ -28,7 +28,7 @@ import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** Issues certificates for tests, with a CA created by {@code tls dev}. */
+/** Issues certificates for tests, with a CA created by {@code tls create}. */
 public final class TestCertificates {
   private final Path authority;
   private final X509Certificate ca;

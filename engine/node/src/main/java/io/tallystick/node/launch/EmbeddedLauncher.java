@@ -147,7 +147,7 @@ public final class EmbeddedLauncher implements NodeLauncher {
     }
     if (member) {
       throw NodeError.GATEWAY_PEERS_UNUSED.error(
-          "a gateway with URLs of ledger nodes (--ledger, tallystick.gateway.ledger-urls) is not part of"
+          "a gateway with URLs of ledger nodes (--ledger-url, tallystick.gateway.ledger-urls) is not part of"
               + " their cluster: omit either --peers or the URLs");
     }
     RelayNode.requireNoNodeCertificate(settings.http());
@@ -163,7 +163,7 @@ public final class EmbeddedLauncher implements NodeLauncher {
     if (security.signed()) {
       throw NodeError.GATEWAY_URLS_MISSING.error(
           "a gateway for signed requests must forward them unchanged over HTTP: replace --peers by"
-              + " the ledger nodes' URLs, --ledger https://HOST:PORT,… or tallystick.gateway.ledger-urls");
+              + " the ledger nodes' URLs, --ledger-url https://HOST:PORT,… or tallystick.gateway.ledger-urls");
     }
   }
 
@@ -171,7 +171,7 @@ public final class EmbeddedLauncher implements NodeLauncher {
     if (!member) {
       throw ConfigError.PEERS_MISSING.error(
           "a gateway requires ledger nodes: use --peers N=HOST:PORT,… to join their cluster, or"
-              + " --ledger https://HOST:PORT,… to forward all requests over HTTP");
+              + " --ledger-url https://HOST:PORT,… to forward all requests over HTTP");
     }
   }
 

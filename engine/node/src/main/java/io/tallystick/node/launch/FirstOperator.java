@@ -57,7 +57,7 @@ final class FirstOperator {
     if (security.operatorKey().isEmpty()) {
       throw NodeError.OPERATOR_KEY_MISSING.error(
           "requests must be signed, but no operator has a key yet: set tallystick.security.operator-key to"
-              + " the first operator's public key (tallystick key new creates one)");
+              + " the first operator's public key (tallystick key create creates one)");
     }
     make();
   }

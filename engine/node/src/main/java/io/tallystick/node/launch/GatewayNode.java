@@ -116,7 +116,7 @@ final class GatewayNode {
           "no leader found within {} ms; requests are refused until there is one. Check that the"
               + " nodes in --peers respond and can reach --remoting and, with TLS, that both"
               + " sides' certificates have the same CA. Ledger nodes that require signed requests"
-              + " do not accept gateways over remoting: use --ledger instead of --peers",
+              + " do not accept gateways over remoting: use --ledger-url instead of --peers",
           waitMs);
     }
   }

@@ -15,11 +15,6 @@ import io.tallystick.protocol.TransferRequest;
 public record Debit(long amount, Id credited, boolean closes, boolean decides) {
   private static final int CLOSING = TransferFlags.CLOSING_DEBIT | TransferFlags.CLOSING_CREDIT;
 
-  /** A debit that decides no escrow. */
-  public Debit(long amount, Id credited, boolean closes) {
-    this(amount, credited, closes, false);
-  }
-
   /**
    * Reads the debit from the request record at {@code at}. A node marks a decision by the flag
    * {@code escrow} without {@code pending}, which no valid transfer has.

@@ -133,7 +133,7 @@ class RecoveredDayTest {
 
     scheme.resell("A", "B", 100_00);
     settle(22);
-    assertThat(run("bank", "release", "--all")).isZero();
+    assertThat(run("bank", "order", "release", "--all")).isZero();
     scheme.ledger.approveAll();
     serveLater();
 
@@ -206,7 +206,7 @@ class RecoveredDayTest {
     String file = Files.write(folder.resolve("b.tcf"), content).toString();
     String[] submit = {
       "file",
-      "submit",
+      "import",
       file,
       "--keep-file",
       "--out",
@@ -241,12 +241,12 @@ class RecoveredDayTest {
     String file = Files.writeString(folder.resolve("a.tcf"), "").toString();
     String out = folder.resolve("out").toString();
 
-    assertThat(run("file", "submit", file, "--out", out, "--card-keys", keys.toString()))
+    assertThat(run("file", "import", file, "--out", out, "--card-keys", keys.toString()))
         .isEqualTo(1);
     assertThat(text.toString()).contains("card_keys_missing");
     assertThat(keys).doesNotExist();
 
-    run("file", "submit", file, "--out", out, "--card-keys", keys.toString(), "--new-card-keys");
+    run("file", "import", file, "--out", out, "--card-keys", keys.toString(), "--new-card-keys");
     assertThat(keys).exists();
   }
 }

@@ -26,8 +26,8 @@ public final class PostingCommands {
       Verb... more) {
     Stream<Word> common =
         Stream.of(
-            context.verb("check", check).alias("check"),
-            context.verb("quarantine", () -> new QuarantineCommand(program)).alias("quarantine"));
+            context.verb("check", check),
+            context.verb("quarantine", () -> new QuarantineCommand(program)));
     return noun(
         "posting",
         "Find and quarantine unauthorised postings on the program's accounts.",

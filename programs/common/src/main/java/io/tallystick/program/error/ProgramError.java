@@ -178,10 +178,6 @@ public enum ProgramError implements ErrorCode {
       "The ledger refused a transfer of the step, and the message has its"
           + " [result](errors.md#results-of-transfers). For `authorisation_required`, run `policy"
           + " set control`."),
-  UPGRADE_UNFINISHED(
-      UNSUPPORTED,
-      "A step for two people requires that all nodes and gateways are"
-          + " [upgraded](../operate/upgrade/from-0.5.md)."),
   VALUE_INVALID(
       INVALID,
       "A field of a trade has an invalid value. The message names the field and the rule.");

@@ -43,9 +43,6 @@ import java.util.stream.Stream;
  * finds.
  */
 final class ForeignMoney {
-  /** A server that started during an upgrade retries the restriction at this interval. */
-  private static final long RESTRICT_EVERY_NS = 60_000_000_000L;
-
   private final LedgerClient client;
   private final OwnAccounts own;
   private final Authorship authorship;
@@ -62,7 +59,6 @@ final class ForeignMoney {
   /** By currency, the latest time at which the sum was checked. */
   private final Map<String, Long> checkedNs = new HashMap<>();
 
-  private long listedNs;
   private int suspectsTaken;
 
   ForeignMoney(Ledger ledger, LedgerClient client, OwnAccounts own, Authorship authorship) {
@@ -92,12 +88,9 @@ final class ForeignMoney {
   /** Current balances of all accounts in the currencies of some. The book then explains them. */
   private BalanceSheet now(Collection<String> names) {
     BalanceSheet sheet = readWithOthers(names);
-    boolean isRestrictionDue =
-        own.hasUnrestricted() && sheet.timestampNs() - listedNs > RESTRICT_EVERY_NS;
-    if (isRestrictionDue || hasUnlisted(sheet) || !isBalanced(currencies(names), sheet)) {
-      // Another process may have opened accounts, or the group may have finished its upgrade.
+    if (hasUnlisted(sheet) || !isBalanced(currencies(names), sheet)) {
+      // Another process may have opened accounts.
       accounts = own.list();
-      listedNs = sheet.timestampNs();
       sheet = readWithOthers(names);
     }
     explain(currencies(names), sheet);

@@ -27,7 +27,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -115,15 +114,14 @@ final class OwnAccounts {
 
   /** Opens restricted accounts, and restricts those that exist. */
   private void create(List<NewAccount> rows) {
-    Optional<List<RowResult>> restricted = restriction.create(rows);
+    List<RowResult> restricted =
+        client.createAccounts(rows.stream().map(NewAccount::asRestricted).toList());
     boolean hasOlder =
         restricted.stream()
-            .flatMap(List::stream)
             .anyMatch(
                 row -> row.result().equals(AccountResult.EXISTS_WITH_DIFFERENT_FLAGS.wireName()));
     // Without the restriction the request compares the other flags.
-    List<RowResult> results =
-        restricted.isEmpty() || hasOlder ? client.createAccounts(rows) : restricted.get();
+    List<RowResult> results = hasOlder ? client.createAccounts(rows) : restricted;
     for (int row = 0; row < rows.size(); row++) {
       if (!results.get(row).isSettled()) {
         throw ProgramError.ACCOUNT_REFUSED.error(
@@ -141,11 +139,6 @@ final class OwnAccounts {
     if (client.account(Ops.CONTROL).filter(control -> !control.restricted()).isPresent()) {
       list();
     }
-  }
-
-  /** Whether accounts remain to be restricted. */
-  boolean hasUnrestricted() {
-    return restriction.isOutstanding();
   }
 
   /** Fails with {@code account_closed} if a foreign hold has closed an account of the marks. */

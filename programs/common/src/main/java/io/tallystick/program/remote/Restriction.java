@@ -3,9 +3,7 @@ package io.tallystick.program.remote;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.LedgerClient;
-import io.tallystick.client.NewAccount;
 import io.tallystick.client.RowResult;
-import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.Ops;
 import java.util.Collection;
@@ -16,37 +14,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Restricts accounts, so that no other participant can credit them. While the group cannot store
- * that, it warns once and leaves them as they are. Thread-safe.
+ * Restricts accounts, so that no other participant can credit them. If the ledger refuses, it warns
+ * once and leaves them as they are. Thread-safe.
  */
 final class Restriction {
   private final LedgerClient client;
   private final Consumer<String> warnings;
   private final AtomicBoolean hasWarned = new AtomicBoolean();
-  private volatile boolean isOutstanding;
 
   Restriction(LedgerClient client, Consumer<String> warnings) {
     this.client = client;
     this.warnings = warnings;
-  }
-
-  /** Whether accounts are known to be unrestricted. */
-  boolean isOutstanding() {
-    return isOutstanding;
-  }
-
-  /** Creates accounts as restricted ones; empty if the group cannot yet. */
-  Optional<List<RowResult>> create(List<NewAccount> rows) {
-    try {
-      return Optional.of(
-          client.createAccounts(rows.stream().map(NewAccount::asRestricted).toList()));
-    } catch (TallystickException e) {
-      if (!e.is(ProgramError.UPGRADE_UNFINISHED)) {
-        throw e;
-      }
-      postpone(e);
-      return Optional.empty();
-    }
   }
 
   /** Restricts all remaining accounts. {@code control} is last, so its flag stands for all. */
@@ -59,28 +37,19 @@ final class Restriction {
         Optional<RowResult> refusal =
             client.restrictAccounts(part).stream().filter(row -> !row.isSettled()).findFirst();
         if (refusal.isPresent()) {
-          postpone("the ledger refused: " + refusal.get().result());
+          warn("the ledger refused: " + refusal.get().result());
           return;
         }
       }
-      isOutstanding = false;
     } catch (TallystickException e) {
-      if (!e.is(ProgramError.UPGRADE_UNFINISHED) && e.kind() != ErrorKind.FORBIDDEN) {
+      if (e.kind() != ErrorKind.FORBIDDEN) {
         throw e;
       }
-      postpone(e);
+      warn("run any command with a key that has the role submit");
     }
   }
 
-  private void postpone(TallystickException refusal) {
-    postpone(
-        refusal.kind() == ErrorKind.FORBIDDEN
-            ? "run any command with a key that has the role submit"
-            : "upgrade all nodes, then run any command");
-  }
-
-  private void postpone(String remedy) {
-    isOutstanding = true;
+  private void warn(String remedy) {
     if (!hasWarned.getAndSet(true)) {
       warnings.accept(
           "accounts_unrestricted: other participants can still credit the program's accounts; "

@@ -1,7 +1,6 @@
 package io.tallystick.program.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.base.ErrorCode;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.client.Account;
@@ -12,7 +11,6 @@ import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Pages;
 import io.tallystick.client.RowResult;
 import io.tallystick.client.Transfer;
-import io.tallystick.client.TransferState;
 import io.tallystick.client.UserData;
 import io.tallystick.program.error.ProgramError;
 import io.tallystick.program.ledger.Movement;
@@ -26,16 +24,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BiConsumer;
 
 /** Reads the chains that wait for approval at {@link Ops#CONTROL}. */
 final class WaitingRows {
   private static final String PATH = "/v1/accounts/" + ApiClient.encode(Ops.CONTROL) + "/approvals";
-
-  /** An earlier release reads the path of the states as that of a transfer. */
-  private static final Set<ErrorCode> NOT_UPGRADED =
-      Set.of(ProgramError.METHOD_NOT_ALLOWED, ProgramError.UPGRADE_UNFINISHED);
 
   private final LedgerClient client;
   private final Map<String, String> names = new HashMap<>();
@@ -124,32 +117,14 @@ final class WaitingRows {
   /** Only the debit of {@code control} counts: other rows may have settled with a rival step. */
   static RequestState state(LedgerClient client, List<Posting> chain) {
     int approval = chain.stream().map(Ops::isApproval).toList().indexOf(true);
-    return switch (states(client, chain).get(approval).state()) {
+    List<Transfer> rows = chain.stream().map(Translation::transfer).toList();
+    return switch (client.states(rows).get(approval).state()) {
       case "not_found" -> RequestState.UNKNOWN;
       case "waiting" -> RequestState.WAITING;
       case "declined" -> RequestState.DECLINED;
       case "expired" -> RequestState.EXPIRED;
       default -> RequestState.DECIDED;
     };
-  }
-
-  /**
-   * The list of waiting requests is no substitute: it shows neither a decline nor an expiry, so a
-   * step could be requested again. The refusal is no outage, so a server continues its other work.
-   */
-  private static List<TransferState> states(LedgerClient client, List<Posting> chain) {
-    try {
-      return client.states(chain.stream().map(Translation::transfer).toList());
-    } catch (TallystickException e) {
-      if (!e.isAnyOf(NOT_UPGRADED)) {
-        throw e;
-      }
-      throw ProgramError.UPGRADE_UNFINISHED.error(
-          "this step was not requested, because a node or gateway of an earlier release cannot"
-              + " report the state of a request for approval. Upgrade all of them, then repeat the"
-              + " step",
-          e);
-    }
   }
 
   /** Some keys see only the internal ids of a request's accounts. */

@@ -1,6 +1,7 @@
 package io.tallystick.program.memory;
 
 import io.tallystick.client.Balances;
+import io.tallystick.client.EscrowTerms;
 import io.tallystick.client.SettledTransfer;
 import io.tallystick.client.Transfer;
 import io.tallystick.client.TransferId;
@@ -163,7 +164,12 @@ final class TransferIndex {
         StoredRecord.timestamp(record, 0),
         /* height= */ 0,
         submitter == 0 ? "" : ledger.members().code(submitter),
-        /* key= */ "");
+        /* key= */ "",
+        /* name= */ "",
+        /* agentOwner= */ "",
+        Optional.empty(),
+        /* reversedBy= */ "",
+        /* reversedAmount= */ 0);
   }
 
   private Row row(SettledTransfer stored) {
@@ -198,7 +204,8 @@ final class TransferIndex {
             own.data128().equals(Id.ZERO) ? inherited.data128() : own.data128(),
             own.data64() == 0 ? inherited.data64() : own.data64(),
             own.data32() == 0 ? inherited.data32() : own.data32()),
-        note == null ? "" : new String(note, StandardCharsets.UTF_8));
+        note == null ? "" : new String(note, StandardCharsets.UTF_8),
+        EscrowTerms.NONE);
   }
 
   /** A refusal may name a ledger that is not declared. */

@@ -21,34 +21,26 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class WaitingRowsTest {
   private static final List<Posting> STEP =
       List.of(Posting.of(new KeyedIds("test:").of("step"), 1, Ops.approval("marked")));
 
-  @ParameterizedTest
-  @CsvSource({
-    "405, method_not_allowed, upgrade_unfinished, Upgrade all of them, false",
-    "503, upgrade_unfinished, upgrade_unfinished, Upgrade all of them, false",
-    "503, no_leader,          no_leader,          from the node,       true"
-  })
-  void aStepWhoseStateCannotBeReadIsNotRequested(
-      int status, String answer, String code, String message, boolean isOutage) throws IOException {
+  @Test
+  void aStepWhoseStateCannotBeReadIsNotRequested() throws IOException {
     List<String> paths = new CopyOnWriteArrayList<>();
-    HttpServer node = refusing(status, answer, paths);
+    HttpServer node = refusing(503, "no_leader", paths);
     ClientOptions options = ClientOptions.of("http://127.0.0.1:" + node.getAddress().getPort());
     try (LedgerClient client = LedgerClient.connect(options.retryFor(Duration.ZERO))) {
       Ledger ledger = new RequestingLedger(new RemoteLedger(client, any -> true), Requester.SERVER);
 
       assertThatThrownBy(() -> ledger.submit(STEP).join())
-          .hasMessageContaining(message)
+          .hasMessageContaining("from the node")
           .isInstanceOfSatisfying(
               TallystickException.class,
               refusal -> {
-                assertThat(refusal.code()).isEqualTo(code);
-                assertThat(Failures.isOutage(refusal)).isEqualTo(isOutage);
+                assertThat(refusal.code()).isEqualTo("no_leader");
+                assertThat(Failures.isOutage(refusal)).isTrue();
               });
       assertThat(paths).containsExactly("/v1/transfers/state");
     } finally {

@@ -31,7 +31,7 @@ public final class BankCommands {
     return noun(
         "bank",
         "Import statements of settlement banks, follow payment orders, reconcile nostro accounts.",
-        verb("import", () -> new BankLoadCommand(folder)).alias("bank load"),
+        verb("import", () -> new BankLoadCommand(folder)),
         verb("reconcile", () -> new ReconcileCommand(folder)),
         noun(
             "statement",
@@ -45,30 +45,25 @@ public final class BankCommands {
     return noun(
         "order",
         "List and recall payment orders, and end those that the bank leaves in doubt.",
-        verb("list", OrdersCommand::new).alias("bank orders"),
+        verb("list", OrdersCommand::new),
         verb("recall", OrderEndCommands.Recall::new),
-        verb("withdraw", OrderEndCommands.Withdraw::new).alias("bank withdraw"),
-        verb("reject", () -> new OrderEndCommands.Reject(folder)).alias("bank reject"),
-        verb("confirm", OrderEndCommands.Confirm::new).alias("bank confirm"),
-        verb("release", ReleaseCommand::new).alias("bank release"));
+        verb("withdraw", OrderEndCommands.Withdraw::new),
+        verb("reject", () -> new OrderEndCommands.Reject(folder)),
+        verb("confirm", OrderEndCommands.Confirm::new),
+        verb("release", ReleaseCommand::new));
   }
 
   private Noun items(Path folder) {
     return noun(
         "item",
         "List and resolve open items: statement entries that could not be matched.",
-        verb("list", ItemsCommand::new).alias("bank items"),
-        verb("assign", OpenItemCommands.Assign::new).alias("bank assign"),
-        verb("match", OpenItemCommands.Match::new).alias("bank match"),
-        verb("return", () -> new ReturnCommand(folder))
-            .alias("bank return")
-            .optionAlias("--account", "--payer-account")
-            .optionAlias("--bic", "--payer-bic")
-            .optionAlias("--name", "--payer-name")
-            .optionAlias("--payments", "--out"),
-        verb("accept", OpenItemCommands.Accept::new).alias("bank accept"),
-        verb("dismiss", OpenItemCommands.Dismiss::new).alias("bank dismiss"),
-        verb("reopen", OpenItemCommands.TakeBack::new).alias("bank take-back"));
+        verb("list", ItemsCommand::new),
+        verb("assign", OpenItemCommands.Assign::new),
+        verb("match", OpenItemCommands.Match::new),
+        verb("return", () -> new ReturnCommand(folder)),
+        verb("accept", OpenItemCommands.Accept::new),
+        verb("dismiss", OpenItemCommands.Dismiss::new),
+        verb("reopen", OpenItemCommands.TakeBack::new));
   }
 
   private Verb verb(String name, Supplier<BankCommand> create) {

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code queue priority}, {@code hold}, {@code release} and {@code cancel}. */
+/** {@code queue update}, {@code hold}, {@code release} and {@code cancel}. */
 final class QueueChangeCommands {
   private QueueChangeCommands() {}
 

@@ -8,7 +8,7 @@ import io.tallystick.options.ProcessExit;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.queue.settle.chain.QueueCode;
 
-/** The program {@code ./tallystick queue}, also released as {@code lsm}. */
+/** The program {@code ./tallystick queue}. */
 public final class QueueMain {
   /** Enough to keep the ledger busy while the next requests are prepared. */
   private static final int BODIES_IN_FLIGHT = 4;
@@ -23,11 +23,8 @@ public final class QueueMain {
 
   /** Runs a command line, also inside another process, and returns its exit code. */
   public static int run(Invocation invocation, String... arguments) {
-    return QueueCommandLine.create(context(invocation)).execute(arguments);
-  }
-
-  /** Connects to a server, and reads only the queue's transfers. */
-  public static ProgramContext context(Invocation invocation) {
-    return new ProgramContext(invocation, at -> at.ledger(BODIES_IN_FLIGHT, QueueCode::isOurs));
+    return QueueCommandLine.create(
+            new ProgramContext(invocation, at -> at.ledger(BODIES_IN_FLIGHT, QueueCode::isOurs)))
+        .execute(arguments);
   }
 }

@@ -161,13 +161,13 @@ class QueueCommandTest {
     tells("run", "EUR: 3 (19.00) submitted, 2 (9.00) settled; waiting: normal 1 (10.00)");
     assertThat(text.toString().lines()).anyMatch(line -> line.startsWith("liquidity used "));
     tells("list A/P2 B/P3", "settled");
-    tells("priority A/P1 --to urgent", "A/P1 waiting: 10.00 EUR to B, urgent");
+    tells("update A/P1 --priority urgent", "A/P1 waiting: 10.00 EUR to B, urgent");
     tells("list --currency EUR --bank A --json", "\"priority\" : \"urgent\"");
     tells("cancel A/P1", "A/P1 cancelled");
     tells("list", "no payment waits");
     tells("pay-out B EUR 1 --reference 1", "done: 1.00 EUR");
     Path page = folder.resolve("queue.html");
-    tells("report EUR --output " + page, "The report is ");
+    tells("report EUR --out " + page, "The report is ");
     assertThat(page).content().contains("Delay against liquidity").contains("<polyline");
   }
 
@@ -176,8 +176,8 @@ class QueueCommandTest {
   void pointsForThousandsNeedAWord() throws IOException {
     Path file = folder.resolve("thousands.csv");
     Files.writeString(file, "payer;reference;payee;currency;amount\nNORTH;1;SOUTH;EUR;250.000\n");
-    refuses("load " + file, 1, "--decimal comma");
-    tells("load " + file + " --decimal comma", "1 payments entered");
+    refuses("import " + file, 1, "--decimal comma");
+    tells("import " + file + " --decimal comma", "1 payments entered");
     tells("list NORTH/1", "250,000.00");
   }
 
@@ -185,8 +185,8 @@ class QueueCommandTest {
   void aFileIsReadAsItsOptionsSay() throws IOException {
     Path file = folder.resolve("colons.csv");
     Files.writeString(file, "payer:reference:payee:currency:amount\nA:1:B:EUR:2.50\n");
-    refuses("load " + file, 1, "--separator");
-    tells("load " + file + " --separator :", "1 payments entered");
+    refuses("import " + file, 1, "--separator");
+    tells("import " + file + " --separator :", "1 payments entered");
     tells("list A/1", "2.50");
   }
 
@@ -198,19 +198,19 @@ class QueueCommandTest {
         "Payer;Reference;Payee;Currency;Amount;Priority\n"
             + "A;1;B;EUR;12,50;urgent\n"
             + "B;1;A;EUR;12,50;\n");
-    tells("load " + file, "2 payments entered");
+    tells("import " + file, "2 payments entered");
     tells("list A/1 B/1", "settled");
-    tells("load " + file, "EUR: 0 (0.00) submitted");
+    tells("import " + file, "EUR: 0 (0.00) submitted");
     Files.writeString(
         file, "payer,reference,payee,currency,amount\nA,2,B,EUR,1.00\nA,3,A,EUR,1.00\n");
-    refuses("load " + file, 1, "line 3: A cannot pay itself");
+    refuses("import " + file, 1, "line 3: A cannot pay itself");
     refuses("list A/2", 1, "payment_not_found");
     Files.writeString(file, "payer,reference,payee,currency,amount\nA,2,B,EUR,\n");
-    refuses("load " + file, 1, "line 2, amount \"\": a value is required");
+    refuses("import " + file, 1, "line 2, amount \"\": a value is required");
     Files.writeString(
         file,
         "payer,reference,payee,currency,amount,not_before\nA,2,B,EUR,1,2100-01-01 09:00:00Z\n");
-    tells("load " + file, "1 payments entered");
+    tells("import " + file, "1 payments entered");
     tells("list A/2", "2100-01-01T09:00:00Z");
   }
 

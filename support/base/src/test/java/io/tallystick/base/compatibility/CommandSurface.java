@@ -4,7 +4,6 @@ import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -18,24 +17,13 @@ public final class CommandSurface {
   private CommandSurface() {}
 
   /**
-   * Adds a command under one of its spellings.
-   *
    * @param command the object with picocli's annotations
-   * @param optionAliases current names of options, by their released names
    */
-  public static Surface add(
-      Surface surface, String words, Object command, Map<String, String> optionAliases) {
+  public static Surface add(Surface surface, String words, Object command) {
     CommandSpec spec = new CommandLine(command).getCommandSpec();
     surface.add(words);
     for (OptionSpec option : spec.options()) {
-      List<String> names = new ArrayList<>(List.of(option.names()));
-      optionAliases.forEach(
-          (released, current) -> {
-            if (option.equals(spec.findOption(current))) {
-              names.add(released);
-            }
-          });
-      add(surface, words, names, option);
+      add(surface, words, List.of(option.names()), option);
     }
     for (PositionalParamSpec argument : spec.positionalParameters()) {
       add(surface, words, List.of("argument " + (argument.index().min() + 1)), argument);

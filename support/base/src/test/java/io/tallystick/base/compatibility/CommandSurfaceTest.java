@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.DayOfWeek;
 import java.time.Month;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,8 +24,6 @@ class CommandSurfaceTest {
           --a/-a            | --a                      | run lost: -a
           --a hidden        | --b                      | run lost: --a
           --a               | --a hidden               |
-          --a int required  | --b int required was:--a |
-          --b int was:--a   | --b int                  | run lost: --a <int>
           --a               | --a; --b int required    | run now requires --b
           --a int           | --a int required         | run now requires --a
           --a int required  | --a int                  |
@@ -57,11 +53,10 @@ class CommandSurfaceTest {
 
   private static Surface surface(String arguments) {
     CommandSpec command = CommandSpec.create();
-    Map<String, String> aliases = new HashMap<>();
     for (String argument : arguments.split("; ")) {
       String[] words = argument.split(" ");
       if (argument.startsWith("-")) {
-        command.addOption(option(words, aliases));
+        command.addOption(option(words));
       } else {
         command.addPositional(
             PositionalParamSpec.builder()
@@ -71,10 +66,10 @@ class CommandSurfaceTest {
                 .build());
       }
     }
-    return CommandSurface.add(new Surface(), "run", command, aliases);
+    return CommandSurface.add(new Surface(), "run", command);
   }
 
-  private static OptionSpec option(String[] words, Map<String, String> aliases) {
+  private static OptionSpec option(String[] words) {
     OptionSpec.Builder option = OptionSpec.builder(words[0].split("/"));
     for (String trait : List.of(words).subList(1, words.length)) {
       switch (trait) {
@@ -88,7 +83,6 @@ class CommandSurfaceTest {
         case "required" -> option.required(true);
         case "hidden" -> option.hidden(true);
         case "split" -> option.splitRegex(",");
-        case "was:--a" -> aliases.put("--a", words[0]);
         default -> option.arity(trait);
       }
     }

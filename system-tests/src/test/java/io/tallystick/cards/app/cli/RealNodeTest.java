@@ -153,7 +153,7 @@ class RealNodeTest {
     String out = folder.resolve("out").toString();
     String keys = folder.resolve("keys.p12").toString();
     String[] submit = {
-      "file", "submit", file.toString(), "--keep", "--out", out, "--card-keys", keys
+      "file", "import", file.toString(), "--keep-file", "--out", out, "--card-keys", keys
     };
     assertThat(run(submit)).as(text).isEqualTo(1);
     assertThat(text).contains("2 accepted, 1 rejected").contains("1 arn_duplicate");

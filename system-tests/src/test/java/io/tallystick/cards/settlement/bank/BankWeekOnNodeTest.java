@@ -149,7 +149,8 @@ class BankWeekOnNodeTest {
     Files.writeString(
         tables.resolve("interchange.csv"),
         "kind,currency,product,mcc,region,entry,valid_from,ppm,fixed,min,max\nsale,,,,,,,100,,,\n");
-    assertThat(run(0, "load", tables.toString())).contains("nostros: 3 rows, loaded now");
+    assertThat(run(0, "table", "import", tables.toString()))
+        .contains("nostros: 3 rows, loaded now");
   }
 
   private static String bic(String member) {
@@ -216,13 +217,14 @@ class BankWeekOnNodeTest {
     String out = folder.resolve("out").toString();
     run(
         0,
+        "member",
         "pay-out",
         member,
         currency,
         amount,
         "--reference",
         reference,
-        "--payments",
+        "--out",
         out,
         "--further");
     return orders.find(PaymentOrder.payOut(member, currency, reference)).orElseThrow();
@@ -263,7 +265,7 @@ class BankWeekOnNodeTest {
     List<Path> sent = new ArrayList<>(messages);
     sent.addAll(messages.subList(0, messages.size() / 2));
     Collections.shuffle(sent, random);
-    List<String> command = new ArrayList<>(List.of("bank", "load"));
+    List<String> command = new ArrayList<>(List.of("bank", "import"));
     sent.forEach(file -> command.add(file.toString()));
     if (currency.equals(NODE_KILLS.get(day))) {
       try (Running program = beginLoading(command)) {

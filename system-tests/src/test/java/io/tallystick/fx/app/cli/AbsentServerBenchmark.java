@@ -15,7 +15,7 @@ class AbsentServerBenchmark {
   void itIsReportedWithinSeconds(@TempDir Path folder) {
     long began = System.nanoTime();
     Launcher.in(folder)
-        .run("fx", "trades", "--url", "http://127.0.0.1:" + FreePorts.next())
+        .run("fx", "trade", "list", "--url", "http://127.0.0.1:" + FreePorts.next())
         .exits(3);
     assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(10));
   }

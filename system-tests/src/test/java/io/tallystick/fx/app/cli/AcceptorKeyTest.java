@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The key that {@code cards acceptor-key} registers, on a node with signed requests. */
+/** The key that {@code cards acceptor key add} registers, on a node with signed requests. */
 @Tag("ci")
 class AcceptorKeyTest {
   private static final String CARD = "tok:41111111:0123456789abcdef0123456789abcdef:1111";
@@ -38,16 +38,16 @@ class AcceptorKeyTest {
     try (SignedDesk node = start();
         Network network = Network.of(node, folder, "cards").load();
         LedgerClient acceptor = node.client(key)) {
-      String register = "cards acceptor-key " + folder.resolve("acceptor.pem");
+      String register = "cards acceptor key add " + folder.resolve("acceptor.pem");
       assertThat(network.run(0, register)).startsWith("registered");
       assertThat(network.run(0, register)).startsWith("was registered before");
       assertThat(network.run(0, register))
           .contains("hold:650:650:650:own")
           .doesNotContain("Rotate");
-      assertThat(network.run(0, "cards acceptor-key " + unconfinedKey(network)))
+      assertThat(network.run(0, "cards acceptor key add " + unconfinedKey(network)))
           .contains("was registered before", "Rotate it")
           .doesNotContain(":own");
-      assertThat(network.run(1, "cards acceptor-key " + folder.resolve("cards/anna.pem")))
+      assertThat(network.run(1, "cards acceptor key add " + folder.resolve("cards/anna.pem")))
           .contains("key_refused");
       new RemoteLedger(network.anna, Code::isOurs).open(card.drafts());
       assertThat(result(network.anna, move(652, "iss:B:EUR", CARD, 100))).isEqualTo("created");
@@ -88,7 +88,7 @@ class AcceptorKeyTest {
           .containsOnly("created");
       assertThat(network.net(CARD)).isEqualTo(100);
 
-      assertThat(network.run(1, "cards check"))
+      assertThat(network.run(1, "cards posting check"))
           .as("Anna's funding had no approval")
           .containsPattern("card credit +1.00 EUR +iss:B:EUR")
           .contains("Unbacked credits: 1.");

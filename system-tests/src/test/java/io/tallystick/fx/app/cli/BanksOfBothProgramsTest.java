@@ -83,7 +83,7 @@ class BanksOfBothProgramsTest {
     for (Map.Entry<String, String> table : texts.entrySet()) {
       Files.writeString(tables.resolve(table.getKey() + ".csv"), table.getValue());
     }
-    run(0, program, "load " + tables);
+    run(0, program, "table import " + tables);
   }
 
   private static String account(String program) {
@@ -107,7 +107,7 @@ class BanksOfBothProgramsTest {
   /** Names of a program's orders, by pay-out. */
   private Map<String, String> orders(String program) {
     Map<String, String> names = new LinkedHashMap<>();
-    Matcher order = ORDER.matcher(run(0, program, "bank orders"));
+    Matcher order = ORDER.matcher(run(0, program, "bank order list"));
     while (order.find()) {
       names.put(order.group(1) + ' ' + order.group(2), order.group(3));
     }
@@ -122,9 +122,9 @@ class BanksOfBothProgramsTest {
         load(program);
         Path payIns =
             statement(program, 1, 0, 1_500, "C1000,NTRFA/in-1//R-1", "C500,NTRFB/in-1//R-2");
-        assertThat(run(0, program, "bank load " + payIns)).contains("2 pay in");
+        assertThat(run(0, program, "bank import " + payIns)).contains("2 pay in");
       }
-      assertThat(run(1, "fx", "bank load " + folder.resolve("cards-statement-1")))
+      assertThat(run(1, "fx", "bank import " + folder.resolve("cards-statement-1")))
           .contains("no row of nostros has the account 111 in EUR");
       for (String payOut : List.of("A EUR 100 --reference out-1", "B EUR 100 --reference out-1")) {
         for (String program : PROGRAMS) {
@@ -147,8 +147,8 @@ class BanksOfBothProgramsTest {
   }
 
   private String payOut(String program, String payOut) {
-    String line = "pay-out " + payOut;
-    return program.equals("cards") ? line + " --payments " + folder.resolve("out") : line;
+    String line = "member pay-out " + payOut;
+    return program.equals("cards") ? line + " --out " + folder.resolve("out") : line;
   }
 
   /** The bank executes one order and rejects the other; the other program does not know them. */
@@ -163,10 +163,10 @@ class BanksOfBothProgramsTest {
             """
                 .formatted(names.get("B out-1")));
     String other = program.equals("cards") ? "fx" : "cards";
-    assertThat(run(0, other, "bank load " + rejection))
+    assertThat(run(0, other, "bank import " + rejection))
         .contains("1 answer to orders of another program");
-    assertThat(run(0, program, "bank load " + rejection)).contains("1 answer to orders");
+    assertThat(run(0, program, "bank import " + rejection)).contains("1 answer to orders");
     Path debits = statement(program, 2, 1_500, 1_400, "D100,NTRF" + names.get("A out-1") + "//R-3");
-    assertThat(run(0, program, "bank load " + debits)).contains("1 order executed");
+    assertThat(run(0, program, "bank import " + debits)).contains("1 order executed");
   }
 }

@@ -55,7 +55,7 @@ class CommandsOnNodeTest {
   @Test
   void anAddressWhereNobodyAnswersIsReportedWithTheRemedy() {
     url = "http://127.0.0.1:" + FreePorts.next();
-    assertThat(run("trades")).isEqualTo(3);
+    assertThat(run("trade", "list")).isEqualTo(3);
     assertThat(text).contains("No server answers at " + url, "./tallystick start");
   }
 
@@ -78,7 +78,9 @@ class CommandsOnNodeTest {
       Matcher closed = Pattern.compile("value date (\\S+) is closed").matcher(text);
       assertThat(closed.find()).isTrue();
       String desk = folder.resolve("demo/fx").toString();
-      assertThat(run("report", closed.group(1), "--json", "--folder", desk)).as(text).isZero();
+      assertThat(run("value-date", "report", closed.group(1), "--json", "--folder", desk))
+          .as(text)
+          .isZero();
       assertThat(text)
           .contains("\"waits_for\" : \"FJORD\"")
           .containsPattern("\"paid_in_percent\" : 100.0,\\s+\"settled_percent\" : 100.0\\s+} ],");
@@ -127,7 +129,7 @@ class CommandsOnNodeTest {
       String rates = Files.readString(desk.resolve("tables/rates.csv"));
       Files.writeString(news.resolve("rates.csv"), rates.replace("CHF,1.15", "CHF,1.25"));
       String other = folder.resolve("other").toString();
-      assertThat(run("load", news.toString(), "--folder", other)).as(text).isZero();
+      assertThat(run("table", "import", news.toString(), "--folder", other)).as(text).isZero();
       await().until(() -> told.toString().contains("\"event\":\"tables\""));
       assertThat(desk.resolve("tables/rates.csv")).content().contains("CHF,1.25");
       itHasTheMetricsThatTheShippedFilesName(told.toString());

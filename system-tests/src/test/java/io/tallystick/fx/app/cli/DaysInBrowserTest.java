@@ -139,11 +139,11 @@ class DaysInBrowserTest {
             2,A,B,buy,EUR,USD,1000,1100.01,1.1,2026-11-10,2026-11-20
             2,B,A,sell,EUR,USD,1000,1100.00,1.1,2026-11-10,2026-11-20
             """);
-    fx(0, "load", tables.toString());
-    fx(0, "capture", trades.toString());
+    fx(0, "table", "import", tables.toString());
+    fx(0, "trade", "import", trades.toString());
     deskTime = Instant.parse("2026-11-12T17:00:00Z");
-    fx(0, "pay-in", "A", "EUR", "100", "--reference", "in");
-    fx(0, "pay-in", "D", "USD", "20", "--reference", "in");
+    fx(0, "member", "pay-in", "A", "EUR", "100", "--reference", "in");
+    fx(0, "member", "pay-in", "D", "USD", "20", "--reference", "in");
     fx(0, "value-date", "open", "2026-11-12");
     fx(1, "value-date", "close", "2026-11-12");
     deskTime = Instant.parse("2026-11-12T18:30:00Z");
@@ -178,7 +178,7 @@ class DaysInBrowserTest {
             at -> at.ledger(1, io.tallystick.fx.trades.ledger.Code::isOurs),
             () -> deskTime,
             Map.of());
-    return FxCommandLine.create(context, context).execute(arguments);
+    return FxCommandLine.create(context).execute(arguments);
   }
 
   /** Returns the address of the program's pages. */
@@ -408,7 +408,7 @@ class DaysInBrowserTest {
     await().atMost(WAIT).untilAsserted(() -> assertThat(browser.run(tasks).asText()).isEmpty());
 
     StringWriter defaults = new StringWriter();
-    run(defaults, "fx", "defaults");
+    run(defaults, "fx", "default", "list");
     assertThat(defaults.toString()).contains("no bank is in default");
     theTabSignsOnlyWhatItsDialogStates();
     typedAmountsAndFailuresAreRead();

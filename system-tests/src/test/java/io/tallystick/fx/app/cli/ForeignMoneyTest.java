@@ -112,30 +112,30 @@ class ForeignMoneyTest {
       network.openUnrestricted("pos:B:EUR", "EUR", 610, HISTORY);
       submit(member, network.credit(member, "set:B:EUR", MILLION).code(Codes.CARD_PAY_IN));
       submit(member, network.credit(member, "pos:B:EUR", 500));
-      network.load().runApproved("cards correct B EUR 750 --to A --reference d-1");
+      network.load().runApproved("cards position correct B EUR 750 --credit A --reference d-1");
 
       assertThat(network.run(0, "cards window close"))
           .contains("pos:B:EUR: unauthorised credit of 5.00 EUR by bank-b", "-750.00");
       assertThat(network.run(1, "cards window settle 1")).contains("B owes 750.00 and has 0.00");
-      assertThat(network.run(1, "cards pay-out B EUR 900000 --reference o-1"))
+      assertThat(network.run(1, "cards member pay-out B EUR 900000 --reference o-1"))
           .contains("member_overdue: B is overdue with 750.00 EUR");
-      assertThat(network.run(1, "cards check"))
+      assertThat(network.run(1, "cards posting check"))
           .containsPattern("set:B:EUR +credit +1,000,000.00 EUR +@bank-b/air:EUR +722 +bank-b");
-      network.run(0, "fx check");
+      network.run(0, "fx posting check");
 
-      network.run(0, "cards quarantine");
+      network.run(0, "cards posting quarantine");
       assertThat(network.net("set:B:EUR")).as("before the approval").isEqualTo(MILLION);
-      network.runApproved("cards quarantine");
+      network.runApproved("cards posting quarantine");
       assertThat(network.net("set:B:EUR")).isZero();
       assertThat(network.net("quarantine:EUR")).isEqualTo(MILLION + 500);
-      network.run(0, "cards check");
+      network.run(0, "cards posting check");
 
-      network.runApproved("cards pay-in B EUR 750 --reference in-1");
+      network.runApproved("cards member pay-in B EUR 750 --reference in-1");
       network.run(0, "cards window settle 1");
       assertThat(network.run(0, "cards window close")).doesNotContain("foreign", "5.00");
       for (int window = 1; window <= 2; window++) {
         Path out = folder.resolve("statements");
-        network.run(0, "cards report %d --out %s --reports %s".formatted(window, out, out));
+        network.run(0, "cards window report %d --out %s --report %s".formatted(window, out, out));
       }
       assertThat(network.net("pos:B:EUR")).isZero();
       assertThat(network.net("set:A:EUR")).isEqualTo(75_000);
@@ -152,7 +152,7 @@ class ForeignMoneyTest {
       for (String account : List.of("fx:B:SGD", "nostro:SGD", "pay:A:EUR")) {
         submit(member, network.credit(member, account, MILLION));
       }
-      network.load().runApproved("fx pay-in A HKD 6100.00 --reference in-1");
+      network.load().runApproved("fx member pay-in A HKD 6100.00 --reference in-1");
       String terms = ",SGD,HKD,1000.00,6100.00,6.1," + today + ',' + today;
       Path trades =
           network.write(
@@ -161,23 +161,24 @@ class ForeignMoneyTest {
                   + "trade_date,value_date",
               "17,A,B,buy" + terms,
               "9,B,A,sell" + terms);
-      network.runTwice("fx capture " + trades);
+      network.runTwice("fx trade import " + trades);
       network.run(0, "fx value-date open " + today);
 
-      network.run(1, "fx settle");
-      assertThat(network.run(1, "fx pay-out B SGD 900 --reference o-1")).contains("funds_missing");
-      network.run(0, "fx queue run");
-      assertThat(network.run(0, "fx queue list A/P1")).contains("waiting");
-      assertThat(network.run(1, "fx queue pay-out A EUR 5 --reference o-1"))
+      network.run(1, "fx value-date settle");
+      assertThat(network.run(1, "fx member pay-out B SGD 900 --reference o-1"))
           .contains("funds_missing");
-      assertThat(network.run(1, "fx check")).contains("fx:B:SGD", "nostro:SGD", "pay:A:EUR");
+      network.run(0, "queue run");
+      assertThat(network.run(0, "queue list A/P1")).contains("waiting");
+      assertThat(network.run(1, "queue pay-out A EUR 5 --reference o-1")).contains("funds_missing");
+      assertThat(network.run(1, "fx posting check"))
+          .contains("fx:B:SGD", "nostro:SGD", "pay:A:EUR");
 
-      network.runApproved("fx pay-in B SGD 1000.00 --reference in-1");
-      network.run(0, "fx settle");
+      network.runApproved("fx member pay-in B SGD 1000.00 --reference in-1");
+      network.run(0, "fx value-date settle");
       assertThat(network.run(0, "fx value-date close " + today))
           .contains("fx:B:SGD: unauthorised credit of 1,000,000.00 SGD by bank-b");
-      network.runApproved("fx quarantine");
-      network.run(0, "fx check");
+      network.runApproved("fx posting quarantine");
+      network.run(0, "fx posting check");
       assertThat(network.net("fx:B:SGD")).isZero();
       assertThat(network.net("nostro:SGD")).isEqualTo(100_000);
     }
@@ -198,11 +199,11 @@ class ForeignMoneyTest {
       }
       network.load();
 
-      assertThat(network.runApproved("cards quarantine")).contains("set:A:EUR is full");
+      assertThat(network.runApproved("cards posting quarantine")).contains("set:A:EUR is full");
       assertThat(List.of("quarantine:EUR", "quarantine:EUR:2"))
           .map(network::net)
           .containsOnly(most);
-      assertThat(network.run(0, "cards check"))
+      assertThat(network.run(0, "cards posting check"))
           .contains("set:B:EUR is full: it can take only 0.10 EUR more", "#full-accounts");
     }
   }
@@ -224,15 +225,15 @@ class ForeignMoneyTest {
       submit(anna, move("pay:B:EUR", "ext:B:EUR", 80_000, "EUR").code(Codes.QUEUE_PAY_OUT));
       submit(anna, move("fx:B:SGD", "ext:B:SGD", 70_000, "SGD").code(Codes.FX_PAY_OUT));
       submit(anna, move("nostro:SGD", "outside:SGD", 70_000, "SGD").code(Codes.FX_PAY_OUT));
-      network.run(1, "cards pay-out B EUR 100 --reference o-1");
-      network.runApproved("fx pay-in B HKD 100.00 --reference in-1");
-      assertThat(network.run(1, "fx pay-out B HKD 100.00 --reference o-1"))
+      network.run(1, "cards member pay-out B EUR 100 --reference o-1");
+      network.runApproved("fx member pay-in B HKD 100.00 --reference in-1");
+      assertThat(network.run(1, "fx member pay-out B HKD 100.00 --reference o-1"))
           .as("without the foreign money, B is short of SGD")
           .contains("bank_short: B is short");
 
-      assertThat(network.runApproved("cards quarantine"))
+      assertThat(network.runApproved("cards posting quarantine"))
           .containsPattern("1,000.00 EUR +900.00 EUR +cards-owes:B:EUR");
-      network.runApproved("fx quarantine");
+      network.runApproved("fx posting quarantine");
       assertThat(List.of("cards-owes:B:EUR", "queue-owes:B:EUR", "fx-owes:B:SGD"))
           .map(network::net)
           .containsExactly(-90_000L, -80_000L, -70_000L);
@@ -240,21 +241,21 @@ class ForeignMoneyTest {
           .map(network::net)
           .containsOnly(0L);
 
-      assertThat(network.run(0, "fx schedule")).containsPattern("B +SGD .* 700.00");
+      assertThat(network.run(0, "fx schedule show")).containsPattern("B +SGD .* 700.00");
 
-      network.runApproved("cards pay-in B EUR 1000 --reference in-1");
-      network.run(1, "cards pay-out B EUR 100.01 --reference o-2");
-      network.runTwice("cards pay-out B EUR 100.00 --reference o-3");
+      network.runApproved("cards member pay-in B EUR 1000 --reference in-1");
+      network.run(1, "cards member pay-out B EUR 100.01 --reference o-2");
+      network.runTwice("cards member pay-out B EUR 100.00 --reference o-3");
       assertThat(network.net("cards-owes:B:EUR")).isZero();
 
-      network.runApproved("fx queue pay-in B EUR 1000 --reference in-1");
+      network.runApproved("queue pay-in B EUR 1000 --reference in-1");
       assertThat(network.net("queue-owes:B:EUR")).isZero();
-      assertThat(network.run(1, "fx queue pay-out B EUR 200.00 --reference o-1"))
+      assertThat(network.run(1, "queue pay-out B EUR 200.00 --reference o-1"))
           .as("while B owes the desk")
           .contains("member_owes");
-      network.runApproved("fx pay-in B SGD 700.00 --reference in-1");
-      network.run(1, "fx queue pay-out B EUR 200.01 --reference o-1");
-      network.runTwice("fx queue pay-out B EUR 200.00 --reference o-1");
+      network.runApproved("fx member pay-in B SGD 700.00 --reference in-1");
+      network.run(1, "queue pay-out B EUR 200.01 --reference o-1");
+      network.runTwice("queue pay-out B EUR 200.00 --reference o-1");
     }
   }
 
@@ -265,14 +266,14 @@ class ForeignMoneyTest {
     try (Network network = Network.of(node, folder, "inside").load();
         LedgerClient secondOperator = node.client(key)) {
       Function<String, String> at = network::named;
-      network.runApproved("cards pay-in B EUR 100 --reference in-1");
+      network.runApproved("cards member pay-in B EUR 100 --reference in-1");
       submit(network.anna, move("ext:B:EUR", "set:B:EUR", 7_000, "EUR"));
       submit(network.anna, move("pos:A:EUR", "pos:B:EUR", 500, "EUR"));
       submit(
           secondOperator,
           move(at.apply("ext:B:EUR"), at.apply("set:B:EUR"), 900, "EUR").code(Codes.CARD_PAY_IN));
 
-      assertThat(network.run(1, "cards pay-out B EUR 100.01 --reference o-1"))
+      assertThat(network.run(1, "cards member pay-out B EUR 100.01 --reference o-1"))
           .contains("B has 100.00");
       assertThat(network.run(0, "cards window close"))
           .contains("set:B:EUR: unauthorised credit of 79.00 EUR")
@@ -284,7 +285,7 @@ class ForeignMoneyTest {
   void anOperatorsCreditsDebitsAndHoldsAreNoDeadEnd() throws IOException {
     try (Network network = Network.of(node, folder, "meddled").load()) {
       Function<String, String> at = network::named;
-      network.runApproved("cards pay-in A EUR 100 --reference in-1");
+      network.runApproved("cards member pay-in A EUR 100 --reference in-1");
       submit(operator, network.credit(operator, "pos:B:EUR", 500));
       submit(operator, move(at.apply("pos:A:EUR"), "air:EUR", 300, "EUR"));
       submit(
@@ -301,15 +302,16 @@ class ForeignMoneyTest {
       assertThat(network.run(0, "cards window close"))
           .contains("pos:A:EUR: unauthorised debit of 3.00 EUR by operator")
           .contains("col:A:EUR: closed by an unauthorised hold");
-      network.run(1, "cards pay-out B EUR 1 --reference o-1");
-      assertThat(network.run(1, "cards pay-out A EUR 100 --reference o-1")).contains("70.00");
-      assertThat(network.run(1, "cards check"))
+      network.run(1, "cards member pay-out B EUR 1 --reference o-1");
+      assertThat(network.run(1, "cards member pay-out A EUR 100 --reference o-1"))
+          .contains("70.00");
+      assertThat(network.run(1, "cards posting check"))
           .containsPattern("set:A:EUR +held debit +10.00 EUR .* operator");
 
-      network.runApproved("cards quarantine");
-      network.run(0, "cards check");
+      network.runApproved("cards posting quarantine");
+      network.run(0, "cards posting check");
       network.run(0, "cards window close");
-      network.runTwice("cards pay-out A EUR 100 --reference o-1");
+      network.runTwice("cards member pay-out A EUR 100 --reference o-1");
       assertThat(List.of("pos:A:EUR", "pos:B:EUR", "set:A:EUR", "set:B:EUR", "ext:B:EUR"))
           .map(network::net)
           .containsOnly(0L);
@@ -325,7 +327,7 @@ class ForeignMoneyTest {
       openBalance(network, "pay:LEFT:EUR", "EUR", 860);
       network.openUnrestricted("nostro:YZ", "EUR", 200);
 
-      network.run(0, "fx queue list");
+      network.run(0, "queue list");
       assertThat(network.anna.accounts(AccountQuery.ALL).filter(one -> !one.restricted()))
           .as("only the account that no program opened")
           .map(Account::id)
@@ -363,7 +365,7 @@ class ForeignMoneyTest {
           .containsExactly("id_not_in_scope");
       assertThatThrownBy(() -> member.createLedger("JPY")).hasMessageContaining("role");
 
-      network.load().run(0, "cards pay-in B EUR 750 --reference in-1");
+      network.load().run(0, "cards member pay-in B EUR 750 --reference in-1");
       member.createAccounts(List.of(NewAccount.of("asker", "OPS", 1)));
       for (Transfer.Builder attempt :
           List.of(
@@ -407,15 +409,15 @@ class ForeignMoneyTest {
 
       assertThat(network.run(1, "cards window close"))
           .contains("set:B:EUR: unauthorised hold", "account_closed");
-      assertThat(network.run(1, "cards check"))
+      assertThat(network.run(1, "cards posting check"))
           .containsPattern("set:B:EUR +held credit +1,000,000.00 EUR .* bank-b");
-      assertThat(network.run(1, "cards quarantine")).contains("--operator-key");
+      assertThat(network.run(1, "cards posting quarantine")).contains("--operator-key");
 
       Path key = folder.resolve("operator.pem");
       KeyFile.write(key, node.operator);
-      network.runApproved("cards quarantine --operator-key " + key);
+      network.runApproved("cards posting quarantine --operator-key " + key);
       assertThat(member.transfer(hold.id()).orElseThrow().pendingState()).isEqualTo("voided");
-      network.run(0, "cards check");
+      network.run(0, "cards posting check");
       assertThat(network.run(0, "cards window close")).contains("window 1 ");
     }
   }
@@ -424,7 +426,7 @@ class ForeignMoneyTest {
   @Test
   void renewalsHideNothingForeignAndSplitNoChain() throws IOException {
     try (Network network = Network.of(node, folder, "renewed").load()) {
-      network.runApproved("cards pay-in A EUR 100 --reference in-1");
+      network.runApproved("cards member pay-in A EUR 100 --reference in-1");
       submit(operator, network.credit(operator, "mark", 7).code(LeasedProgram.FX_CODE));
       for (int code : List.of(LeasedProgram.CARDS_CODE, 9)) {
         submit(
@@ -436,14 +438,14 @@ class ForeignMoneyTest {
       submit(operator, network.credit(operator, "pos:B:EUR", 500));
       submit(operator, move(network.named("set:A:EUR"), "air:EUR", 2_000, "EUR"));
       renew(network);
-      assertThat(network.run(1, "cards check"))
+      assertThat(network.run(1, "cards posting check"))
           .containsPattern("mark +credit +7 OPS")
           .containsPattern("marked +held debit +778 OPS")
           .containsPattern("marked +held debit +9 OPS");
 
-      network.runApproved("cards quarantine");
+      network.runApproved("cards posting quarantine");
       renew(network);
-      network.run(0, "cards check");
+      network.run(0, "cards posting check");
       assertThat(network.net("set:A:EUR")).isEqualTo(10_000);
     }
   }
@@ -461,14 +463,14 @@ class ForeignMoneyTest {
   void twoRequestsForTheSameMoneyMoveItOnce() throws IOException {
     try (Network network = Network.of(node, folder, "twice").load()) {
       submit(operator, network.credit(operator, "pos:B:EUR", 500));
-      network.run(0, "cards quarantine");
+      network.run(0, "cards posting quarantine");
       submit(operator, network.credit(operator, "pos:B:EUR", 200));
-      network.run(0, "cards quarantine pos:B:EUR");
+      network.run(0, "cards posting quarantine pos:B:EUR");
       assertThat(network.approve()).containsExactly("settled", "refused");
       assertThat(network.net("pos:B:EUR")).isEqualTo(200);
 
-      assertThat(network.run(1, "cards quarantine pos:A:EUR")).contains("nothing_foreign");
-      network.runApproved("cards quarantine");
+      assertThat(network.run(1, "cards posting quarantine pos:A:EUR")).contains("nothing_foreign");
+      network.runApproved("cards posting quarantine");
       assertThat(network.net("quarantine:EUR")).isEqualTo(700);
     }
   }
@@ -483,9 +485,9 @@ class ForeignMoneyTest {
         "{\"public_key\":\"%s\",\"roles\":[\"read\",\"approve\"]}"
             .formatted(PublicKeyText.write(ben.publicKey())));
     try (Network network = new Network(node, folder.resolve("all"), "@/", node.operator, ben)) {
-      network.load().runApproved("cards correct B EUR 750 --to A --reference d-1");
+      network.load().runApproved("cards position correct B EUR 750 --credit A --reference d-1");
       network.run(0, "cards window close");
-      network.run(0, "fx queue run");
+      network.run(0, "queue run");
       member.createAccounts(
           List.of("mark", "marked", "queue", "turn").stream()
               .map(name -> NewAccount.of(name, "OPS", 700))
@@ -497,7 +499,7 @@ class ForeignMoneyTest {
           .as("more than a page of a search")
           .hasSizeGreaterThan(1_000);
       nothingHasChanged(network);
-      network.run(0, "cards check");
+      network.run(0, "cards posting check");
 
       submit(operator, network.credit(operator, "pos:B:EUR", 500));
       assertThat(network.run(0, "cards window close")).contains("unauthorised credit of 5.00 EUR");
@@ -515,15 +517,16 @@ class ForeignMoneyTest {
       network.openUnrestricted("queued", "OPS", 862);
       member.createAccounts(List.of(NewAccount.of("forger", "OPS", 1)));
       forge(member, "forger", network.named("queued"));
-      network.load().runApproved("cards correct B EUR 750 --to A --reference d-1");
+      network.load().runApproved("cards position correct B EUR 750 --credit A --reference d-1");
       network.run(0, "cards window close");
       forge(operator, network.named("mark"), network.named("marked"));
       forge(operator, network.named("turn"), network.named("turned"));
       nothingHasChanged(network);
 
-      assertThat(network.run(1, "fx check")).contains("bank-b", "older transfers are not listed");
-      network.runApproved("fx quarantine");
-      network.run(0, "fx check");
+      assertThat(network.run(1, "fx posting check"))
+          .contains("bank-b", "older transfers are not listed");
+      network.runApproved("fx posting quarantine");
+      network.run(0, "fx posting check");
     }
   }
 
@@ -554,17 +557,17 @@ class ForeignMoneyTest {
     ledger.transfersOf("queued", 0, Long.MAX_VALUE, read::add);
     assertThat(read).isNotEmpty().noneMatch(settled -> settled.note().contains("forged"));
 
-    assertThat(network.run(0, "fx queue list")).containsPattern("A/P1 .*waiting");
+    assertThat(network.run(0, "queue list")).containsPattern("A/P1 .*waiting");
     assertThat(network.run(0, "cards window show 1")).contains("-750.00");
     assertThat(network.run(1, "cards window settle 1")).contains("B owes 750.00");
     for (String line :
         List.of(
             "cards window list",
             "cards file list",
-            "cards tables",
-            "fx trades",
-            "fx balances",
-            "fx queue run")) {
+            "cards table show",
+            "fx trade list",
+            "fx balance list",
+            "queue run")) {
       assertThat(network.run(0, line)).doesNotContain("forged");
     }
   }

@@ -7,6 +7,7 @@ import io.tallystick.client.LedgerClient;
 import io.tallystick.options.Invocation;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.remote.RemoteLedger;
+import io.tallystick.queue.cli.QueueMain;
 import io.tallystick.queue.settle.QueueDesk;
 import io.tallystick.queue.settle.chain.QueueCode;
 import io.tallystick.queue.settle.payment.Entry;
@@ -63,8 +64,7 @@ class KilledQueueTest {
                 "-Dsun.misc.unsafe.memory.access=allow",
                 "-cp",
                 System.getProperty("java.class.path"),
-                FxMain.class.getName(),
-                "queue",
+                QueueMain.class.getName(),
                 "serve",
                 "--every",
                 "1",
@@ -103,8 +103,11 @@ class KilledQueueTest {
       PrintWriter out = new PrintWriter(text, true);
       String url = node.url().toString();
       assertThat(
-              FxMain.create(new Invocation(out, out, Map.of(), Path.of(""), Clock.systemUTC()))
-                  .execute("queue", "run", "--url", url))
+              QueueMain.run(
+                  new Invocation(out, out, Map.of(), Path.of(""), Clock.systemUTC()),
+                  "run",
+                  "--url",
+                  url))
           .as(text.toString())
           .isZero();
       assertThat(desk.open()).as(text.toString()).isEmpty();

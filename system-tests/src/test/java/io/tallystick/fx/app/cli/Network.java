@@ -18,6 +18,7 @@ import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.protocol.key.KeyFile;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.member.KeyIds;
+import io.tallystick.queue.cli.QueueMain;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -27,7 +28,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -35,7 +35,6 @@ import java.util.UUID;
  * signed requests. Anna runs the commands and Ben approves.
  */
 final class Network implements AutoCloseable {
-  private static final Set<String> WITHOUT_FOLDER = Set.of("queue", "check", "quarantine");
 
   final LedgerClient anna;
   private final SignedDesk node;
@@ -82,7 +81,7 @@ final class Network implements AutoCloseable {
         "cards/interchange.csv",
         "kind,currency,product,mcc,region,entry,valid_from,ppm,fixed,min,max",
         "sale,,,,,,,1,,,");
-    run(0, "cards load " + folder.resolve("cards"));
+    run(0, "cards table import " + folder.resolve("cards"));
     write("fx/members.csv", "member,name,aggregate_limit_usd", "A,A,5000000", "B,B,5000000");
     write(
         "fx/rates.csv",
@@ -96,8 +95,8 @@ final class Network implements AutoCloseable {
         "HKD,23:59,UTC,1");
     write("fx/matching.csv", "cut_off,zone", "23:59,UTC");
     write("fx/limits.csv", "member,currency,short_limit");
-    run(0, "fx load " + folder.resolve("fx"));
-    run(0, "fx queue submit A B EUR 10 --reference P1");
+    run(0, "fx table import " + folder.resolve("fx"));
+    run(0, "queue submit A B EUR 10 --reference P1");
     SignedDesk.post(
         anna,
         "/v1/accounts/control/policy",
@@ -112,15 +111,15 @@ final class Network implements AutoCloseable {
     return Files.write(file, List.of(lines));
   }
 
-  /** Runs a command of {@code cards} or {@code fx}, and returns what it printed. */
+  /** Runs a command of {@code cards}, {@code fx} or {@code queue}, and returns what it printed. */
   String run(int exitCode, String line) {
     List<String> words = new ArrayList<>(List.of(line.split(" ")));
-    boolean isCards = words.remove(0).equals("cards");
-    if (words.get(0).equals("pay-out") && isCards) {
-      words.addAll(List.of("--payments", folder.resolve("orders").toString()));
-    } else if (line.contains("queue pay-out")) {
+    String program = words.remove(0);
+    if (line.startsWith("cards member pay-out")) {
+      words.addAll(List.of("--out", folder.resolve("orders").toString()));
+    } else if (line.startsWith("queue pay-out")) {
       words.addAll(List.of("--folder", folder.resolve("queue").toString()));
-    } else if (!isCards && !WITHOUT_FOLDER.contains(words.get(0))) {
+    } else if (program.equals("fx") && !line.startsWith("fx posting")) {
       words.addAll(List.of("--folder", folder.resolve("desk").toString()));
     }
     words.addAll(List.of("--url", node.url().toString()));
@@ -131,11 +130,13 @@ final class Network implements AutoCloseable {
     Map<String, String> environment = Map.of("USER", "anna");
     ProgramContext cards =
         new ProgramContext(out, out, at -> at.ledger(1, Code::isOurs), node.clock, environment);
+    Invocation invocation = new Invocation(out, out, environment, Path.of(""), node.clock);
     int actual =
-        isCards
-            ? CardsCommandLine.create(cards).execute(all)
-            : FxMain.create(new Invocation(out, out, environment, Path.of(""), node.clock))
-                .execute(all);
+        switch (program) {
+          case "cards" -> CardsCommandLine.create(cards).execute(all);
+          case "queue" -> QueueMain.run(invocation, all);
+          default -> FxMain.run(invocation, all);
+        };
     assertThat(actual).as(line + '\n' + written).isEqualTo(exitCode);
     return written.toString();
   }

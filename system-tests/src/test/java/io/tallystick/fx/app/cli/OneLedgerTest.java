@@ -8,6 +8,7 @@ import io.tallystick.client.ClientOptions;
 import io.tallystick.options.Invocation;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.demo.DemoLedger;
+import io.tallystick.queue.cli.QueueMain;
 import io.tallystick.system.StoredFolders;
 import io.tallystick.system.TestClock;
 import io.tallystick.system.TestNode;
@@ -43,10 +44,13 @@ class OneLedgerTest {
     String[] all = arguments.toArray(String[]::new);
     ProgramContext cards =
         new ProgramContext(out, out, at -> at.ledger(1, Code::isOurs), clock, environment);
+    Invocation invocation = new Invocation(out, out, environment, Path.of(""), clock);
     int exitCode =
-        program.equals("cards")
-            ? CardsCommandLine.create(cards).execute(all)
-            : FxMain.create(new Invocation(out, out, environment, Path.of(""), clock)).execute(all);
+        switch (program) {
+          case "cards" -> CardsCommandLine.create(cards).execute(all);
+          case "queue" -> QueueMain.run(invocation, all);
+          default -> FxMain.run(invocation, all);
+        };
     assertThat(exitCode).as(line + "\n" + written).isZero();
     return written.toString();
   }
@@ -56,7 +60,7 @@ class OneLedgerTest {
       case "cards" -> run("cards", "demo --presentments 100 --data " + folder.resolve("c"));
       case "fx" -> run("fx", "demo --trades 10 --data " + folder.resolve("f"));
       default ->
-          assertThat(run("fx", "queue submit ALPHA BRAVO EUR 10 --reference 1"))
+          assertThat(run("queue", "submit ALPHA BRAVO EUR 10 --reference 1"))
               .contains("ALPHA/1 waiting: 10.00 EUR to BRAVO");
     }
   }
@@ -72,9 +76,9 @@ class OneLedgerTest {
         begin(program);
       }
       assertThat(run("cards", "window list")).contains("SETTLED");
-      assertThat(run("fx", "trades --folder " + folder.resolve("f/fx"))).contains("SETTLED");
-      assertThat(run("fx", "queue list")).containsPattern("ALPHA/1 +BRAVO +10.00 +EUR");
-      assertThat(run("fx", "queue submit BRAVO ALPHA EUR 10 --reference 1"))
+      assertThat(run("fx", "trade list --folder " + folder.resolve("f/fx"))).contains("SETTLED");
+      assertThat(run("queue", "list")).containsPattern("ALPHA/1 +BRAVO +10.00 +EUR");
+      assertThat(run("queue", "submit BRAVO ALPHA EUR 10 --reference 1"))
           .contains("BRAVO/1 settled");
     }
   }
@@ -88,11 +92,11 @@ class OneLedgerTest {
     try (TestNode node = TestNode.in(data).clock(clock).embed()) {
       url = node.url().toString();
       String desk = " --folder " + folder.resolve("desk");
-      run("fx", "schedule" + desk);
-      run("fx", "trades" + desk);
-      assertThat(run("fx", "queue submit ALPHA BRAVO EUR 10 --reference new"))
+      run("fx", "schedule show" + desk);
+      run("fx", "trade list" + desk);
+      assertThat(run("queue", "submit ALPHA BRAVO EUR 10 --reference new"))
           .contains("ALPHA/new waiting: 10.00 EUR to BRAVO");
-      assertThat(run("fx", "queue list"))
+      assertThat(run("queue", "list"))
           .containsPattern("ALPHA/new +BRAVO +10.00 +EUR")
           .containsPattern("A/P1 +B +10.00 +SGD");
     }

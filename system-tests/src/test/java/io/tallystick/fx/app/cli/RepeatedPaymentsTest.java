@@ -7,7 +7,9 @@ import io.tallystick.cards.app.cli.CardsCommandLine;
 import io.tallystick.cards.scheme.ledger.Code;
 import io.tallystick.options.Invocation;
 import io.tallystick.program.cli.ProgramContext;
+import io.tallystick.queue.cli.QueueMain;
 import io.tallystick.system.Launcher;
+import io.tallystick.system.StoredCommands;
 import io.tallystick.system.TestNode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -53,7 +55,7 @@ class RepeatedPaymentsTest {
       String before = transfers(node);
       for (String line : expected.lines().filter(one -> one.startsWith(PROMPT)).toList()) {
         transcript.append(line).append('\n');
-        transcript.append(run(node, line.substring(PROMPT.length()), work));
+        transcript.append(run(node, StoredCommands.current(line.substring(PROMPT.length())), work));
       }
       assertThat(transfers(node)).isEqualTo(before);
     }
@@ -118,11 +120,13 @@ class RepeatedPaymentsTest {
     ProgramContext cards =
         new ProgramContext(
             out, out, at -> at.ledger(1, Code::isOurs), Clock.systemUTC(), environment);
+    Invocation invocation = new Invocation(out, out, environment, Path.of(""), Clock.systemUTC());
     int exitCode =
-        command.startsWith("cards ")
-            ? CardsCommandLine.create(cards).execute(arguments)
-            : FxMain.create(new Invocation(out, out, environment, Path.of(""), Clock.systemUTC()))
-                .execute(arguments);
+        switch (command.substring(0, command.indexOf(' '))) {
+          case "cards" -> CardsCommandLine.create(cards).execute(arguments);
+          case "queue" -> QueueMain.run(invocation, arguments);
+          default -> FxMain.run(invocation, arguments);
+        };
     assertThat(exitCode).as("%s%n%s", command, written).isZero();
     return written.toString().replace(work.toString(), "WORK");
   }

@@ -33,7 +33,7 @@ class SignedPagesTest {
     StringWriter written = new StringWriter();
     try (SignedDesk desk = SignedDesk.start(folder);
         Browser browser = Browser.start(folder.resolve("profile"))) {
-      assertThat(desk.run(new StringWriter(), "load", desk.writeTables(""))).isZero();
+      assertThat(desk.run(new StringWriter(), "table", "import", desk.writeTables(""))).isZero();
       Thread serving = new Thread(() -> desk.run(written, "serve", "--console", "0"), "fx serve");
       serving.start();
       try {

@@ -106,7 +106,7 @@ class SignedSearchTest {
             "17,A,B,buy,SGD,HKD,100000.00,610000.00,6.1" + dates,
             "9,B,A,sell,SGD,HKD,100000.00,610000.00,6.1" + dates,
             "10,B,A,sell,SGD,HKD,5000.00,30500.00,6.1" + dates);
-    network.runTwice("fx capture " + trades);
+    network.runTwice("fx trade import " + trades);
   }
 
   private void clearAndDisputeASale(SignedDesk node, Network network) throws IOException {
@@ -125,7 +125,7 @@ class SignedSearchTest {
             "reason,stage,days,fee,currency",
             "fraud,chargeback,120,0,EUR",
             "fraud,representment,45,0,EUR");
-    network.runTwice("cards load " + reasons.getParent());
+    network.runTwice("cards table import " + reasons.getParent());
     Path file = folder.resolve("file.tcf");
     try (FileWriter writer =
         new FileWriter(Files.newOutputStream(file), new FileHeader("A", 1, now))) {
@@ -158,7 +158,7 @@ class SignedSearchTest {
   }
 
   private void submit(SignedDesk node, Network network, Path file) {
-    List<String> words = new ArrayList<>(List.of("file", "submit", file.toString(), "--keep"));
+    List<String> words = new ArrayList<>(List.of("file", "import", file.toString(), "--keep-file"));
     words.addAll(List.of("--out", folder.resolve("out").toString()));
     words.addAll(List.of("--card-keys", folder.resolve("keys.p12").toString()));
     words.addAll(List.of("--url", node.url().toString()));

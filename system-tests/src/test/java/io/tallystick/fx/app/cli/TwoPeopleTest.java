@@ -85,10 +85,10 @@ class TwoPeopleTest {
     try (SignedDesk started = SignedDesk.start(folder)) {
       desk = started;
       String tables = desk.writeTables("");
-      assertThat(run("load", tables)).as(text).isZero();
+      assertThat(run("table", "import", tables)).as(text).isZero();
       askOneOfTwo();
 
-      String[] payIn = {"pay-in", "B", "SGD", "900.00", "--reference", "bank-18"};
+      String[] payIn = {"member", "pay-in", "B", "SGD", "900.00", "--reference", "bank-18"};
       assertThat(run(payIn)).as(text).isZero();
       assertThat(text).contains("waits for a second person");
       try (LedgerClient client = desk.client(desk.anna)) {
@@ -105,20 +105,20 @@ class TwoPeopleTest {
         assertThatThrownBy(() -> approve(approver.api(), desk.anna))
             .hasMessageContaining("cannot approve their own requests");
       }
-      assertThat(run("risk", "B")).isZero();
+      assertThat(run("risk", "show", "B")).isZero();
       assertThat(text).contains("0.00").doesNotContain("666.90");
       try (LedgerClient approver = desk.client(desk.ben)) {
         approve(approver.api(), desk.ben);
-        assertThat(run("risk", "B")).isZero();
+        assertThat(run("risk", "show", "B")).isZero();
         assertThat(text).as("900 at 0.78, less 5 %").contains("666.90");
         assertThat(run(payIn)).isZero();
         assertThat(text).contains("was done before");
 
         desk.writeTables("A,SGD,1000.00\n");
-        assertThat(run("load", tables)).as(text).isEqualTo(4);
-        assertThat(run("load", tables)).as("asked again: " + text).isEqualTo(4);
+        assertThat(run("table", "import", tables)).as(text).isEqualTo(4);
+        assertThat(run("table", "import", tables)).as("asked again: " + text).isEqualTo(4);
         approve(approver.api(), desk.ben);
-        assertThat(run("load", tables)).as(text).isZero();
+        assertThat(run("table", "import", tables)).as(text).isZero();
         assertThat(text).contains("short limit of A: SGD 1,000.00, was 0.00");
         aSnapshotSavesReadingTheLedger();
       }

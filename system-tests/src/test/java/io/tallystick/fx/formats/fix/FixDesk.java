@@ -62,7 +62,7 @@ final class FixDesk implements AutoCloseable {
         List.of("currency,cut_off,zone,instalments", "SGD,23:59:59,UTC,1", "HKD,23:59:59,UTC,1"));
     write("matching", List.of("cut_off,zone", "23:59:59,UTC"));
     write("limits", List.of("member,currency,short_limit"));
-    launcher.run("fx", "load", "tables").ok();
+    launcher.run("fx", "table", "import", "tables").ok();
   }
 
   private void table(String name, String header, IntFunction<String> row) throws IOException {

@@ -45,11 +45,11 @@ class FixLoadBenchmark {
     try (Running node = plain.start("start", "--without-cassandra", "--port", FreePorts.next())) {
       URI url = node.awaitUrl();
       try (FixDesk desk = new FixDesk(folder, url, BANKS)) {
-        desk.launcher().line("account policy control --nobody").ok();
+        desk.launcher().line("policy set control --no-approvals").ok();
         for (int bank = 0; bank < BANKS; bank++) {
           desk.launcher()
               .line(
-                  "fx pay-in B%d %s 900000000 --reference funds"
+                  "fx member pay-in B%d %s 900000000 --reference funds"
                       .formatted(bank, bank % 2 == 0 ? "HKD" : "SGD"))
               .ok();
         }

@@ -67,7 +67,8 @@ class KilledFixDeskTest {
 
       await().atMost(Duration.ofMinutes(1)).until(() -> acks.size() == 2 * (TRADES + AMENDED));
       assertThat(acks.values()).containsOnly("0");
-      JsonNode trades = desk.launcher().run("fx", "trades", "--json").ok().json().path("trades");
+      JsonNode trades =
+          desk.launcher().run("fx", "trade", "list", "--json").ok().json().path("trades");
       assertThat(trades)
           .hasSize(2 * (TRADES + AMENDED))
           .allSatisfy(

@@ -15,7 +15,7 @@ import io.tallystick.program.console.action.ProgramCommands;
 import io.tallystick.program.ledger.AccountKind;
 import java.util.List;
 
-/** The commands of {@code ./tallystick cards}, with the spellings of earlier releases. */
+/** The commands of {@code ./tallystick cards}. */
 public final class CardsCommandLine {
   private final ProgramContext context;
 
@@ -53,7 +53,7 @@ public final class CardsCommandLine {
                 new BankCommands(context, () -> new CardBank(context.clock()))
                     .create(context.invocation().path("data/cards")),
                 posting()),
-            task("Test", context.verb("load-test", DriveCommand::new).alias("drive"))),
+            task("Test", context.verb("load-test", DriveCommand::new))),
         List.of("demo", "file import a-1.tcf", "help window settle"));
   }
 
@@ -61,16 +61,16 @@ public final class CardsCommandLine {
     return noun(
         "table",
         "Load and show reference data: members, BIN ranges, fees and schedules.",
-        context.verb("import", LoadCommand::new).alias("load"),
-        context.verb("list", TableCommands.ListAll::new).alias("tables"),
-        context.verb("show", TableCommands.Show::new).alias("tables"));
+        context.verb("import", LoadCommand::new),
+        context.verb("list", TableCommands.ListAll::new),
+        context.verb("show", TableCommands.Show::new));
   }
 
   private Noun card() {
     return noun(
         "card",
         "Open, fund, show and block cards.",
-        context.verb("import", CardLoadCommand::new).alias("card load"),
+        context.verb("import", CardLoadCommand::new),
         context.verb("show", CardCommands.Show::new),
         context.verb("block", CardCommands.Block::new),
         context.verb("unblock", CardCommands.Unblock::new));
@@ -80,7 +80,7 @@ public final class CardsCommandLine {
     return noun(
         "authorisation",
         "Show an authorisation, or release its hold.",
-        context.verb("show", AuthorisationCommand::new).alias("authorisation").releasedAsParent(),
+        context.verb("show", AuthorisationCommand::new),
         context.verb("release", AuthorisationReleaseCommand::new),
         context.verb("sample", SampleCommands.Purchase::new));
   }
@@ -89,11 +89,11 @@ public final class CardsCommandLine {
     return noun(
         "acceptor",
         "Authorise cards over ISO 8583.",
-        context.verb("serve", AcceptorCommand::new).alias("acceptor"),
+        context.verb("serve", AcceptorCommand::new),
         noun(
             "key",
             "Register the limited keys of acceptors.",
-            context.verb("add", AcceptorKeyCommand::new).alias("acceptor-key")));
+            context.verb("add", AcceptorKeyCommand::new)));
   }
 
   private Noun issuer() {
@@ -103,7 +103,7 @@ public final class CardsCommandLine {
         noun(
             "key",
             "Store the keys that issuers have chosen for their tokens.",
-            context.verb("add", IssuerKeyCommand::new).alias("issuer-key")),
+            context.verb("add", IssuerKeyCommand::new)),
         context.verb("simulate", SimulatedIssuerCommand::new));
   }
 
@@ -119,10 +119,7 @@ public final class CardsCommandLine {
     return noun(
         "file",
         "Clear, list and show clearing files.",
-        context
-            .verb("import", FileCommands.Submit::new)
-            .alias("file submit")
-            .optionAlias("--keep", "--keep-file"),
+        context.verb("import", FileCommands.Submit::new),
         context.verb("list", FileListCommand::new),
         context.verb("show", FileShowCommand::new),
         context.verb("abandon", FileCommands.Abandon::new),
@@ -134,8 +131,8 @@ public final class CardsCommandLine {
     return noun(
         "dispute",
         "List and show disputes, and decide arbitrations.",
-        context.verb("list", DisputeCommands.ListOpen::new).alias("disputes"),
-        context.verb("show", DisputeCommands.Show::new).alias("dispute").releasedAsParent(),
+        context.verb("list", DisputeCommands.ListOpen::new),
+        context.verb("show", DisputeCommands.Show::new),
         context.verb("decide", DisputeCommands.Decide::new),
         context.verb("sample", SampleCommands.Dispute::new));
   }
@@ -151,21 +148,15 @@ public final class CardsCommandLine {
         context.verb("draw", WindowCommands.Draw::new),
         context.verb("cover", WindowCommands.Cover::new),
         context.verb("carry", WindowCommands.Carry::new),
-        context
-            .verb("report", ReportCommand::new)
-            .alias("report")
-            .optionAlias("--reports", "--report"));
+        context.verb("report", ReportCommand::new));
   }
 
   private Noun position() {
     return noun(
         "position",
         "List and correct the members' positions.",
-        context.verb("list", PositionCommand::new).alias("position"),
-        context
-            .verb("correct", MoneyCommands.Correct::new)
-            .alias("correct")
-            .optionAlias("--to", "--credit"));
+        context.verb("list", PositionCommand::new),
+        context.verb("correct", MoneyCommands.Correct::new));
   }
 
   private Noun member() {
@@ -173,11 +164,8 @@ public final class CardsCommandLine {
         "member",
         "List members, record their funding, pay them out, and handle a default.",
         context.verb("list", MemberListCommand::new),
-        context.verb("pay-in", MoneyCommands.PayIn::new).alias("pay-in"),
-        context
-            .verb("pay-out", MoneyCommands.PayOut::new)
-            .alias("pay-out")
-            .optionAlias("--payments", "--out"),
+        context.verb("pay-in", MoneyCommands.PayIn::new),
+        context.verb("pay-out", MoneyCommands.PayOut::new),
         context.verb("suspend", MemberCommands.Suspend::new),
         context.verb("reinstate", MemberCommands.Reinstate::new),
         context.verb("draw", MemberCommands.Draw::new),
@@ -189,9 +177,6 @@ public final class CardsCommandLine {
         context,
         AccountKind.Program.CARDS,
         AuditCommands::check,
-        context
-            .verb("resolve", AuditCommands.Resolve::new)
-            .alias("resolve")
-            .optionAlias("--keep", "--accept"));
+        context.verb("resolve", AuditCommands.Resolve::new));
   }
 }

@@ -141,7 +141,7 @@ public final class DriveFigures {
     page.append(
         Page.section(
             "Latency over time", "", chart("ms", line("p99", "p99_ms"), line("p50", "p50_ms"))));
-    return Page.page("Tallystick: cards drive", page.toString(), json().toPrettyString());
+    return Page.page("Tallystick: cards load-test", page.toString(), json().toPrettyString());
   }
 
   private LineChart.Line line(String name, String field) {

@@ -36,7 +36,7 @@ public final class Arbitrations {
     CaseState state = sale.cases().get(reference);
     if (state == null) {
       throw ClearingError.CASE_NOT_FOUND.error(
-          "the sale has no case " + reference + ": cards dispute " + arn + " lists its cases");
+          "the sale has no case " + reference + ": cards dispute show " + arn + " lists its cases");
     }
     DisputeStep latest = state.step();
     if (!winner.equals(latest.issuer()) && !winner.equals(latest.acquirer())) {

@@ -64,7 +64,7 @@ class CardCommandsTest {
             content.replace("CARD", Samples.CARD).replace("TOKEN", issuing.token));
     return run(
         "card",
-        "load",
+        "import",
         file.toString(),
         "--fail-if-waiting",
         "--card-keys",
@@ -197,7 +197,7 @@ class CardCommandsTest {
         .containsPattern("available +10.00")
         .contains(issuing.networkId("a"), "Café Müller");
     issuing.play("present 1 9600 id=a -> matched");
-    assertThat(run("authorisation", issuing.networkId("a"))).isZero();
+    assertThat(run("authorisation", "show", issuing.networkId("a"))).isZero();
     assertThat(text.toString().replaceAll(" +", " "))
         .containsSubsequence(
             issuing.token,
@@ -211,7 +211,7 @@ class CardCommandsTest {
             "charged 16.00",
             "repaid 10.00",
             "presentment 96.00 EUR matched");
-    assertThat(run("authorisation", issuing.networkId("unknown"))).isEqualTo(1);
+    assertThat(run("authorisation", "show", issuing.networkId("unknown"))).isEqualTo(1);
   }
 
   @Test
@@ -227,7 +227,7 @@ class CardCommandsTest {
     assertThat(run("authorisation", "release", id, "--card", issuing.token, "--json")).isZero();
     assertThat(text.toString()).contains("done_before", "7000");
     assertThat(issuing.ledger.awaitingApproval()).isEmpty();
-    assertThat(run("authorisation", id)).isZero();
+    assertThat(run("authorisation", "show", id)).isZero();
     assertThat(text.toString()).contains("release of 70.00 EUR, authorisation " + id + ", by ");
     issuing.play("present 1 7000 id=a -> unmatched; card 2000 5 0");
   }
@@ -255,7 +255,7 @@ class CardCommandsTest {
         .isEqualTo(1);
     assertThat(text.toString()).contains("authorisation_not_found");
     assertThat(run("authorisation", "release", id, "--card", Samples.CARD)).isEqualTo(2);
-    assertThat(run("authorisation")).isEqualTo(2);
+    assertThat(run("authorisation", "show")).isEqualTo(2);
   }
 
   @Test

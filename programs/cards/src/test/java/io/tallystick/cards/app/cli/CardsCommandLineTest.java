@@ -63,23 +63,23 @@ class CardsCommandLineTest {
         folder.resolve("interchange.csv"),
         "kind,currency,product,mcc,region,entry,valid_from,ppm,fixed,min,max\n"
             + "sale,EUR,,,,,,0,0,,\n");
-    assertThat(run("load", folder.toString())).isZero();
+    assertThat(run("table", "import", folder.toString())).isZero();
     assertThat(text.toString())
         .contains("members: 4 rows, loaded now")
         .contains("./tallystick policy set control --no-approvals");
-    assertThat(run("load", folder.toString())).isZero();
+    assertThat(run("table", "import", folder.toString())).isZero();
     assertThat(text.toString()).contains("members: 4 rows, as before").doesNotContain("--nobody");
-    assertThat(run("tables")).isZero();
+    assertThat(run("table", "list")).isZero();
     assertThat(text.toString())
         .containsPattern("members +4 +2026-12-21T[0-9:]+Z +anna +[0-9a-f]{64}")
         .containsPattern("interchange +1 ");
-    assertThat(run("tables", "interchange")).isZero();
+    assertThat(run("table", "show", "interchange")).isZero();
     assertThat(text)
         .hasToString(
             "kind,currency,product,mcc,region,entry,valid_from,ppm,fixed,min,max\n"
                 + "sale,EUR,,,,,,0,0,0,\n");
-    assertThat(run("tables", "holds")).isEqualTo(1);
-    assertThat(run("tables", "fees")).isEqualTo(2);
+    assertThat(run("table", "show", "holds")).isEqualTo(1);
+    assertThat(run("table", "show", "fees")).isEqualTo(2);
     assertThat(text.toString()).contains("members, bins, interchange");
 
     Path file = folder.resolve("a.tcf");
@@ -87,16 +87,16 @@ class CardsCommandLineTest {
     String out = folder.resolve("out").toString();
     String keys = folder.resolve("keys.p12").toString();
     String noFolder = folder.resolve("members.csv").toString();
-    assertThat(run("file", "submit", file.toString(), "--out", noFolder, "--card-keys", keys))
+    assertThat(run("file", "import", file.toString(), "--out", noFolder, "--card-keys", keys))
         .isEqualTo(10);
     assertThat(text.toString()).contains("files_not_written").contains("nothing counts twice");
-    assertThat(run("file", "submit", file.toString(), "--out", out, "--card-keys", keys)).isZero();
+    assertThat(run("file", "import", file.toString(), "--out", out, "--card-keys", keys)).isZero();
     assertThat(text.toString()).contains("file A/1: 1 accepted, 0 rejected");
     assertThat(file).doesNotExist();
     assertThat(run("file", "list")).isZero();
     assertThat(text.toString()).containsPattern("A/1 .* finished +1 +1 +0 +750.00 EUR\n");
     Files.write(file, Samples.file("A", 2, List.of(Samples.sale(2, "1").set(Field.MCC, "x"))));
-    assertThat(run("file", "submit", file.toString(), "--out", out, "--card-keys", keys))
+    assertThat(run("file", "import", file.toString(), "--out", out, "--card-keys", keys))
         .isEqualTo(1);
     assertThat(text.toString())
         .contains("file A/2: 0 accepted, 1 rejected\n  1 mcc_malformed\nresult in ");
@@ -107,7 +107,7 @@ class CardsCommandLineTest {
     assertThat(run("file", "abandon", "A/1")).isZero();
     assertThat(text.toString()).contains("no later file waits for it");
     assertThat(run("file", "abandon", "A/3")).isEqualTo(1);
-    assertThat(run("position")).isZero();
+    assertThat(run("position", "list")).isZero();
     assertThat(text.toString()).containsPattern("EUR +B +-750.00 +0.00 +0.00");
 
     assertThat(run("window", "close", "--json")).isZero();
@@ -126,13 +126,13 @@ class CardsCommandLineTest {
     assertThat(page("windows")).containsPattern("Window 1.EUR.*750.00 EUR.Held");
     assertThat(page("files")).contains("A/1|A|");
     assertThat(page("members")).contains("B|-750.00 EUR|");
-    assertThat(run("pay-in", "B", "EUR", "700", "--reference", "window-1")).isZero();
+    assertThat(run("member", "pay-in", "B", "EUR", "700", "--reference", "window-1")).isZero();
     assertThat(text.toString()).startsWith("waits for a second person");
     assertThat(page("now"))
         .as("only the rest is offered, under a new reference")
         .contains(
             "A pay-in of 700.00 EUR awaits approval", "pay-in B EUR 50.00 --reference window-1-2");
-    assertThat(run("pay-in", "B", "EUR", "50", "--reference", "4711")).isZero();
+    assertThat(run("member", "pay-in", "B", "EUR", "50", "--reference", "4711")).isZero();
     assertThat(page("now"))
         .contains("750.00 EUR awaits approval")
         .doesNotContain("cards member pay-in");
@@ -140,18 +140,19 @@ class CardsCommandLineTest {
     assertThat(page("now")).contains("./tallystick cards window settle 1 --currency EUR");
     assertThat(run("window", "settle", "1", "--currency", "EUR")).isZero();
     assertThat(text.toString()).startsWith("window 1 EUR SETTLED: settled by anna");
-    assertThat(run("pay-in", "X", "EUR", "750", "--reference", "4712")).isEqualTo(1);
+    assertThat(run("member", "pay-in", "X", "EUR", "750", "--reference", "4712")).isEqualTo(1);
     assertThat(text.toString()).contains("X is not a member that clears EUR: see members.csv");
-    assertThat(run("correct", "A", "EUR", "1", "--to", "a", "--reference", "1")).isEqualTo(2);
+    assertThat(run("position", "correct", "A", "EUR", "1", "--credit", "a", "--reference", "1"))
+        .isEqualTo(2);
     assertThat(run("window", "close")).isZero();
     assertThat(run("window", "list")).isZero();
     assertThat(text.toString())
         .containsPattern("(?s)2 +EUR +NETTED +gross 0.00.*1 +EUR +SETTLED +settled by anna");
     assertThat(run("window", "list", "--limit", "1", "--json")).isZero();
     assertThat(text.toString()).contains("\"window\" : 2").doesNotContain("\"window\" : 1");
-    assertThat(run("pay-out", "A", "EUR", "750.01", "--reference", "1")).isEqualTo(1);
-    assertThat(run("pay-out", "A", "EUR", "750", "--reference", "1")).isZero();
-    assertThat(run("pay-out", "A", "EUR", "750", "--reference", "1")).isZero();
+    assertThat(run("member", "pay-out", "A", "EUR", "750.01", "--reference", "1")).isEqualTo(1);
+    assertThat(run("member", "pay-out", "A", "EUR", "750", "--reference", "1")).isZero();
+    assertThat(run("member", "pay-out", "A", "EUR", "750", "--reference", "1")).isZero();
     assertThat(text.toString()).startsWith("was done before");
     assertThat(ledger.net("ext:A:EUR")).isEqualTo(75_000);
   }
@@ -215,12 +216,12 @@ class CardsCommandLineTest {
     Files.writeString(members, "member,currencies\nA,EUR\n");
     Files.writeString(folder.resolve("caps.csv"), "member,currency,cap,stop_at\nA,EUR,5,None\n");
     Files.writeString(folder.resolve("contacts.csv"), "name\n");
-    assertThat(run("load", folder.toString())).isZero();
+    assertThat(run("table", "import", folder.toString())).isZero();
     assertThat(text.toString())
         .contains("caps.csv: ignored columns: cap")
         .contains("ignored, since there is no table of this name: contacts.csv");
     Files.writeString(members, "name,currencies\nA,EUR\n");
-    assertThat(run("load", folder.toString())).isEqualTo(1);
+    assertThat(run("table", "import", folder.toString())).isEqualTo(1);
     assertThat(text.toString())
         .contains("members.csv: header in line 1")
         .contains("'member' is missing");
@@ -228,13 +229,13 @@ class CardsCommandLineTest {
 
   @Test
   void wrongUsageIsTold() {
-    assertThat(run("load", folder.toString())).isEqualTo(2);
+    assertThat(run("table", "import", folder.toString())).isEqualTo(2);
     assertThat(text.toString()).contains("contains none of members.csv");
-    assertThat(run("load", folder.resolve("members.csv").toString())).isEqualTo(2);
+    assertThat(run("table", "import", folder.resolve("members.csv").toString())).isEqualTo(2);
     assertThat(text.toString()).contains("is not a folder");
-    assertThat(run("pay-in", "B", "EUR", "1.234", "--reference", "1")).isEqualTo(2);
-    assertThat(run("pay-in", "B", "EUR", "1e3", "--reference", "1")).isEqualTo(2);
-    assertThat(run("file", "submit", folder.toString())).isEqualTo(2);
+    assertThat(run("member", "pay-in", "B", "EUR", "1.234", "--reference", "1")).isEqualTo(2);
+    assertThat(run("member", "pay-in", "B", "EUR", "1e3", "--reference", "1")).isEqualTo(2);
+    assertThat(run("file", "import", folder.toString())).isEqualTo(2);
     assertThat(text.toString()).contains("is not a file");
     assertThat(run("window", "show", "1")).isEqualTo(1);
     assertThat(text.toString()).contains("window 1 was not closed yet");
@@ -255,7 +256,7 @@ class CardsCommandLineTest {
     Files.writeString(folder.resolve("caps.csv"), "member,currency,stop_at\nA,EUR,none\n");
     ledger.failWith(
         TallystickException.of(ErrorKind.UNAVAILABLE, "unreachable", "No server answers."));
-    assertThat(run("load", folder.toString())).isEqualTo(3);
+    assertThat(run("table", "import", folder.toString())).isEqualTo(3);
     assertThat(text.toString().lines())
         .singleElement()
         .asString()

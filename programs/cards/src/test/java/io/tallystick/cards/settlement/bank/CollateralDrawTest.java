@@ -64,9 +64,9 @@ class CollateralDrawTest {
         EUR-2,EUR,collateral,DEUTDEFF,456,TALYDEFF,%1$s,0.00
         """
             .formatted(DAY));
-    run(0, "load", folder.toString());
+    run(0, "table", "import", folder.toString());
     ledger.approveAll();
-    run(0, "load", folder.toString());
+    run(0, "table", "import", folder.toString());
     for (Nostro nostro : new CardBank().tables(ledger).nostros()) {
       accounts.add(new SimulatedBank(nostro));
     }
@@ -105,12 +105,13 @@ class CollateralDrawTest {
             ShownPage.text(new CardsPages(ledger, new CardBank(), folder, () -> NOW).all(), "now"))
         .contains("If it is the collateral drawn from B as draw-1");
     while (entry.find()) {
-      assertThat(run(1, "bank", "assign", entry.group(1), "B")).contains("possible_duplicate");
-      run(0, "bank", "assign", entry.group(1), "B", "--further");
+      assertThat(run(1, "bank", "item", "assign", entry.group(1), "B"))
+          .contains("possible_duplicate");
+      run(0, "bank", "item", "assign", entry.group(1), "B", "--further");
       assertThat(ledger.awaitingApproval())
           .anyMatch(row -> row.note().contains("may be the draw B/draw-1"));
       ledger.declineAll();
-      run(0, "bank", "match", entry.group(1), "B/draw-1");
+      run(0, "bank", "item", "match", entry.group(1), "B/draw-1");
       ledger.approveAll();
     }
     assertThat(run(0, "bank", "reconcile", "EUR", day(3))).doesNotContain("only the");
@@ -170,7 +171,7 @@ class CollateralDrawTest {
     for (SimulatedBank account : accounts) {
       Path file = folder.resolve(account.nostro().name() + '-' + number + ".xml");
       CamtFile.statement(file, account, number, DAY.plusDays(number - 1), 2);
-      run(0, "bank", "load", file.toString());
+      run(0, "bank", "import", file.toString());
     }
   }
 

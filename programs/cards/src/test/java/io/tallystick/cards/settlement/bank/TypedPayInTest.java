@@ -37,7 +37,7 @@ class TypedPayInTest {
   private static final Instant NOW = Instant.ofEpochSecond(0, InMemoryLedger.BEGIN_NS);
   private static final LocalDate DAY = LocalDate.ofInstant(NOW, ZoneOffset.UTC);
   private static final List<String> PAY_IN =
-      List.of("pay-in", "A", "EUR", "50", "--reference", "in-1");
+      List.of("member", "pay-in", "A", "EUR", "50", "--reference", "in-1");
 
   @TempDir Path folder;
   private final InMemoryLedger ledger = InMemoryLedger.unsigned(Code::isOurs);
@@ -58,7 +58,7 @@ class TypedPayInTest {
             + "EUR-1,EUR,settlement,DEUTDEFF,123,TALYDEFF,"
             + DAY
             + '\n');
-    run(0, List.of("load", folder.toString()));
+    run(0, List.of("table", "import", folder.toString()));
     String day = DateTimeFormatter.ofPattern("uuMMdd").format(DAY);
     statement = folder.resolve("statement.txt");
     Files.writeString(
@@ -86,7 +86,7 @@ class TypedPayInTest {
   @Test
   void isCreditedOnceIfTheBankReportsItBeforeTheApproval() {
     assertThat(run(0, PAY_IN)).contains("waits for a second person");
-    assertThat(run(0, List.of("bank", "load", statement.toString()))).contains("1 perhaps typed");
+    assertThat(run(0, List.of("bank", "import", statement.toString()))).contains("1 perhaps typed");
     ledger.approveAll();
 
     assertThat(ledger.net("set:A:EUR")).isEqualTo(50_00);
@@ -94,7 +94,7 @@ class TypedPayInTest {
         Pattern.compile("only the bank has +([0-9a-f]{12})")
             .matcher(run(1, List.of("bank", "reconcile", "EUR")));
     assertThat(entry.find()).isTrue();
-    run(0, List.of("bank", "match", entry.group(1), "in-1"));
+    run(0, List.of("bank", "item", "match", entry.group(1), "in-1"));
     ledger.approveAll();
     assertThat(ledger.net("set:A:EUR")).isEqualTo(50_00);
     assertThat(ledger.net("cards-suspense:EUR")).isZero();
@@ -102,7 +102,7 @@ class TypedPayInTest {
 
   @Test
   void isRefusedIfTheBankHasReportedItBefore() {
-    assertThat(run(0, List.of("bank", "load", statement.toString()))).contains("1 pay in");
+    assertThat(run(0, List.of("bank", "import", statement.toString()))).contains("1 pay in");
 
     assertThat(run(1, PAY_IN))
         .contains("reported_by_bank: the bank reported this amount on " + DAY);
@@ -112,12 +112,12 @@ class TypedPayInTest {
   @Test
   void aSecondRecordOfOnePaymentIsAnAlarmAfterTwoBusinessDays() throws IOException {
     run(0, PAY_IN);
-    run(0, List.of("pay-in", "A", "EUR", "50", "--reference", "in-2"));
+    run(0, List.of("member", "pay-in", "A", "EUR", "50", "--reference", "in-2"));
     ledger.approveAll();
-    run(0, List.of("bank", "load", statement.toString()));
+    run(0, List.of("bank", "import", statement.toString()));
     String credit = onlyItem("possible duplicate");
     LocalDate next = importQuietDayAfter(DAY, 2);
-    run(0, List.of("bank", "match", credit, "in-1"));
+    run(0, List.of("bank", "item", "match", credit, "in-1"));
     ledger.approveAll();
     assertThat(items()).isEmpty();
     assertThat(alarms()).isEmpty();
@@ -140,7 +140,7 @@ class TypedPayInTest {
   void aPayInThatWaitsForItsMatchHasOnlyTheItemOfItsCredit() throws IOException {
     run(0, PAY_IN);
     ledger.approveAll();
-    run(0, List.of("bank", "load", statement.toString()));
+    run(0, List.of("bank", "import", statement.toString()));
 
     importQuietDayAfter(importQuietDayAfter(DAY, 2), 3);
 
@@ -150,8 +150,8 @@ class TypedPayInTest {
 
   @Test
   void aStatementThatIsDatedAheadOfTheLedgerMakesNoPayInOverdue() throws IOException {
-    run(0, List.of("bank", "load", statement.toString()));
-    run(0, List.of("pay-in", "A", "EUR", "60", "--reference", "in-2"));
+    run(0, List.of("bank", "import", statement.toString()));
+    run(0, List.of("member", "pay-in", "A", "EUR", "60", "--reference", "in-2"));
     ledger.approveAll();
     LocalDate nextWeek = DAY.plusWeeks(1);
 
@@ -178,7 +178,7 @@ class TypedPayInTest {
         statement,
         ":20:S%1$d\n:25:123\n:28C:%1$d\n:60F:C%2$ty%2$tm%2$tdEUR50,\n:62F:C%3$ty%3$tm%3$tdEUR50,\n-\n"
             .formatted(number, previous, day));
-    run(0, List.of("bank", "load", statement.toString()));
+    run(0, List.of("bank", "import", statement.toString()));
   }
 
   private JsonNode items() throws IOException {
@@ -204,9 +204,9 @@ class TypedPayInTest {
   @Test
   void theApproverIsWarnedOfAnEqualPayInAndARepeatAddsNoRequest() {
     List<String> collateral =
-        List.of("pay-in", "A", "EUR", "50", "--reference", "in-2", "--collateral");
+        List.of("member", "pay-in", "A", "EUR", "50", "--reference", "in-2", "--collateral");
     run(0, PAY_IN);
-    run(0, List.of("pay-in", "A", "EUR", "50", "--reference", "in-3"));
+    run(0, List.of("member", "pay-in", "A", "EUR", "50", "--reference", "in-3"));
     run(0, PAY_IN);
     assertThat(ledger.waiting()).hasSize(2);
     assertThat(evidence())

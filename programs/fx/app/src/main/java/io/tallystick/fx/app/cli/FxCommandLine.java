@@ -14,12 +14,11 @@ import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.cli.ProgramFailures;
 import io.tallystick.program.console.action.ProgramCommands;
 import io.tallystick.program.ledger.AccountKind;
-import io.tallystick.queue.cli.QueueCommandLine;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The commands of {@code ./tallystick fx}, with the spellings of earlier releases. */
+/** The commands of {@code ./tallystick fx}. */
 public final class FxCommandLine {
   private final ProgramContext context;
 
@@ -31,28 +30,21 @@ public final class FxCommandLine {
     this.context = context;
   }
 
-  /**
-   * Creates the command line.
-   *
-   * @param queue context of {@code fx queue}, the released spelling of {@code ./tallystick queue}
-   */
-  public static CommandRunner create(ProgramContext context, ProgramContext queue) {
-    return new FxCommandLine(context, context.invocation().path(DeskFolder.USUAL)).runner(queue);
+  public static CommandRunner create(ProgramContext context) {
+    return new FxCommandLine(context, context.invocation().path(DeskFolder.USUAL)).runner();
   }
 
   /** Runs the commands that operators start from a server's pages. */
   static ProgramCommands.Runner inside(ProgramContext server, DeskFolder place) {
-    return (ledger, output, words) -> {
-      ProgramContext context = server.with(ledger, output);
-      return new FxCommandLine(context, place.folder).runner(context).execute(words);
-    };
+    return (ledger, output, words) ->
+        new FxCommandLine(server.with(ledger, output), place.folder).runner().execute(words);
   }
 
-  private CommandRunner runner(ProgramContext queue) {
-    return new CommandRunner(grammar(queue), new ProgramFailures("fx"), context.invocation());
+  private CommandRunner runner() {
+    return new CommandRunner(grammar(), new ProgramFailures("fx"), context.invocation());
   }
 
-  private Grammar grammar(ProgramContext queue) {
+  private Grammar grammar() {
     return new Grammar(
         "tallystick fx",
         "Settle currency trades payment versus payment, or bilaterally.",
@@ -73,23 +65,23 @@ public final class FxCommandLine {
                 noun(
                     "allegation",
                     "List the trades that a bank has not confirmed.",
-                    context.verb("list", TradeCommands.Alleged::new).alias("alleged")),
+                    context.verb("list", TradeCommands.Alleged::new)),
                 noun(
                     "calendar",
                     "Calculate value dates.",
-                    context.verb("show", CalendarCommand::new).alias("calendar"))),
+                    context.verb("show", CalendarCommand::new))),
             task(
                 "Fund",
                 noun(
                     "schedule",
                     "Show the funding schedule.",
-                    context.verb("show", ScheduleCommand::new).alias("schedule")),
+                    context.verb("show", ScheduleCommand::new)),
                 member(),
                 noun(
                     "balance",
                     "List the banks' balances.",
-                    context.verb("list", BalancesCommand::new).alias("balances"))),
-            task("Settle", valueDate(), QueueCommandLine.belowFx(queue)),
+                    context.verb("list", BalancesCommand::new))),
+            task("Settle", valueDate()),
             task(
                 "Settle bilaterally",
                 noun(
@@ -102,10 +94,7 @@ public final class FxCommandLine {
                 receipt()),
             task(
                 "Manage risk",
-                noun(
-                    "risk",
-                    "Show a bank's risk tests.",
-                    context.verb("show", RiskCommand::new).alias("risk")),
+                noun("risk", "Show a bank's risk tests.", context.verb("show", RiskCommand::new)),
                 defaults()),
             task(
                 "Reconcile",
@@ -121,21 +110,21 @@ public final class FxCommandLine {
     return noun(
         "table",
         "Load and show reference data: members, limits, rates and calendars.",
-        context.verb("import", LoadCommand::new).alias("load"),
-        context.verb("list", TableCommands.ListAll::new).alias("tables"),
-        context.verb("show", TableCommands.Show::new).alias("tables"));
+        context.verb("import", LoadCommand::new),
+        context.verb("list", TableCommands.ListAll::new),
+        context.verb("show", TableCommands.Show::new));
   }
 
   private Noun trade() {
     return noun(
         "trade",
         "Capture, list, show, match, amend and cancel trades.",
-        context.verb("import", CaptureCommand::new).alias("capture"),
-        context.verb("list", TradeCommands.ListAll::new).alias("trades"),
+        context.verb("import", CaptureCommand::new),
+        context.verb("list", TradeCommands.ListAll::new),
         context.verb("show", TradeShowCommand::new),
-        context.verb("match", TradeCommands.Match::new).alias("match"),
+        context.verb("match", TradeCommands.Match::new),
         context.verb("amend", AmendCommand::new),
-        context.verb("cancel", TradeCommands.Cancel::new).alias("cancel"),
+        context.verb("cancel", TradeCommands.Cancel::new),
         context.verb("affirm", DecisionCommands.Affirm::new),
         context.verb("accept", DecisionCommands.Accept::new),
         context.verb("route", DecisionCommands.Route::new),
@@ -148,8 +137,8 @@ public final class FxCommandLine {
         "member",
         "List the banks, record their funding, and pay out long balances.",
         context.verb("list", MemberListCommand::new),
-        context.verb("pay-in", PaymentCommands.PayIn::new).alias("pay-in"),
-        context.verb("pay-out", PaymentCommands.PayOut::new).alias("pay-out"));
+        context.verb("pay-in", PaymentCommands.PayIn::new),
+        context.verb("pay-out", PaymentCommands.PayOut::new));
   }
 
   private Noun valueDate() {
@@ -158,9 +147,9 @@ public final class FxCommandLine {
         "List, open, settle, close and report value dates.",
         context.verb("list", ValueDateListCommand::new),
         context.verb("open", SettlementCommands.Open::new),
-        context.verb("settle", SettlementCommands.Settle::new).alias("settle"),
+        context.verb("settle", SettlementCommands.Settle::new),
         context.verb("close", SettlementCommands.Close::new),
-        context.verb("report", ReportCommand::new).alias("report"));
+        context.verb("report", ReportCommand::new));
   }
 
   private Noun fixing() {
@@ -193,16 +182,12 @@ public final class FxCommandLine {
     return noun(
         "default",
         "Suspend a bank that fails to pay, and cover or share its debts.",
-        context.verb("list", DefaultCommands.Show::new).alias("defaults"),
-        context.verb("suspend", DefaultCommands.Suspend::new).alias("suspend"),
-        context
-            .verb("cover", DefaultCommands.Cover::new)
-            .alias("cover")
-            .optionAlias("--rate", "--fx-rate")
-            .optionAlias("--rate-checked", "--rates-checked"),
-        context.verb("share-loss", DefaultCommands.ShareLoss::new).alias("share-loss"),
-        context.verb("write-off", DefaultCommands.WriteOff::new).alias("write-off"),
-        context.verb("reinstate", DefaultCommands.Reinstate::new).alias("reinstate"));
+        context.verb("list", DefaultCommands.Show::new),
+        context.verb("suspend", DefaultCommands.Suspend::new),
+        context.verb("cover", DefaultCommands.Cover::new),
+        context.verb("share-loss", DefaultCommands.ShareLoss::new),
+        context.verb("write-off", DefaultCommands.WriteOff::new),
+        context.verb("reinstate", DefaultCommands.Reinstate::new));
   }
 
   private Noun bank() {

@@ -8,7 +8,6 @@ import io.tallystick.options.JsonPreload;
 import io.tallystick.options.ProcessExit;
 import io.tallystick.options.grammar.CommandRunner;
 import io.tallystick.program.cli.ProgramContext;
-import io.tallystick.queue.cli.QueueMain;
 import java.util.Locale;
 
 /** The program {@code ./tallystick fx}. */
@@ -33,7 +32,6 @@ public final class FxMain {
 
   static CommandRunner create(Invocation invocation) {
     return FxCommandLine.create(
-        new ProgramContext(invocation, at -> at.ledger(BODIES_IN_FLIGHT, Code::isOurs)),
-        QueueMain.context(invocation));
+        new ProgramContext(invocation, at -> at.ledger(BODIES_IN_FLIGHT, Code::isOurs)));
   }
 }

@@ -9,6 +9,7 @@ import io.tallystick.options.ExitCode;
 import io.tallystick.program.cli.ManualScheduler;
 import io.tallystick.program.cli.ProgramContext;
 import io.tallystick.program.memory.InMemoryLedger;
+import io.tallystick.queue.cli.QueueCommandLine;
 import io.tallystick.queue.settle.chain.QueueCode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -105,7 +106,9 @@ abstract class BankedDesk {
     return Desks.club(new DeskOfFolder(place(), this::now).desk(ledger));
   }
 
-  /** Runs a command of {@code fx}, and returns its exit code. */
+  /**
+   * Runs a command of {@code fx}, or one that begins with {@code queue}, and returns its exit code.
+   */
   int run(String line) {
     StringWriter written = new StringWriter();
     PrintWriter out = new PrintWriter(written);
@@ -117,7 +120,10 @@ abstract class BankedDesk {
     if (line.matches("queue (pay-out|serve).*")) {
       words += " --folder " + folder.resolve("queue");
     }
-    int exitCode = FxCommandLine.create(context, context).execute(words.split(" "));
+    int exitCode =
+        isQueue
+            ? QueueCommandLine.create(context).execute(words.replaceFirst("queue ", "").split(" "))
+            : FxCommandLine.create(context).execute(words.split(" "));
     isQueue = false;
     out.flush();
     text = written.toString().replaceAll("\\s+", " ");

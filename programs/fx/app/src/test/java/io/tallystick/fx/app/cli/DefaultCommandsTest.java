@@ -72,7 +72,7 @@ class DefaultCommandsTest {
         ManualScheduler.in(
             new ProgramContext(out, out, options -> withWarnings(), () -> now, Map.of()));
     int exitCode =
-        FxCommandLine.create(context, context)
+        FxCommandLine.create(context)
             .execute((line + " --folder " + folder.resolve("fx")).split(" "));
     out.flush();
     text = written.toString().replaceAll("\\s+", " ");
@@ -110,7 +110,7 @@ class DefaultCommandsTest {
         (watched, out, words) -> {
           ProgramContext context =
               new ProgramContext(out, out, options -> watched, () -> now, Map.of());
-          return FxCommandLine.create(context, context).execute(words);
+          return FxCommandLine.create(context).execute(words);
         });
   }
 
@@ -153,7 +153,7 @@ class DefaultCommandsTest {
     table("limits", "member,currency,short_limit", "D,USD,1000");
     table("currencies", "currency,cut_off,zone,instalments", "EUR,15:00,UTC,1", "USD,15:00,UTC,1");
     rates("EUR,0.8,50000,2026-11-12 18:00Z");
-    approved("load " + folder.resolve("tables"));
+    approved("table import " + folder.resolve("tables"));
     Path trades =
         Files.writeString(
             folder.resolve("trades.csv"),
@@ -162,10 +162,10 @@ class DefaultCommandsTest {
             1,D,A,buy,EUR,USD,100,110,1.1,2026-11-10,2026-11-12
             1,A,D,sell,EUR,USD,100,110,1.1,2026-11-10,2026-11-12
             """);
-    run("capture " + trades);
+    run("trade import " + trades);
     now = Instant.parse("2026-11-12T17:00:00Z");
-    approved("pay-in A EUR 100 --reference in");
-    approved("pay-in D USD 20 --reference in");
+    approved("member pay-in A EUR 100 --reference in");
+    approved("member pay-in D USD 20 --reference in");
     run("value-date open 2026-11-12");
     assertThat(run("value-date close 2026-11-12")).isOne();
     now = now.plusSeconds(3_600);
@@ -200,8 +200,8 @@ class DefaultCommandsTest {
   void aPayOutWhoseCommandEndedIsATaskUntilTheServerHasWrittenItsOrder() throws IOException {
     DeskFolder place = new DeskFolder(folder.resolve("fx"));
     Files.writeString(place.payments(), "a file in place of the folder");
-    assertThat(run("pay-out A USD 20 --reference out")).as(text).isNotZero();
-    assertThat(run("pay-out A USD 20000 --reference refused")).isEqualTo(1);
+    assertThat(run("member pay-out A USD 20 --reference out")).as(text).isNotZero();
+    assertThat(run("member pay-out A USD 20000 --reference refused")).isEqualTo(1);
     assertThat(page("now")).containsOnlyOnce("lacks its order").contains("pay-out out of");
     Files.delete(place.payments());
 
@@ -241,7 +241,7 @@ class DefaultCommandsTest {
     run(offered("default suspend"));
     assertThat(page("now")).contains("awaits approval").doesNotContain("fx default suspend");
     ledger.approveAll();
-    run("settle");
+    run("value-date settle");
     assertThat(page("banks")).contains("Suspended");
     assertThat(run(offered("value-date close"))).isZero();
     assertThat(text).contains("is closed", "D still owes USD 90.00");
@@ -252,11 +252,11 @@ class DefaultCommandsTest {
     assertThat(page("defaults"))
         .contains("D|A|10.00 USD|0.00 USD")
         .doesNotContain("fx default share-loss");
-    run("schedule");
+    run("schedule show");
     assertThat(text).containsPattern("A USD 2026-11-13 -10.00 0.00");
 
-    approved("pay-in D USD 10 --reference estate");
-    run("defaults --json");
+    approved("member pay-in D USD 10 --reference estate");
+    run("default list --json");
     assertThat(text).contains("\"share\" : \"1000\", \"recovered\" : \"1000\"");
     approved(offered("default reinstate"));
     assertThat(page("defaults")).doesNotContain("Suspended", "Loss shares");
@@ -278,7 +278,7 @@ class DefaultCommandsTest {
 
     press(button("Record a pay-in of USD").with("amount", "4"));
     ledger.approveAll();
-    run("settle");
+    run("value-date settle");
     pressAndCarryOut(button("Write off USD"), "EFFECT A loses 6.00 USD.");
     pressAndCarryOut(button("Reinstate D"));
     assertThat(page("now")).contains("D|USD|110.00 USD|24.00 USD|86.00 USD|||Defaulted");
@@ -291,7 +291,7 @@ class DefaultCommandsTest {
 
   @Test
   void anApprovedAdviceIsNotOfferedAgainAndTheServerBooksIt() throws IOException {
-    approved("pay-in D USD 90 --reference rest");
+    approved("member pay-in D USD 90 --reference rest");
     assertThat(run("value-date close 2026-11-12")).as(text).isZero();
     ledger.guardImports();
     press(button("Pay out USD to A"));
@@ -308,11 +308,11 @@ class DefaultCommandsTest {
 
   @Test
   void theButtonLeavesUnsoldBalancesOnlyIfItsBoxIsTicked() {
-    approved("suspend D");
+    approved("default suspend D");
     assertThat(button("Share the loss in USD").effect()).contains("still sell its 100.00 EUR");
     press(button("Share the loss in USD"));
     ledger.approveAll();
-    run("settle");
+    run("value-date settle");
 
     assertThat(button("Write off USD").words()).doesNotContain("--leave-balances");
     assertThat(press(button("Write off USD").with("--leave-balances", "yes"))).contains("waits");
@@ -331,7 +331,7 @@ class DefaultCommandsTest {
   @Test
   void aCloseNamesItsUnmatchedTradesAndTheirRemedy() throws IOException {
     table("matching", "cut_off,zone", "23:59:59,UTC");
-    assertThat(run("load " + folder.resolve("tables"))).as(text).isZero();
+    assertThat(run("table import " + folder.resolve("tables"))).as(text).isZero();
     capture("5,A,B,buy,EUR,USD,10,11,1.1");
     now = now.plusSeconds(86_400);
     run("value-date open 2026-11-13");
@@ -347,7 +347,7 @@ class DefaultCommandsTest {
     capture("5,A,B,buy,EUR,USD,10,11,1.1");
     Path file =
         Files.writeString(folder.resolve("c.csv"), "trade_id,party,action,replaces\nc,A,cancel,5");
-    assertThat(run("capture " + file)).as(text).isZero();
+    assertThat(run("trade import " + file)).as(text).isZero();
     assertThat(run("trade show A/c")).isOne();
     assertThat(text).contains("A/c is a further reference of A/5");
   }
@@ -358,7 +358,7 @@ class DefaultCommandsTest {
     Path file =
         Files.writeString(
             folder.resolve("more.csv"), header + '\n' + String.join(dates, trades) + dates);
-    assertThat(run("capture " + file)).as(text).isZero();
+    assertThat(run("trade import " + file)).as(text).isZero();
   }
 
   @Test
@@ -374,7 +374,7 @@ class DefaultCommandsTest {
         .anyMatch(row -> row.note().contains("Possible duplicate: the same amount"));
     ledger.expireAll();
 
-    approved("suspend D");
+    approved("default suspend D");
     pressAndCarryOut(button("Cover USD").with("amount", "8"));
     again = button("Cover USD").with("amount", "8");
     assertThatThrownBy(again::words).hasMessageContaining("8.00 USD was booked");
@@ -400,8 +400,8 @@ class DefaultCommandsTest {
 
   @Test
   void anOrderThatWouldLapseIsNotOfferedForApproval() {
-    approved("suspend D");
-    run("cover D USD 80 --provider A --pair EURUSD --rate 0.8 --reference c");
+    approved("default suspend D");
+    run("default cover D USD 80 --provider A --pair EURUSD --fx-rate 0.8 --reference c");
     assertThat(PressedButton.remarks(pages())).isEmpty();
     ledger.hold("fx:D:EUR", 1);
     assertThat(PressedButton.remarks(pages()))
@@ -441,47 +441,47 @@ class DefaultCommandsTest {
         10,A,B,buy,EUR,USD,300,330,1.1,2026-11-12,2026-11-13,529900T8BM49AURSDO55A1
         11,B,A,sell,EUR,USD,300,330,1.1,2026-11-12,2026-11-13,529900T8BM49AURSDO55B2
         """);
-    assertThat(run("capture " + folder.resolve("utis.csv"))).as(text).isZero();
+    assertThat(run("trade import " + folder.resolve("utis.csv"))).as(text).isZero();
     assertThat(press(button("Match with B/11"))).contains("MATCHED");
   }
 
   @Test
   void settleReportsTheOrdersThatItCarriesOutAndThoseThatLapse() {
-    run("suspend D");
+    run("default suspend D");
     ledger.approveAll();
-    run("settle");
+    run("value-date settle");
     assertThat(text).contains("carried out: suspend D as order 1");
 
-    run("cover D USD 80 --provider A --pair EURUSD --rate 0.8 --reference c");
-    run("cover D USD 70 --provider A --pair EURUSD --rate 0.8 --reference d");
+    run("default cover D USD 80 --provider A --pair EURUSD --fx-rate 0.8 --reference c");
+    run("default cover D USD 70 --provider A --pair EURUSD --fx-rate 0.8 --reference d");
     ledger.approveAll();
-    run("settle --json");
+    run("value-date settle --json");
     assertThat(text).contains("\"outcome\" : \"done\"", "\"cause\" : \"cover_exceeds_debt\"");
     assertThat(warnings).singleElement().asString().startsWith("order_lapsed: \"cover D USD");
 
-    approved("share-loss D USD");
+    approved("default share-loss D USD");
     approved(offered("default write-off"));
     assertThat(text).contains("D A USD 10.00 0.00 10.00", "fx default reinstate D");
   }
 
   @Test
   void aBankWithADebtOrAClaimStaysInTheTables() throws IOException {
-    approved("suspend D");
+    approved("default suspend D");
     table("limits", "member,currency,short_limit");
-    approved("load " + folder.resolve("tables"));
-    approved("cover D USD 80 --provider A --pair EURUSD --rate 0.8 --reference c");
+    approved("table import " + folder.resolve("tables"));
+    approved("default cover D USD 80 --provider A --pair EURUSD --fx-rate 0.8 --reference c");
     table("members", "member,name,aggregate_limit_usd", "A,Alpha,0", "B,Beta,0");
-    assertThat(run("load " + folder.resolve("tables"))).isOne();
+    assertThat(run("table import " + folder.resolve("tables"))).isOne();
     assertThat(text).contains("row_needed", "fx-owes:D:USD");
 
-    approved("share-loss D USD");
+    approved("default share-loss D USD");
     now = now.plusSeconds(86_400);
     run("value-date open 2026-11-13");
     assertThat(run("value-date close 2026-11-13")).isZero();
-    assertThat(run("pay-out A USD 20 --reference out")).as(text).isZero();
-    assertThat(run("pay-out A EUR 100 --reference out")).as(text).isZero();
+    assertThat(run("member pay-out A USD 20 --reference out")).as(text).isZero();
+    assertThat(run("member pay-out A EUR 100 --reference out")).as(text).isZero();
     table("members", "member,name,aggregate_limit_usd", "B,Beta,0", "D,Delta,1000");
-    assertThat(run("load " + folder.resolve("tables"))).isOne();
+    assertThat(run("table import " + folder.resolve("tables"))).isOne();
     assertThat(text).contains("it may recover its share of the loss from D");
   }
 
@@ -494,13 +494,13 @@ class DefaultCommandsTest {
           suspend A --reference a,b                                             | 1 | reference_malformed
           share-loss D EUR                                                      | 1 | nothing_owed
           share-loss D CHF                                                      | 1 | currencies.csv
-          cover D USD 81 --provider A --pair EUR/USD --rate 0.8 --reference c   | 1 | worth USD 80.00
-          cover D USD 10 --provider A --pair USD/EUR --rate 0.8 --reference c   | 1 | the table's 1.25
-          cover D USD 10 --provider A --pair EUR/USD --rate 0 --reference c     | 2 | not a rate above 0
-          cover D USD 10 --provider A --pair USD --rate 0.8 --reference c       | 2 | such as EUR/USD
+          default cover D USD 81 --provider A --pair EUR/USD --fx-rate 0.8 --reference c   | 1 | worth USD 80.00
+          default cover D USD 10 --provider A --pair USD/EUR --fx-rate 0.8 --reference c   | 1 | the table's 1.25
+          default cover D USD 10 --provider A --pair EUR/USD --fx-rate 0 --reference c     | 2 | not a rate above 0
+          default cover D USD 10 --provider A --pair USD --fx-rate 0.8 --reference c       | 2 | such as EUR/USD
           """)
   void refusalsNameTheirCauseAndAskNoSecondPerson(String line, int exitCode, String cause) {
-    approved("suspend D");
+    approved("default suspend D");
     assertThat(run(line)).as(text).isEqualTo(exitCode);
     assertThat(text).contains(cause);
     assertThat(ledger.awaitingApproval()).isEmpty();

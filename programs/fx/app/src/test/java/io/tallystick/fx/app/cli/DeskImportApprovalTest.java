@@ -140,7 +140,7 @@ class DeskImportApprovalTest extends BankedDesk {
     Path file =
         Files.writeString(
             folder.resolve("p.csv"), "payer,reference,payee,currency,amount\nA,1,B,SGD,5\n");
-    for (String line : List.of("queue load " + file, "queue submit A B SGD 5 --reference 2")) {
+    for (String line : List.of("queue import " + file, "queue submit A B SGD 5 --reference 2")) {
       long before = ledger.net("pay:A:SGD");
       assertThat(requested(line)).contains("A pays 5.00 SGD to B");
       assertThat(ledger.net("pay:A:SGD")).isEqualTo(before);

@@ -53,7 +53,7 @@ class FxCommandLineTest {
     String[] all = java.util.Arrays.copyOf(arguments, arguments.length + 2);
     all[arguments.length] = "--folder";
     all[arguments.length + 1] = folder.resolve(machine).toString();
-    int exitCode = FxCommandLine.create(context, context).execute(all);
+    int exitCode = FxCommandLine.create(context).execute(all);
     out.flush();
     return exitCode;
   }
@@ -83,28 +83,28 @@ class FxCommandLineTest {
         tables.resolve("currencies.csv"),
         "currency,cut_off,zone,instalments\nEUR,15:00,Europe/Berlin,34/33/33\n"
             + "USD,15:00,America/New_York,1\n");
-    assertThat(run("schedule")).isEqualTo(1);
+    assertThat(run("schedule", "show")).isEqualTo(1);
     assertThat(text.toString()).contains("load them with ./tallystick fx table import DIR");
-    assertThat(run("load", tables.toString())).as(text.toString()).isEqualTo(4);
+    assertThat(run("table", "import", tables.toString())).as(text.toString()).isEqualTo(4);
     assertThat(text.toString()).contains("2 limits wait for a second person");
     ledger.approveAll();
-    assertThat(run("load", tables.toString())).isZero();
+    assertThat(run("table", "import", tables.toString())).isZero();
     assertThat(text.toString()).contains("short limit of A: USD 10,000,000.00, was 0.00");
   }
 
   @Test
   void everyMachineWorksByTheTablesThatTheLedgerNames() throws IOException {
     Path copy = folder.resolve("other/tables/rates.csv");
-    assertThat(runIn("other", "risk", "A")).as(text.toString()).isZero();
+    assertThat(runIn("other", "risk", "show", "A")).as(text.toString()).isZero();
     String rates = Files.readString(copy);
     assertThat(rates).contains("EUR,1.1,50000,2026-01-01");
     Files.writeString(copy, rates.replace("1.1", "9.9"));
 
     Path news = Files.createDirectories(folder.resolve("news"));
     Files.writeString(news.resolve("rates.csv"), rates.replace("1.1", "1.2"));
-    assertThat(run("load", news.toString())).isZero();
+    assertThat(run("table", "import", news.toString())).isZero();
     assertThat(text.toString()).startsWith("loaded now: rates");
-    assertThat(runIn("other", "schedule")).isZero();
+    assertThat(runIn("other", "schedule", "show")).isZero();
     assertThat(copy).content().contains("EUR,1.2,50000,2026-01-01");
   }
 
@@ -112,39 +112,39 @@ class FxCommandLineTest {
   void aLargeImportLeavesASnapshotForTheNextCommand() throws IOException {
     Path snapshot = folder.resolve("fx/desk.snapshot");
     StringBuilder rows = new StringBuilder(HEADER + "0,A,B,buy,EUR,USD,100.00,110.00,1.1" + DATES);
-    assertThat(run("capture", write("trades.csv", rows.toString()).toString())).isZero();
+    assertThat(run("trade", "import", write("trades.csv", rows.toString()).toString())).isZero();
     assertThat(snapshot).doesNotExist();
     for (int trade = 1; trade <= 10_000; trade++) {
       rows.append(trade).append(",A,B,buy,EUR,USD,100.00,110.00,1.1").append(DATES);
     }
-    assertThat(run("capture", write("trades.csv", rows.toString()).toString())).isZero();
+    assertThat(run("trade", "import", write("trades.csv", rows.toString()).toString())).isZero();
     assertThat(snapshot).exists();
   }
 
   @Test
   void aPayOutWhoseFileOutlivesARecoveryIsBookedOnce() throws IOException {
-    run("pay-in", "C", "EUR", "100", "--reference", "in-1");
+    run("member", "pay-in", "C", "EUR", "100", "--reference", "in-1");
     ledger.approveAll();
     long fundedNs = ledger.newestNs();
-    assertThat(run("pay-out", "C", "EUR", "60", "--reference", "out-1")).isZero();
+    assertThat(run("member", "pay-out", "C", "EUR", "60", "--reference", "out-1")).isZero();
     ledger.recover(fundedNs, 0);
     ledger.confirmRestore();
     Path fx = folder.resolve("fx");
     MemberMoney money = new DeskBank(new DeskOfFolder(new DeskFolder(fx), () -> now)).money(ledger);
     new ForgottenFiles(money, fx.resolve("bank")).setAside();
 
-    assertThat(run("pay-out", "C", "EUR", "60", "--reference", "out-1")).isEqualTo(1);
-    assertThat(run("pay-out", "C", "EUR", "41", "--reference", "out-2")).isEqualTo(1);
+    assertThat(run("member", "pay-out", "C", "EUR", "60", "--reference", "out-1")).isEqualTo(1);
+    assertThat(run("member", "pay-out", "C", "EUR", "41", "--reference", "out-2")).isEqualTo(1);
     assertThat(text.toString()).contains("pay_out_undecided");
     new ForgottenDecisions(money, new BankTables(List.of(), List.of(), List.of("C")))
         .confirm(OrderBook.of(money).forgotten().payOuts().undecided().get(0));
     ledger.approveAll();
 
-    assertThat(run("pay-out", "C", "EUR", "60", "--reference", "out-1")).isZero();
+    assertThat(run("member", "pay-out", "C", "EUR", "60", "--reference", "out-1")).isZero();
     assertThat(text.toString()).contains("was done before");
     assertThat(fx.resolve("payments")).isEmptyDirectory();
-    assertThat(run("pay-out", "C", "EUR", "41", "--reference", "out-2")).isEqualTo(1);
-    assertThat(run("pay-out", "C", "EUR", "40", "--reference", "out-2")).isZero();
+    assertThat(run("member", "pay-out", "C", "EUR", "41", "--reference", "out-2")).isEqualTo(1);
+    assertThat(run("member", "pay-out", "C", "EUR", "40", "--reference", "out-2")).isZero();
   }
 
   @Test
@@ -152,12 +152,12 @@ class FxCommandLineTest {
     Path news = Files.createDirectories(folder.resolve("news"));
     Files.writeString(news.resolve("limits.csv"), "member,currency,short_limit\nB,EUR,1\n");
     Files.writeString(news.resolve("members.csv"), "member,name,aggregate_limit_usd\nB,Beta,1\n");
-    assertThat(run("load", news.toString())).isEqualTo(1);
+    assertThat(run("table", "import", news.toString())).isEqualTo(1);
     assertThat(text.toString())
         .contains("row_needed: table \"fx:A:USD\": it has a balance or a limit");
-    assertThat(run("risk", "A")).isZero();
+    assertThat(run("risk", "show", "A")).isZero();
     Files.writeString(news.resolve("members.csv"), "member,name,aggregate_limit_usd\n");
-    assertThat(run("load", news.toString())).isEqualTo(1);
+    assertThat(run("table", "import", news.toString())).isEqualTo(1);
     assertThat(text.toString()).contains("table_empty: table \"members.csv\": it has no rows");
   }
 
@@ -167,7 +167,7 @@ class FxCommandLineTest {
     Files.writeString(
         news.resolve("settlement-instructions.csv"),
         "member,currency,bic,account\nA,EURO,AAAAATWW,1\n");
-    assertThat(run("load", news.toString())).isEqualTo(1);
+    assertThat(run("table", "import", news.toString())).isEqualTo(1);
     assertThat(text.toString())
         .contains("line 2, currency \"EURO\": currencies.csv does not list this currency");
   }
@@ -191,7 +191,7 @@ class FxCommandLineTest {
     Files.writeString(
         news.resolve(file),
         "currency,usd_rate,haircut_ppm,valid_from\n" + rows.replace("\\n", "\n") + '\n');
-    run("load", news.toString());
+    run("table", "import", news.toString());
     assertThat(text.toString()).contains(answer);
   }
 
@@ -201,9 +201,9 @@ class FxCommandLineTest {
     Files.writeString(
         news.resolve("rates.csv"),
         "currency,usd_rate,haircut_ppm,valid_from\nEUR,3.3,50000,2026-01-01\nUSD,1,0,2026-01-01\n");
-    assertThat(run("load", news.toString())).isEqualTo(1);
-    assertThat(run("load", news.toString(), "--rates-checked")).isZero();
-    assertThat(run("load", news.toString())).as("it is in force").isZero();
+    assertThat(run("table", "import", news.toString())).isEqualTo(1);
+    assertThat(run("table", "import", news.toString(), "--rates-checked")).isZero();
+    assertThat(run("table", "import", news.toString())).as("it is in force").isZero();
   }
 
   @Test
@@ -211,11 +211,11 @@ class FxCommandLineTest {
     Path news = Files.createDirectories(folder.resolve("news"));
     Files.writeString(news.resolve("limits.csv"), "member,currency,short_limit\n");
     Files.writeString(news.resolve("members (2).csv"), "");
-    run("load", news.toString());
+    run("table", "import", news.toString());
     assertThat(text.toString()).contains("no table has this name: members (2).csv");
     Files.writeString(
         news.resolve("members.csv"), "member,name,aggregate_limit_usd\n../A,Alpha,1\n");
-    assertThat(run("load", news.toString())).isEqualTo(1);
+    assertThat(run("table", "import", news.toString())).isEqualTo(1);
     assertThat(text.toString()).contains("../A");
   }
 
@@ -277,14 +277,14 @@ class FxCommandLineTest {
                 + ("1,B,C,buy,EUR,USD,100.00,110.00,1.1" + DATES)
                 + ("2,B,C,sell,EUR,USD,100.00,110.00,1.1" + DATES)
                 + ("2,C,B,buy,EUR,USD,100.00,110.00,1.1" + DATES));
-    assertThat(run("capture", trades.toString())).as(text.toString()).isZero();
+    assertThat(run("trade", "import", trades.toString())).as(text.toString()).isZero();
     now = Instant.parse("2026-11-12T07:00:00Z");
     assertThat(run("value-date", "open", "2026-11-12")).isZero();
     ledger.hold("fx:B:EUR", 1);
-    assertThat(run("settle")).isEqualTo(1);
+    assertThat(run("value-date", "settle")).isEqualTo(1);
     assertThat(text.toString()).contains("waiting: 2 (").contains("Funds may be on hold");
     ledger.release("fx:B:EUR");
-    assertThat(run("settle")).isZero();
+    assertThat(run("value-date", "settle")).isZero();
     assertThat(text.toString()).contains("trades settled: 2; waiting: 0");
   }
 
@@ -320,7 +320,7 @@ class FxCommandLineTest {
                 + ("1,C,B,sell,EUR,USD,100.00,110.00,1.1" + DATES)
                 + "2,A,B,buy,EUR,USD,200.00,220.00,1.1,2026-11-10,2026-11-13\n"
                 + "2,B,A,sell,EUR,USD,200.00,220.00,1.1,2026-11-10,2026-11-13\n");
-    assertThat(run("capture", trades.toString())).as(text.toString()).isZero();
+    assertThat(run("trade", "import", trades.toString())).as(text.toString()).isZero();
     now = Instant.parse("2026-11-12T07:00:00Z");
     assertThat(run("value-date", "open", "2026-11-12")).isZero();
     assertThat(run("value-date", "close", "2026-11-12")).isZero();
@@ -329,7 +329,7 @@ class FxCommandLineTest {
         .contains("A USD 2026-11-13 -220.00 220.00");
     assertThat(run("value-date", "close", "2026-11-12", "--json")).isZero();
     assertThat(words()).contains("\"net\" : \"-22000\", \"due\" : \"22000\"");
-    assertThat(run("report", "2026-11-12", "--json")).as(text.toString()).isZero();
+    assertThat(run("value-date", "report", "2026-11-12", "--json")).as(text.toString()).isZero();
     assertThat(words())
         .as("nobody has paid")
         .contains("\"state\" : \"closed\", \"settled\" : 0")
@@ -352,16 +352,16 @@ class FxCommandLineTest {
     Files.writeString(
         news.resolve("members.csv"),
         "member,name,aggregate_limit_usd\nA,Alpha,60000000\nB,Beta,50000000\nC,Gamma,0\n");
-    assertThat(run("load", news.toString())).isEqualTo(4);
+    assertThat(run("table", "import", news.toString())).isEqualTo(4);
     assertThat(text.toString())
         .startsWith("1 limits wait for a second person, and the tables with them")
         .contains("aggregate short limit of A: USD 60,000,000.00, was 50,000,000.00");
-    assertThat(run("risk", "A")).isZero();
+    assertThat(run("risk", "show", "A")).isZero();
     assertThat(words()).contains("aggregate_short_position_limit USD 50,000,000.00");
     ledger.approveAll();
-    assertThat(run("load", news.toString())).isZero();
+    assertThat(run("table", "import", news.toString())).isZero();
     assertThat(text.toString()).startsWith("loaded now: members");
-    assertThat(run("risk", "A")).isZero();
+    assertThat(run("risk", "show", "A")).isZero();
     assertThat(words()).contains("aggregate_short_position_limit USD 60,000,000.00");
   }
 
@@ -392,10 +392,10 @@ class FxCommandLineTest {
                 + ("2,B,A,buy,EUR,USD,6000000,6630000,1.105" + DATES)
                 + ("3,A,C,sell,EUR,USD,3000000,3300000,1.1" + DATES)
                 + ("3,C,A,buy,EUR,USD,3000000,3300000,1.1" + DATES));
-    assertThat(run("capture", trades.toString())).as(text.toString()).isZero();
+    assertThat(run("trade", "import", trades.toString())).as(text.toString()).isZero();
     assertThat(text.toString()).startsWith("trades captured: 6; of these matched: 6; refused: 0");
 
-    assertThat(run("schedule")).isZero();
+    assertThat(run("schedule", "show")).isZero();
     assertThat(words()).contains("EUR 19,000,000.00 4,000,000.00 78.9");
     assertThat(page("now"))
         .contains("A has to pay in 1,070,000.00 USD")
@@ -408,7 +408,7 @@ class FxCommandLineTest {
     assertThat(page("search?q=ALPHÁ")).contains("Banks").doesNotContain("Nothing was found");
     assertThat(page("search?q=c/3")).contains("C/3|A|");
     assertThat(page("queue")).contains("Queued payments");
-    assertThat(run("schedule", "--json")).isZero();
+    assertThat(run("schedule", "show", "--json")).isZero();
     assertThat(text.toString().replaceAll("\\s", ""))
         .startsWith(
             "{\"nets\":[{\"member\":\"A\",\"currency\":\"EUR\",\"value_date\":\"2026-11-12\","
@@ -420,13 +420,13 @@ class FxCommandLineTest {
     assertThat(text.toString()).contains("wait for that day");
     now = Instant.parse("2026-11-12T07:00:00Z");
     assertThat(run("value-date", "open", "2026-11-12")).isZero();
-    assertThat(run("settle")).isEqualTo(1);
+    assertThat(run("value-date", "settle")).isEqualTo(1);
     assertThat(words())
         .contains("trades settled: 0; waiting: 3")
         .as("its due, not what the first of its tests lacks")
         .contains("A/1 B/1 A USD 1,070,000.00")
         .doesNotContain("All dues are paid");
-    assertThat(run("report", "--json")).as(text.toString()).isZero();
+    assertThat(run("value-date", "report", "--json")).as(text.toString()).isZero();
     assertThat(words())
         .contains("\"over\" : false")
         .contains("\"waits\" : [ { \"bank\" : \"B\", \"waits_for\" : \"A\", \"trades\" : 2 }")
@@ -438,12 +438,13 @@ class FxCommandLineTest {
     assertThat(page("trades/B%2F1"))
         .contains("[Waiting]", "A would fail the test \"account value\": 550,000.00 USD is missing")
         .contains("B|A|None|10,000,000.00 EUR|Not paid");
-    assertThat(run("pay-in", "A", "USD", "1070000.00", "--reference", "due-2026-11-12")).isZero();
+    assertThat(run("member", "pay-in", "A", "USD", "1070000.00", "--reference", "due-2026-11-12"))
+        .isZero();
     assertThat(page("now")).contains("1,070,000.00 USD awaits approval").doesNotContain("pay-in A");
     ledger.approveAll();
     payIn("B", "EUR", "4000000");
     payIn("C", "USD", "3300000");
-    assertThat(run("settle", "--json")).as(text.toString()).isZero();
+    assertThat(run("value-date", "settle", "--json")).as(text.toString()).isZero();
     assertThat(words()).contains("\"settled\" : 3");
     assertThat(page("trades/B%2F1"))
         .contains("[Settled]")
@@ -451,14 +452,15 @@ class FxCommandLineTest {
     assertThat(page("now"))
         .as("a due does not shrink as its trades settle")
         .contains("A|USD|1,070,000.00 USD|1,070,000.00 USD|||Paid");
-    assertThat(run("cancel", "A/1")).isEqualTo(1);
+    assertThat(run("trade", "cancel", "A/1")).isEqualTo(1);
     assertThat(words()).contains("SETTLED B/1");
-    assertThat(run("risk", "A", "--json")).isZero();
+    assertThat(run("risk", "show", "A", "--json")).isZero();
     assertThat(words())
         .contains("\"test\" : \"account_value\", \"currency\" : \"USD\", \"room\" : \"104500000\"");
 
-    assertThat(run("pay-out", "A", "EUR", "1000000.01", "--reference", "o-1")).isEqualTo(1);
-    assertThat(run("pay-out", "A", "EUR", "1000000", "--reference", "o-1")).isZero();
+    assertThat(run("member", "pay-out", "A", "EUR", "1000000.01", "--reference", "o-1"))
+        .isEqualTo(1);
+    assertThat(run("member", "pay-out", "A", "EUR", "1000000", "--reference", "o-1")).isZero();
     assertThat(ledger.net("ext:A:EUR")).isEqualTo(100_000_000);
     try (var files = Files.list(folder.resolve("fx/payments"))) {
       assertThat(files.toList())
@@ -471,19 +473,22 @@ class FxCommandLineTest {
 
   @Test
   void aScriptCanFailWhereAnApprovalIsMissing() {
-    String[] payIn = {"pay-in", "A", "USD", "5.00", "--reference", "w", "--fail-if-waiting"};
+    String[] payIn = {
+      "member", "pay-in", "A", "USD", "5.00", "--reference", "w", "--fail-if-waiting"
+    };
     assertThat(run(payIn)).isEqualTo(4);
     assertThat(ledger.approveAll()).containsExactly("created");
     assertThat(run(payIn)).as("it is done").isZero();
-    assertThat(run("balances", "A")).isZero();
+    assertThat(run("balance", "list", "A")).isZero();
     assertThat(words()).as("without its short limit").contains("A USD 5.00 10,000,000.00");
-    assertThat(run("balances", "--json")).isZero();
+    assertThat(run("balance", "list", "--json")).isZero();
     assertThat(words())
         .contains("\"member\" : \"A\", \"currency\" : \"USD\", \"balance\" : \"500\"");
   }
 
   private void payIn(String bank, String currency, String amount) {
-    assertThat(run("pay-in", bank, currency, amount, "--reference", "r-" + bank)).isZero();
+    assertThat(run("member", "pay-in", bank, currency, amount, "--reference", "r-" + bank))
+        .isZero();
     assertThat(text.toString()).startsWith("waits for a second person");
     assertThat(ledger.approveAll()).containsExactly("created");
   }
@@ -498,37 +503,37 @@ class FxCommandLineTest {
                 + ("7,B,A,sell,EUR,USD,100.00,110.01,1.1" + DATES)
                 + ("8,B,A,sell,EUR,USD,100.00,120.00,1.1" + DATES)
                 + ("9,B,A,give,EUR,USD,100.00,110.00,1.1" + DATES));
-    assertThat(run("capture", trades.toString())).isEqualTo(1);
+    assertThat(run("trade", "import", trades.toString())).isEqualTo(1);
     assertThat(text.toString())
         .contains("captured: 2; of these matched: 0; refused: 2")
         .contains("rate_amount_mismatch: line 4, B/8: the trade has 120.00 USD")
         .contains("value_invalid: line 5, side \"give\": buy or sell");
-    assertThat(run("capture", trades.toString())).isEqualTo(1);
+    assertThat(run("trade", "import", trades.toString())).isEqualTo(1);
     assertThat(text.toString()).contains("refused: 2; no trade was added");
-    assertThat(run("alleged", "A")).isZero();
+    assertThat(run("allegation", "list", "A")).isZero();
     assertThat(text.toString())
         .contains("nearly matches: A/1 and B/7: quote_amount is 110.00 here and 110.01 there");
-    assertThat(run("match", "A/1", "B/7")).isEqualTo(1);
-    assertThat(run("cancel", "A/1")).isZero();
-    assertThat(run("trades", "--state", "alleged", "--json")).isZero();
+    assertThat(run("trade", "match", "A/1", "B/7")).isEqualTo(1);
+    assertThat(run("trade", "cancel", "A/1")).isZero();
+    assertThat(run("trade", "list", "--state", "alleged", "--json")).isZero();
     assertThat(words()).contains("\"trade_id\" : \"7\"").doesNotContain("\"trade_id\" : \"1\"");
     // The output can be loaded again as a file of trades.
     Path again = write("again.json", text.toString());
-    assertThat(run("capture", again.toString())).isZero();
+    assertThat(run("trade", "import", again.toString())).isZero();
     assertThat(text.toString()).startsWith("trades captured: 1;");
   }
 
   @Test
   void wrongUsageIsToldWithWhatWasTyped() {
-    assertThat(run("pay-in", "A", "USD", "1.234", "--reference", "1")).isEqualTo(2);
+    assertThat(run("member", "pay-in", "A", "USD", "1.234", "--reference", "1")).isEqualTo(2);
     assertThat(text.toString())
         .startsWith("tallystick: amount \"1.234\": at most 2 decimal places");
-    assertThat(run("cancel", "17")).isEqualTo(2);
+    assertThat(run("trade", "cancel", "17")).isEqualTo(2);
     assertThat(text.toString()).startsWith("tallystick: trade_id \"17\": a bank, a slash");
-    assertThat(run("risk", "X")).isEqualTo(1);
+    assertThat(run("risk", "show", "X")).isEqualTo(1);
     assertThat(text.toString()).contains("member_unknown");
-    assertThat(run("load", folder.resolve("nowhere").toString())).isEqualTo(2);
-    assertThat(run("load", folder.resolve("fx/tables").toString())).isEqualTo(2);
+    assertThat(run("table", "import", folder.resolve("nowhere").toString())).isEqualTo(2);
+    assertThat(run("table", "import", folder.resolve("fx/tables").toString())).isEqualTo(2);
     assertThat(text.toString()).contains("import another folder");
   }
 }

@@ -50,7 +50,7 @@ class LoadTablesTest {
     String[] all = Arrays.copyOf(arguments, arguments.length + 2);
     all[arguments.length] = "--folder";
     all[arguments.length + 1] = folder.resolve("fx").toString();
-    int exitCode = FxCommandLine.create(context, context).execute(all);
+    int exitCode = FxCommandLine.create(context).execute(all);
     out.flush();
     return exitCode;
   }
@@ -60,7 +60,7 @@ class LoadTablesTest {
     for (int at = 0; at < files.length; at += 2) {
       Files.writeString(tables.resolve(files[at]), files[at + 1]);
     }
-    run("load", tables.toString());
+    run("table", "import", tables.toString());
     return text.toString();
   }
 
@@ -190,14 +190,14 @@ class LoadTablesTest {
                 + row.formatted("1", "2027-01-12")
                 + row.formatted("2", "2027-01-12")
                 + row.formatted("3", "2027-01-13"));
-    assertThat(run("capture", trades.toString())).isZero();
-    run("cancel", "A/2");
+    assertThat(run("trade", "import", trades.toString())).isZero();
+    run("trade", "cancel", "A/2");
     Path tables = Files.createDirectories(folder.resolve("holidays"));
     Files.writeString(tables.resolve("holidays.csv"), "currency,date,open\nUSD,2027-01-12,no\n");
 
-    assertThat(run("load", tables.toString())).isZero();
+    assertThat(run("table", "import", tables.toString())).isZero();
     assertThat(text.toString()).containsPattern("2027-01-12 is a holiday .*: A/1\\R");
-    run("load", tables.toString(), "--json");
+    run("table", "import", tables.toString(), "--json");
     assertThat(text.toString().replaceAll("\\s", ""))
         .contains("\"trades_on_holidays\":[{\"trade\":\"A/1\",\"value_date\":\"2027-01-12\"}]");
   }
@@ -207,7 +207,7 @@ class LoadTablesTest {
     long beforeNs = ledger.newestNs();
     Path tables = Files.createDirectories(folder.resolve("holidays"));
     Files.writeString(tables.resolve("holidays.csv"), "currency,date,open\nUSD,2027-01-12,no\n");
-    assertThat(run("load", tables.toString())).isZero();
+    assertThat(run("table", "import", tables.toString())).isZero();
 
     assertThat(List.of(beforeNs, ledger.newestNs()))
         .map(atNs -> new SharedTables(ledger).calendarsAt(atNs).orElseThrow())
@@ -257,7 +257,7 @@ class LoadTablesTest {
 
   @Test
   void aTableWithoutTheOptionalColumnIsStoredWithoutIt() {
-    run("tables", "members");
+    run("table", "show", "members");
     assertThat(text.toString()).startsWith("member,name,aggregate_limit_usd\n");
   }
 
@@ -272,9 +272,9 @@ class LoadTablesTest {
             return super.publicId(id);
           }
         };
-    assertThat(run("pay-in", "A", "EUR", "5", "--reference", "r")).isZero();
+    assertThat(run("member", "pay-in", "A", "EUR", "5", "--reference", "r")).isZero();
     assertThat(lookedUp).isEmpty();
-    assertThat(run("pay-in", "A", "EUR", "5", "--reference", "r", "--json")).isZero();
+    assertThat(run("member", "pay-in", "A", "EUR", "5", "--reference", "r", "--json")).isZero();
     assertThat(text.toString()).contains(ledger.publicId(lookedUp.get(0)).toReference());
   }
 
@@ -308,7 +308,7 @@ class LoadTablesTest {
         .contains("rate_unusual: rates.csv: line 3, usd_rate \"JPY 155.2\"")
         .contains("one JPY is usually worth 0.005 to 0.015 dollars");
     Path tables = folder.resolve("tables" + ledger.size());
-    assertThat(run("load", tables.toString(), "--rates-checked")).isZero();
+    assertThat(run("table", "import", tables.toString(), "--rates-checked")).isZero();
     assertThat(load("rates.csv", rates.replace("155.20", "0.0064")))
         .as("it is far from the one before")
         .contains("rate_jumps");
@@ -324,28 +324,28 @@ class LoadTablesTest {
         "currency,usd_rate,haircut_ppm,valid_from\nEUR,1.1,0,2026-01-01\n"
             + "JPY,0.0064,0,2026-01-01\n");
     Path trades = Files.writeString(folder.resolve("trades.csv"), TRADES);
-    assertThat(run("capture", trades.toString())).as(text.toString()).isZero();
+    assertThat(run("trade", "import", trades.toString())).as(text.toString()).isZero();
     assertThat(load("holidays.csv", "currency,date,open\nJPY,2026-12-24,no\n"))
         .contains("loaded now: holidays");
-    assertThat(run("calendar", "2026-12-22", "EUR/JPY", "--tenor", "SP")).isZero();
+    assertThat(run("calendar", "show", "2026-12-22", "EUR/JPY", "--tenor", "SP")).isZero();
     assertThat(text.toString()).contains("2026-12-28").contains("2026-12-24 JPY");
 
-    assertThat(run("capture", trades.toString())).as(text.toString()).isZero();
+    assertThat(run("trade", "import", trades.toString())).as(text.toString()).isZero();
     Files.writeString(trades, TRADES.replace("1,A,B,buy", "1,B,A,sell"));
-    assertThat(run("capture", trades.toString())).as(text.toString()).isZero();
-    assertThat(run("trades")).isZero();
+    assertThat(run("trade", "import", trades.toString())).as(text.toString()).isZero();
+    assertThat(run("trade", "list")).isZero();
     assertThat(text.toString())
         .containsPattern("A/1 .* 2026-12-24 .*ALLEGED")
         .containsPattern("B/1 .* 2026-12-28 .*ALLEGED");
     Files.writeString(trades, TRADES.replace("SP", "1W"));
-    assertThat(run("capture", trades.toString())).isEqualTo(1);
+    assertThat(run("trade", "import", trades.toString())).isEqualTo(1);
     assertThat(text.toString()).as("another tenor is another trade").contains("trade_id_conflict");
 
     load("holidays.csv", "currency,date,open\n");
-    assertThat(run("calendar", "2026-12-22", "EUR/JPY", "--tenor", "SP")).isZero();
+    assertThat(run("calendar", "show", "2026-12-22", "EUR/JPY", "--tenor", "SP")).isZero();
     assertThat(text.toString()).contains("2026-12-24");
     Files.writeString(trades, TRADES.replace("1,A,B,buy", "1,B,A,sell"));
-    assertThat(run("capture", trades.toString())).as(text.toString()).isZero();
+    assertThat(run("trade", "import", trades.toString())).as(text.toString()).isZero();
   }
 
   @ParameterizedTest
@@ -374,37 +374,37 @@ class LoadTablesTest {
             folder.resolve("trades.csv"),
             TRADES.replace("EUR,JPY,100.00,16000,160", "EUR,USD,100.00,110.00,1.1")
                 + "1,B,A,sell,EUR,USD,100.00,110.01,1.1,2026-12-22,SP\n");
-    assertThat(run("capture", trades.toString())).as(text.toString()).isZero();
+    assertThat(run("trade", "import", trades.toString())).as(text.toString()).isZero();
     String[] tables = {
       "matching.csv", "cut_off,zone,tolerance\n06:30,UTC,1\n",
       "limits.csv", "member,currency,short_limit\nA,EUR,1.00\n"
     };
     assertThat(load(tables)).contains("second person");
-    run("trades");
+    run("trade", "list");
     assertThat(text.toString()).contains("ALLEGED").doesNotContain("MATCHED");
 
     ledger.approveAll();
     assertThat(load(tables)).contains("loaded now");
-    run("trades");
+    run("trade", "list");
     assertThat(text.toString()).containsPattern("B/1 .* USD 110.00 \\(stated 110.01\\) .* MATCHED");
-    run("trades", "--json");
+    run("trade", "list", "--json");
     assertThat(text.toString()).containsOnlyOnce("\"receives\" : \"110.00\"");
     Path again = Files.writeString(folder.resolve("again.json"), text.toString());
-    assertThat(run("capture", again.toString())).as(text.toString()).isZero();
+    assertThat(run("trade", "import", again.toString())).as(text.toString()).isZero();
   }
 
   @Test
   void tablesThatAreInForceAreShown() throws IOException {
     load("holidays.csv", "currency,date,open\nEUR,24.12.2026,No\n");
-    assertThat(run("tables")).isZero();
+    assertThat(run("table", "list")).isZero();
     assertThat(text.toString().replaceAll(" +", " "))
         .startsWith("table rows loaded at\nmembers 2 20")
         .containsPattern("holidays 1 20[-0-9]+T");
-    assertThat(run("tables", "holidays")).isZero();
+    assertThat(run("table", "show", "holidays")).isZero();
     assertThat(text.toString()).isEqualTo("currency,date,open\nEUR,2026-12-24,No\n");
-    assertThat(run("tables", "rates", "--json")).isZero();
+    assertThat(run("table", "show", "rates", "--json")).isZero();
     assertThat(text.toString()).contains("EUR,1.1,0,2026-01-01");
-    assertThat(run("tables", "matching")).isEqualTo(1);
-    assertThat(run("tables", "prices")).isEqualTo(2);
+    assertThat(run("table", "show", "matching")).isEqualTo(1);
+    assertThat(run("table", "show", "prices")).isEqualTo(2);
   }
 }
