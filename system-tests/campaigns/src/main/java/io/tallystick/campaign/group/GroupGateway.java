@@ -33,7 +33,7 @@ final class GroupGateway implements AutoCloseable {
     arguments.addAll(
         plan.operator().isPresent()
             ? List.of(
-                "--ledger",
+                "--ledger-url",
                 plan.urls().stream().map(URI::toString).collect(Collectors.joining(",")))
             : List.of("--node", NODE, "--peers", plan.peers(Network.LOOPBACK)));
     process =
