@@ -15,6 +15,7 @@
     <dependency><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
     <dependency><groupId>io.tallystick</groupId><artifactId>tallystick-settlement</artifactId><scope>test</scope></dependency>
     <dependency>
       <!-- InMemoryLedger uses the rules of approvals, but no actors. -->

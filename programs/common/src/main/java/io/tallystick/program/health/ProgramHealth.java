@@ -1,6 +1,5 @@
 package io.tallystick.program.health;
 
-import io.tallystick.base.BuildVersion;
 import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.program.cli.Failures;
@@ -14,12 +13,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 
 /**
  * A server's readiness and metrics. Readers need no credentials, so both consist of constant codes,
@@ -32,23 +30,13 @@ public final class ProgramHealth {
   /** Outlasts an election. A probe retries for minutes, so an outage first shows as silence. */
   static final Duration SILENCE_MAX = Duration.ofSeconds(15);
 
-  private static final String PREFIX = "tallystick_program_";
-
   private final String program;
-  private final ServerCounts counts;
   private final InstantSource clock;
-  private final Map<String, Gauge> gauges = new ConcurrentSkipListMap<>();
-  private final Map<String, Counter> counters = new ConcurrentSkipListMap<>();
+  private final Map<String, Consumer<Scrape>> metrics = new ConcurrentSkipListMap<>();
   private final Map<String, BooleanSupplier> conditions = new ConcurrentSkipListMap<>();
-  private final Map<String, Supplier<Instant>> certificates = new ConcurrentSkipListMap<>();
-  private volatile Supplier<Map<String, Instant>> peerCertificates = Map::of;
   private volatile boolean isStarted;
   private volatile BooleanSupplier holdsLease = () -> true;
   private volatile Optional<Probe> lastProbe = Optional.empty();
-
-  private record Gauge(String help, LongSupplier value) {}
-
-  private record Counter(String help, Supplier<Map<String, Long>> byCode) {}
 
   private record Probe(Instant ended, Optional<String> refusal) {}
 
@@ -57,13 +45,14 @@ public final class ProgramHealth {
    */
   public ProgramHealth(String program, ServerCounts counts, InstantSource clock) {
     this.program = program;
-    this.counts = counts;
     this.clock = clock;
     Runtime jvm = Runtime.getRuntime();
     gauge("ready", "1 if the program is ready", () -> notReadyBecause().isEmpty() ? 1 : 0);
     gauge("tasks_failing", "tasks whose last round failed", counts::failingTasks);
     gauge("heap_bytes", "heap in use", () -> jvm.totalMemory() - jvm.freeMemory());
     gauge("heap_max_bytes", "maximum size of the heap", jvm::maxMemory);
+    counter("failures_total", "failures in the log", counts::failures);
+    metrics.put("alarms", scrape -> counts.alarms().forEach(scrape::alarm));
   }
 
   /**
@@ -72,12 +61,20 @@ public final class ProgramHealth {
    * @param value is called on any thread, and must not block
    */
   public void gauge(String name, String help, LongSupplier value) {
-    gauges.put(name, new Gauge(help, value));
+    metrics.put(name, scrape -> scrape.gauge(name, help, value.getAsLong()));
+  }
+
+  /** The same for a count that only grows. */
+  public void counter(String name, String help, LongSupplier count) {
+    metrics.put(name, scrape -> scrape.counter(name, help, count.getAsLong()));
   }
 
   /** The same for counts with the label {@code code}, whose values must be constants. */
-  public void counter(String name, String help, Supplier<Map<String, Long>> byCode) {
-    counters.put(name, new Counter(help, byCode));
+  public void counters(String name, String help, Supplier<Map<String, Long>> byCode) {
+    metrics.put(
+        name,
+        scrape ->
+            byCode.get().forEach((code, count) -> scrape.counter(name, help, count, "code", code)));
   }
 
   /**
@@ -87,7 +84,7 @@ public final class ProgramHealth {
    * @param expiry of the certificate in use, which may be older than its file
    */
   public void certificate(String use, Supplier<Instant> expiry) {
-    certificates.put(use, expiry);
+    metrics.put("certificate " + use, scrape -> scrape.certificate(expiry.get(), "use", use));
   }
 
   /** The same for a chain that is loaded once, and ends with its earliest certificate. */
@@ -100,7 +97,14 @@ public final class ProgramHealth {
 
   /** The same for the certificates of members and venues, by their fingerprints. */
   public void peerCertificates(Supplier<Map<String, Instant>> expiries) {
-    peerCertificates = expiries;
+    metrics.put(
+        "peers",
+        scrape ->
+            expiries
+                .get()
+                .forEach(
+                    (fingerprint, expiry) ->
+                        scrape.certificate(expiry, "use", "peer", "fingerprint", fingerprint)));
   }
 
   /**
@@ -172,61 +176,8 @@ public final class ProgramHealth {
 
   /** Prometheus's text format 0.0.4. */
   String metrics() {
-    StringBuilder text = new StringBuilder();
-    String commit = ",commit=\"" + BuildVersion.commit() + '"';
-    append(text, "info", "the build that runs", Map.of(commit, 1L));
-    gauges.forEach(
-        (name, gauge) -> append(text, name, gauge.help(), Map.of("", gauge.value().getAsLong())));
-    counters.forEach(
-        (name, counter) ->
-            append(text, name, counter.help(), labelled(counter.byCode().get(), count -> count)));
-    append(text, "failures_total", "failures in the log", Map.of("", counts.failures()));
-    append(
-        text,
-        "alarms_total",
-        "alarms in the log",
-        labelled(counts.alarms(), ServerCounts.Raised::count));
-    append(
-        text,
-        "alarm_time_seconds",
-        "when an alarm was last raised, in seconds since 1970",
-        labelled(counts.alarms(), raised -> raised.last().getEpochSecond()));
-    append(
-        text,
-        "certificate_expiry_time_seconds",
-        "when a certificate expires, in seconds since 1970",
-        expiries());
-    return text.toString();
-  }
-
-  private Map<String, Long> expiries() {
-    Map<String, Long> series = new TreeMap<>();
-    certificates.forEach(
-        (use, expiry) -> series.put(",use=\"" + use + '"', expiry.get().getEpochSecond()));
-    peerCertificates
-        .get()
-        .forEach(
-            (fingerprint, expiry) ->
-                series.put(
-                    ",use=\"peer\",fingerprint=\"" + fingerprint + '"', expiry.getEpochSecond()));
-    return series;
-  }
-
-  private static <T> Map<String, Long> labelled(Map<String, T> byCode, ToLongFunction<T> value) {
-    Map<String, Long> series = new TreeMap<>();
-    byCode.forEach((code, one) -> series.put(",code=\"" + code + '"', value.applyAsLong(one)));
-    return series;
-  }
-
-  /**
-   * @param series values by the labels that follow {@code program}
-   */
-  private void append(StringBuilder text, String name, String help, Map<String, Long> series) {
-    String metric = PREFIX + name;
-    text.append("# HELP " + metric + ' ' + help + '\n');
-    text.append("# TYPE " + metric + (name.endsWith("_total") ? " counter\n" : " gauge\n"));
-    series.forEach(
-        (labels, value) ->
-            text.append(metric + "{program=\"" + program + '"' + labels + "} " + value + '\n'));
+    Scrape scrape = new Scrape(program);
+    metrics.values().forEach(metric -> metric.accept(scrape));
+    return scrape.text();
   }
 }

@@ -71,7 +71,7 @@ class HealthPortTest {
       assertThat(ask(port, "GET /health/ready")).isEqualTo("200 {\"status\":\"ready\"}");
       assertThat(ask(port, "HEAD /health/ready")).isEqualTo("200 ");
       assertThat(ask(port, "GET /metrics"))
-          .contains("tallystick_program_ready{program=\"fx\"} 1\n");
+          .contains("tallystick_program_ready{program=\"fx\"} 1.0\n");
       assertThat(ask(port, "GET /data/")).startsWith("404");
       assertThat(ask(port, "POST /metrics")).startsWith("405");
       assertThatThrownBy(() -> open(port.port(), PATIENCE)).hasMessageContaining("--health-port");
@@ -99,7 +99,7 @@ class HealthPortTest {
           throw TallystickException.of(ErrorKind.CONFLICT, "ledger_restored", "a private text");
         });
     assertThat(health.notReadyBecause()).hasValue("ledger_restored");
-    assertThat(health.metrics()).contains("tallystick_program_ready{program=\"fx\"} 0\n");
+    assertThat(health.metrics()).contains("tallystick_program_ready{program=\"fx\"} 0.0\n");
 
     health.probe(() -> {});
     assertThat(health.notReadyBecause()).isEmpty();
@@ -126,9 +126,9 @@ class HealthPortTest {
 
     assertThat(health.metrics())
         .contains(
-            "tallystick_program_alarms_total{program=\"fx\",code=\"bank_short\"} 2\n",
-            "tallystick_program_alarm_time_seconds{program=\"fx\",code=\"bank_short\"} 1007\n",
-            "tallystick_program_alarms_total{program=\"fx\",code=\"pay_out_refused\"} 1\n")
+            "tallystick_program_alarms_total{code=\"bank_short\",program=\"fx\"} 2.0\n",
+            "tallystick_program_alarm_time_seconds{code=\"bank_short\",program=\"fx\"} 1007.0\n",
+            "tallystick_program_alarms_total{code=\"pay_out_refused\",program=\"fx\"} 1.0\n")
         .doesNotContain("ALPHA", "BETA", "routine");
   }
 
@@ -142,14 +142,31 @@ class HealthPortTest {
     assertThat(health.metrics().lines().filter(line -> line.contains("use=")))
         .containsExactly(
             "tallystick_program_certificate_expiry_time_seconds{program=\"fx\",use=\"fix\"} "
-                + chain.get(0).getNotAfter().toInstant().getEpochSecond());
+                + (double) chain.get(0).getNotAfter().toInstant().getEpochSecond());
   }
 
   @Test
   void aPeersCertificateShowsByItsFingerprint() {
+    health.certificate("link", now::get);
     health.peerCertificates(() -> Map.of("ab12", now.get()));
     assertThat(health.metrics())
-        .contains("_seconds{program=\"fx\",use=\"peer\",fingerprint=\"ab12\"} 1000\n");
+        .contains(
+            "_seconds{fingerprint=\"ab12\",program=\"fx\",use=\"peer\"} 1000.0\n",
+            "_seconds{program=\"fx\",use=\"link\"} 1000.0\n");
+
+    health.peerCertificates(Map::of);
+    assertThat(health.metrics()).doesNotContain("ab12");
+  }
+
+  @Test
+  void namesAndTypesAreThoseOfTheManual() {
+    health.counters("responses_total", "responses", () -> Map.of("00", 3L));
+    assertThat(health.metrics())
+        .containsPattern("\ntallystick_program_info\\{commit=\"[^\"]*\",program=\"fx\"} 1")
+        .contains(
+            "# TYPE tallystick_program_heap_max_bytes gauge\n",
+            "# TYPE tallystick_program_failures_total counter\n",
+            "tallystick_program_responses_total{code=\"00\",program=\"fx\"} 3.0\n");
   }
 
   @Test
@@ -166,10 +183,10 @@ class HealthPortTest {
     task.run();
     task.run();
     assertThat(health.metrics())
-        .contains("tasks_failing{program=\"fx\"} 1\n", "failures_total{program=\"fx\"} 1\n");
+        .contains("tasks_failing{program=\"fx\"} 1.0\n", "failures_total{program=\"fx\"} 1.0\n");
 
     isFull.set(false);
     task.run();
-    assertThat(health.metrics()).contains("tasks_failing{program=\"fx\"} 0\n");
+    assertThat(health.metrics()).contains("tasks_failing{program=\"fx\"} 0.0\n");
   }
 }

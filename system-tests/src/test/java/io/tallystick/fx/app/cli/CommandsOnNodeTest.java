@@ -139,7 +139,7 @@ class CommandsOnNodeTest {
   private static void itHasTheMetricsThatTheShippedFilesName(String log) throws IOException {
     String port = log.replaceFirst("(?s).*\"event\":\"health\".*?\"port\":(\\d+).*", "$1");
     URL url = URI.create("http://127.0.0.1:" + port + "/metrics").toURL();
-    await().until(() -> read(url).contains("tallystick_program_ready{program=\"fx\"} 1\n"));
+    await().until(() -> read(url).contains("tallystick_program_ready{program=\"fx\"} 1.0\n"));
     for (String file : List.of("prometheus-alerts.yml", "grafana-dashboard.json")) {
       String shipped = Files.readString(Path.of("../cluster-config/src/main/resources", file));
       assertThat(read(url))
@@ -149,6 +149,8 @@ class CommandsOnNodeTest {
                   .results()
                   // Only a card acceptor has responses, issuers and owed messages.
                   .filter(name -> !name.group().matches(".*_(responses|issuers|owed)_.*"))
+                  // This server has no alarm and no certificate. HealthPortTest has their names.
+                  .filter(name -> !name.group().matches(".*_(alarms?|certificate)_.*"))
                   .map(name -> "# TYPE " + name.group() + " ")
                   .toList());
     }

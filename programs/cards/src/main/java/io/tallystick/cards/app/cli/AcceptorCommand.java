@@ -116,8 +116,8 @@ final class AcceptorCommand extends LedgerCommand {
     OptionalLong places = holdsMax == null ? OptionalLong.empty() : OptionalLong.of(holdsMax);
     log.log("reading the cards", log.event("starting"));
     ResponseCounts counts = new ResponseCounts();
-    health.counter("responses_total", "responses by their element 39", counts::byCode);
-    health.gauge(
+    health.counters("responses_total", "responses by their element 39", counts::byCode);
+    health.counter(
         "reversals_unmatched_total",
         "reversals that found no original",
         counts::unmatchedReversals);
@@ -159,7 +159,7 @@ final class AcceptorCommand extends LedgerCommand {
         "issuers_limited",
         "issuers that are owed so much that messages get 91",
         () -> acceptor.routingFigures().limitedIssuers());
-    health.gauge(
+    health.counter(
         "issuer_timeouts_total",
         "requests that an issuer did not answer in time",
         () -> acceptor.routingFigures().timeOuts());
