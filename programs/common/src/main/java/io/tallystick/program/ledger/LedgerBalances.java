@@ -48,6 +48,6 @@ public interface LedgerBalances {
    */
   List<ForeignActivity> foreign(Search search);
 
-  /** Empty if the server does not report it, as gateways and earlier releases do not. */
+  /** Empty if the server does not report it, as gateways do not. */
   Optional<HoldRoom> holdRoom();
 }

@@ -1,8 +1,6 @@
 package io.tallystick.program.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tallystick.base.ErrorKind;
-import io.tallystick.base.TallystickException;
 import io.tallystick.client.ApiClient;
 import io.tallystick.client.Json;
 import io.tallystick.client.Pages;
@@ -22,14 +20,7 @@ final class DiscardedLists {
 
   static SortedMap<Long, List<Settled>> read(ApiClient api) {
     List<JsonNode> pages = new ArrayList<>();
-    try {
-      Pages.from(api, "/v1/discarded", "", pages::add);
-    } catch (TallystickException e) {
-      // Earlier releases keep no list.
-      if (e.kind() != ErrorKind.NOT_FOUND) {
-        throw e;
-      }
-    }
+    Pages.from(api, "/v1/discarded", "", pages::add);
     SortedMap<Long, List<Settled>> lists = new TreeMap<>();
     // Behind a gateway, a later page may have come from a node without the list.
     if (pages.stream().map(page -> page.path("epochs")).distinct().count() != 1) {

@@ -11,7 +11,7 @@ import java.util.Optional;
 final class HoldShares {
   private HoldShares() {}
 
-  /** Empty if the server does not report it, as gateways and earlier releases do not. */
+  /** Empty if the server does not report it, as gateways do not. */
   static Optional<HoldRoom> read(LedgerClient client, OwnAccounts own) {
     JsonNode status = client.api().get("/v1/status");
     if (!status.has("pending_transfers_limit")) {
