@@ -53,7 +53,6 @@ public final class BankDesk {
     this.folder = folder;
     this.clock = clock;
     this.results = results;
-
     this.quiet = new QuietFiles(clock);
     this.valueDates = new ForwardCredits(clock);
   }
@@ -65,22 +64,41 @@ public final class BankDesk {
       return;
     }
     MemberMoney money = program.money(ledger);
-
     if (!hasStarted) {
-      new ForgottenFiles(money, folder).setAside();
-      hasStarted = true;
-      // An earlier release may have loaded the tables.
-      new AccountClaims(money).update(List.of(), tables.nostros());
+      start(money, tables);
     }
-
     new RefundedFiles(money, folder).setAside(tables);
+    ForgottenPayOuts forgotten = updateForgottenPayOuts(money);
+    if (!tables.nostros().isEmpty()) {
+      loadFiles(tables);
+      bookDueCredits(money, tables);
+    }
+    afterNewTransfers(forgotten);
+  }
+
+  private void start(MemberMoney money, BankTables tables) throws IOException {
+    new ForgottenFiles(money, folder).setAside();
+    hasStarted = true;
+    // An earlier release may have loaded the tables.
+    new AccountClaims(money).update(List.of(), tables.nostros());
+  }
+
+  private static ForgottenPayOuts updateForgottenPayOuts(MemberMoney money) {
     ForgottenPayOuts forgotten = OrderBook.of(money).forgotten().payOuts();
     forgotten.update();
-    if (!tables.nostros().isEmpty()) {
+    return forgotten;
+  }
 
-      new BankFolder(folder, program.loading(ledger, tables, clock), quiet, results).run();
-      valueDates.bookDue(money, tables).forEach(results::available);
-    }
+  private void loadFiles(BankTables tables) throws IOException {
+    new BankFolder(folder, program.loading(ledger, tables, clock), quiet, results).run();
+  }
+
+  private void bookDueCredits(MemberMoney money, BankTables tables) {
+    valueDates.bookDue(money, tables).forEach(results::available);
+  }
+
+  /** Debts and undecided pay-outs change only with a transfer. */
+  private void afterNewTransfers(ForgottenPayOuts forgotten) {
     long newestNs = ledger.newestNs();
     if (!checkedNs.equals(OptionalLong.of(newestNs))) {
       program.collectDebts(ledger);

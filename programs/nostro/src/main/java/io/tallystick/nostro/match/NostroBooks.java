@@ -209,7 +209,7 @@ public final class NostroBooks {
 
   public BookingDays days() {
     if (days.isEmpty()) {
-      days = Optional.of(new BookingDays(this, nostro, past, agreed));
+      days = Optional.of(DayReview.of(this, nostro, past, agreed));
     }
     return days.get();
   }
