@@ -1,5 +1,9 @@
 package io.tallystick.fx.app;
 
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
+import io.tallystick.fx.trades.load.DeskTables;
 import io.tallystick.program.architecture.NoteReaders;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,6 +44,19 @@ class FxRoomsTest {
         .should()
         .dependOnClassesThat()
         .resideInAPackage(kind)
+        .check(CLASSES);
+  }
+
+  /** {@code FxMoney} passes the own bank on, and {@code KindChange} compares it with the former. */
+  @Test
+  void tradesAndFormatsDoNotAskForTheKindOfDesk() {
+    noClasses()
+        .that()
+        .resideInAnyPackage("io.tallystick.fx.trades..", "io.tallystick.fx.formats..")
+        .and()
+        .haveNameNotMatching(".*[.](DeskTables|FxMoney|KindChange)")
+        .should()
+        .accessTargetWhere(target(owner(type(DeskTables.class))).and(target(name("ownBank"))))
         .check(CLASSES);
   }
 

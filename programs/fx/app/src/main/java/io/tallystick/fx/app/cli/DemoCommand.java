@@ -149,7 +149,7 @@ final class DemoCommand extends ServerDemo {
       return;
     }
     DeskTables tables = place.rules(ledger).tables();
-    if (isBilateral ? !BilateralMarket.isItsDesk(tables) : !tables.isClub()) {
+    if (isBilateral ? !BilateralMarket.isItsDesk(tables) : tables.ownBank().isPresent()) {
       throw ProgramError.DEMO_REFUSED.error(
           "this ledger has another desk: run the demonstration without --data and --url");
     }

@@ -3,6 +3,7 @@ package io.tallystick.fx.app.cli;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.base.WholeFile;
+import io.tallystick.fx.app.kind.DeskKind;
 import io.tallystick.fx.trades.currency.Scales;
 import io.tallystick.fx.trades.ledger.Ids;
 import io.tallystick.fx.trades.ledger.TableVersions;
@@ -136,6 +137,8 @@ final class DeskFolder {
       throws IOException {
     Scales scales = scales(ledger, files);
     DeskTables tables = DeskTables.read(files, scales);
+    DeskKind kind = DeskKind.of(tables);
+    kind.checkTables(files, scales);
     Calendars calendars = ShippedCalendars.read().with(DeskHolidays.of(files));
     List<FixSession> sessions = FixSessionTable.read(files, tables.members().keySet());
     return new DeskRules(
@@ -147,7 +150,8 @@ final class DeskFolder {
         BankTableFiles.read(files, scales, tables.members().keySet()).withCalendars(calendars),
         DayTable.read(files),
         sessions,
-        VenueNames.read(files, tables, sessions));
+        VenueNames.read(files, tables, sessions),
+        kind.intake());
   }
 
   /** A currency outside ISO 4217 has to have a ledger already. */

@@ -88,6 +88,9 @@ final class LoadCommand extends LedgerCommand {
     }
 
     Rates before = loaded.tables().inForce().map(DeskTables::rates).orElse(Rates.NONE);
+    if (loaded.names().contains(TableFiles.NOSTROS)) {
+      DeskKind.of(loaded.rules()).checkNewNostros(loaded.files(), loaded.rules().scales());
+    }
     new LoadRules(loaded.files(), loaded.names())
         .check(loaded.rules(), before, ratesChecked, context.clock().instant());
     TableImport importer = new TableImport(ledger, place, context.clock());

@@ -9,9 +9,13 @@ import io.tallystick.fx.formats.file.FileCapture;
 import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.book.TradeId;
 import io.tallystick.fx.trades.book.TradeView;
+import io.tallystick.fx.trades.currency.Scales;
 import io.tallystick.fx.trades.desk.Desk;
 import io.tallystick.fx.trades.history.HistorySource;
+import io.tallystick.fx.trades.load.ClubTableRules;
 import io.tallystick.fx.trades.load.DeskRules;
+import io.tallystick.fx.trades.load.Intake;
+import io.tallystick.fx.trades.load.TableFiles;
 import io.tallystick.nostro.console.PrefundedTerms;
 import io.tallystick.nostro.console.ProgramTerms;
 import io.tallystick.nostro.desk.BankProgram;
@@ -20,6 +24,7 @@ import io.tallystick.program.console.ConsolePage;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.tables.TextTable;
+import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,6 +34,16 @@ import java.util.function.Supplier;
 
 /** Commands and pages of a club, whose members prefund. */
 final class ClubKind implements DeskKind {
+  @Override
+  public void checkTables(TableFiles files, Scales scales) throws IOException {
+    ClubTableRules.check(files, scales);
+  }
+
+  @Override
+  public Intake intake() {
+    return Intake.STRICT;
+  }
+
   @Override
   public Desk open(Ledger ledger, DeskRules rules, HistorySource source, InstantSource clock) {
     return ClubDesk.open(ledger, rules, source, clock);

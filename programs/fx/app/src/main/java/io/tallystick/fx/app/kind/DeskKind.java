@@ -5,9 +5,13 @@ import io.tallystick.fx.formats.file.FileCapture;
 import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.book.TradeId;
 import io.tallystick.fx.trades.book.TradeView;
+import io.tallystick.fx.trades.currency.Scales;
 import io.tallystick.fx.trades.desk.Desk;
 import io.tallystick.fx.trades.history.HistorySource;
 import io.tallystick.fx.trades.load.DeskRules;
+import io.tallystick.fx.trades.load.DeskTables;
+import io.tallystick.fx.trades.load.Intake;
+import io.tallystick.fx.trades.load.TableFiles;
 import io.tallystick.nostro.console.ProgramTerms;
 import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.money.BankBooks;
@@ -15,6 +19,7 @@ import io.tallystick.program.console.ConsolePage;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.tables.TextTable;
+import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +31,20 @@ public sealed interface DeskKind permits ClubKind, OwnKind {
   DeskKind OWN = new OwnKind();
 
   static DeskKind of(DeskRules rules) {
-    return rules.tables().isClub() ? CLUB : OWN;
+    return of(rules.tables());
   }
+
+  static DeskKind of(DeskTables tables) {
+    return tables.ownBank().isEmpty() ? CLUB : OWN;
+  }
+
+  /** Refuses tables that this kind cannot work by. */
+  default void checkTables(TableFiles files, Scales scales) throws IOException {}
+
+  /** The rules of a new table {@code nostros}, which stored ones need not follow. */
+  default void checkNewNostros(TableFiles files, Scales scales) throws IOException {}
+
+  Intake intake();
 
   /** Creates missing accounts and reads the ledger. */
   Desk open(Ledger ledger, DeskRules rules, HistorySource source, InstantSource clock);

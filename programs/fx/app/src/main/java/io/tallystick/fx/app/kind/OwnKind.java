@@ -12,9 +12,13 @@ import io.tallystick.fx.trades.book.SettlementSystem;
 import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.book.TradeId;
 import io.tallystick.fx.trades.book.TradeView;
+import io.tallystick.fx.trades.currency.Scales;
 import io.tallystick.fx.trades.desk.Desk;
 import io.tallystick.fx.trades.history.HistorySource;
+import io.tallystick.fx.trades.load.BankTableFiles;
 import io.tallystick.fx.trades.load.DeskRules;
+import io.tallystick.fx.trades.load.Intake;
+import io.tallystick.fx.trades.load.TableFiles;
 import io.tallystick.nostro.console.ProgramTerms;
 import io.tallystick.nostro.desk.BankProgram;
 import io.tallystick.nostro.money.BankBooks;
@@ -22,6 +26,7 @@ import io.tallystick.program.console.ConsolePage;
 import io.tallystick.program.ledger.Ledger;
 import io.tallystick.program.ledger.PaymentOutcome;
 import io.tallystick.tables.TextTable;
+import java.io.IOException;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +36,16 @@ import java.util.stream.Collectors;
 
 /** Commands and pages of a bank's own desk. */
 final class OwnKind implements DeskKind {
+  @Override
+  public void checkNewNostros(TableFiles files, Scales scales) throws IOException {
+    BankTableFiles.requireShared(files, scales);
+  }
+
+  @Override
+  public Intake intake() {
+    return new Intake(/* keepsRefusals= */ true, /* recordsSettledElsewhere= */ true);
+  }
+
   @Override
   public Desk open(Ledger ledger, DeskRules rules, HistorySource source, InstantSource clock) {
     return BilateralDesk.open(ledger, rules, source, clock);

@@ -17,7 +17,7 @@ record BilateralTables(DeskTables tables) implements TablePolicy {
    */
   @Override
   public List<LimitChange> aggregateLimits(NewTables fresh) {
-    Optional<DeskTables> before = fresh.inForce().filter(one -> !one.isClub());
+    Optional<DeskTables> before = fresh.inForce().filter(one -> one.ownBank().isPresent());
     return before.isEmpty() && fresh.texts().isEmpty()
         ? List.of()
         : LimitChange.ofAggregates(

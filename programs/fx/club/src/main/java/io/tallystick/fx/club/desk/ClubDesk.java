@@ -82,7 +82,7 @@ public final class ClubDesk extends Desk {
   /** Creates missing accounts and reads the ledger. */
   public static ClubDesk open(
       Ledger ledger, DeskRules rules, HistorySource source, InstantSource clock) {
-    Checks.that(rules.tables().isClub(), "the tables are those of a club");
+    Checks.that(rules.tables().ownBank().isEmpty(), "the tables are those of a club");
     ledger.open(
         Accounts.drafts(rules.tables().members().keySet(), rules.tables().instalments().keySet()));
     ClubDesk desk = new ClubDesk(ledger, rules, source, clock);

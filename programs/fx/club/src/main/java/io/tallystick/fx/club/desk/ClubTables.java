@@ -23,7 +23,7 @@ record ClubTables(PositionReader balances) implements TablePolicy {
   public List<LimitChange> aggregateLimits(NewTables fresh) {
     return fresh
         .inForce()
-        .filter(DeskTables::isClub)
+        .filter(before -> before.ownBank().isEmpty())
         .map(before -> LimitChange.ofAggregates(before.members(), balances.tables().members()))
         .orElse(List.of());
   }

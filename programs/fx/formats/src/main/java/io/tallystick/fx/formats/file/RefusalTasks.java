@@ -49,7 +49,7 @@ final class RefusalTasks {
 
   /** Returns once the ledger has the tasks. */
   void write() {
-    if (!desk.rules().tables().isClub()) {
+    if (desk.rules().intake().keepsRefusals()) {
       RefusedReports tasks = desk.refusedReports();
       pending.values().forEach(step -> step.accept(tasks));
     }

@@ -121,7 +121,8 @@ final class RunningCapture implements Closeable {
   }
 
   private Submitted submitted(TradeMessage message) {
-    if (desk.rules().tables().isClub() && message.settlement().system().isElsewhere()) {
+    if (!desk.rules().intake().recordsSettledElsewhere()
+        && message.settlement().system().isElsewhere()) {
       throw TradeError.SETTLED_ELSEWHERE.error(
           "line "
               + trades.number()

@@ -146,7 +146,7 @@ final class BankApplication extends ApplicationAdapter {
 
   /** Whether a refused report is a task. In a club, a bank's own engine follows up its refusals. */
   private boolean keepsRefusals() {
-    return config.connectsOut() || !desk.rules().tables().isClub();
+    return config.connectsOut() || desk.rules().intake().keepsRefusals();
   }
 
   private void receiveDropCopy(FixFields received, Session session) {

@@ -27,7 +27,7 @@ final class OwnDeskReports {
   /** A report that has CLS as a party settles there. A club refuses it. */
   static SettlementSystem system(FixFields report, DeskRules rules) {
     boolean isCls =
-        !rules.tables().isClub()
+        rules.intake().recordsSettledElsewhere()
             && report.listed(tag -> tag == PartyID.FIELD || tag == ROOT_PARTY).stream()
                 .anyMatch(ReportReader.FIELDS::isSettledElsewhere);
     return isCls ? SettlementSystem.CLS : SettlementSystem.HERE;

@@ -8,6 +8,7 @@ import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.book.TradeRow;
 import io.tallystick.fx.trades.calendar.ValueDates;
 import io.tallystick.fx.trades.currency.Scales;
+import io.tallystick.fx.trades.load.ClubTableRules;
 import io.tallystick.fx.trades.load.DeskTables;
 import io.tallystick.fx.trades.load.TableFiles;
 import io.tallystick.program.calendar.ShippedCalendars;
@@ -153,6 +154,47 @@ class DeskFilesTest {
     assertThatThrownBy(() -> DeskTables.read(TableFiles.of(folder, ReadOptions.AUTOMATIC), SCALES))
         .isInstanceOfSatisfying(
             TallystickException.class, e -> assertThat(e.code()).isEqualTo(code));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          members.csv    | member,name,aggregate_limit_usd            | A,Alpha,              | value_missing | aggregate_limit_usd
+          currencies.csv | currency,cut_off,zone,instalments           | JPY,09:00,UTC,        | value_missing | instalments
+          currencies.csv | currency,cut_off,zone,instalments,runs_at   | JPY,09:00,UTC,1,08:00 | value_invalid | runs_at
+          currencies.csv | currency,cut_off,zone,instalments,orders_at | JPY,09:00,UTC,1,08:00 | value_invalid | orders_at
+          """)
+  void aClubRefuses(String file, String header, String row, String code, String column)
+      throws IOException {
+    write(file, header + '\n' + row + '\n');
+    assertThatThrownBy(this::checkAsClub)
+        .hasMessageStartingWith(file + ": line 2, " + column)
+        .isInstanceOfSatisfying(
+            TallystickException.class, e -> assertThat(e.code()).isEqualTo(code));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"credit_line, 0, 5.00", "shared, no, yes", "claim_tolerance, 0, 5.00"})
+  void aClubsNostroHasNoTermsOfAnOwnDesk(String column, String neutral, String stated)
+      throws IOException {
+    String table =
+        "nostro,currency,use,bic,account,own_bic,from,%s\nEUR-1,EUR,fx,DEUTDEFF,A1,CLUBDEFF,2026-01-05,%s\n";
+    write("nostros.csv", table.formatted(column, neutral));
+    checkAsClub();
+    write("nostros.csv", table.formatted(column, stated));
+    assertThatThrownBy(this::checkAsClub).hasMessageStartingWith("nostros.csv: line 2, " + column);
+  }
+
+  @Test
+  void aClubRequiresShortLimits() throws IOException {
+    Files.delete(folder.resolve("limits.csv"));
+    assertThatThrownBy(this::checkAsClub).hasMessageContaining("neither limits.csv");
+  }
+
+  private void checkAsClub() throws IOException {
+    ClubTableRules.check(TableFiles.of(folder, ReadOptions.AUTOMATIC), SCALES);
   }
 
   /** The format of spreadsheets in countries with decimal commas. */

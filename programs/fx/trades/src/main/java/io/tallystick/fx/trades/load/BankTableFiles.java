@@ -46,7 +46,7 @@ public final class BankTableFiles {
   public static BankTables read(TableFiles files, Scales scales, Set<String> members)
       throws IOException {
     Optional<String> ownBank = OwnBankTables.member(files);
-    List<Nostro> nostros = nostros(files, scales, ownBank.isPresent());
+    List<Nostro> nostros = nostros(files, scales, ownBank);
     List<Instruction> instructions = new ArrayList<>();
     // A bank receives on its nostro accounts, and a credit from its own BIC is its funding.
     ownBank.ifPresent(
@@ -73,8 +73,7 @@ public final class BankTableFiles {
   }
 
   /** The rules of a new table {@code nostros}, which stored ones need not follow. */
-  static void checkNewNostros(TableFiles files, Scales scales, boolean isOwnDesk)
-      throws IOException {
+  static void checkNewNostros(TableFiles files, Scales scales) throws IOException {
     files.read(
         TableFiles.NOSTROS,
         TableColumns.nostros(scales),
@@ -86,16 +85,26 @@ public final class BankTableFiles {
                 currency,
                 "a payment order can state only a currency of ISO 4217, or CNH: remove this row");
           }
-          if (isOwnDesk && row.text(TableColumns.SHARED).isEmpty()) {
-            throw Lines.missing(
-                TableColumns.SHARED,
-                "state yes if your bank's other business uses this account too, or no if only this desk does");
-          }
           return currency;
         });
   }
 
-  private static List<Nostro> nostros(TableFiles files, Scales scales, boolean isOwnDesk)
+  /** A further rule of a new table {@code nostros}, at a bank's own desk. */
+  public static void requireShared(TableFiles files, Scales scales) throws IOException {
+    files.read(
+        TableFiles.NOSTROS,
+        TableColumns.nostros(scales),
+        row -> {
+          if (row.text(TableColumns.SHARED).isEmpty()) {
+            throw Lines.missing(
+                TableColumns.SHARED,
+                "state yes if your bank's other business uses this account too, or no if only this desk does");
+          }
+          return row;
+        });
+  }
+
+  private static List<Nostro> nostros(TableFiles files, Scales scales, Optional<String> ownBank)
       throws IOException {
     BankTableRows table = new BankTableRows(USES);
     return files.readIfThere(
@@ -103,48 +112,33 @@ public final class BankTableFiles {
         TableColumns.nostros(scales),
         row -> {
           int scale = scales.of(row.required("currency"));
-          return table
-              .nostro(new Cells(row), scale)
-              .withCreditLine(creditLine(row, scale, isOwnDesk))
-              .withReceipts(receiptTerms(row, scale, isOwnDesk));
+          Nostro nostro = table.nostro(new Cells(row), scale);
+          return ownBank.isEmpty() ? nostro : withOwnBankTerms(nostro, row, scale);
         });
   }
 
-  private static ReceiptTerms receiptTerms(Row row, int scale, boolean isOwnDesk) {
-    String shared = row.text(TableColumns.SHARED);
-    boolean isShared =
-        switch (shared.toLowerCase(Locale.ROOT)) {
-          case "yes", "true" -> true;
-          case "no", "false", "" -> false;
-          default -> throw Lines.invalid(TableColumns.SHARED, shared, "yes or no");
-        };
-    String tolerance = row.text(TableColumns.CLAIM_TOLERANCE);
-    ReceiptTerms terms =
-        new ReceiptTerms(
-            isShared,
-            isOwnDesk && !shared.isEmpty(),
-            tolerance.isEmpty()
-                ? 0
-                : MinorUnits.parse(tolerance, scale, TableColumns.CLAIM_TOLERANCE));
-    if (!isOwnDesk && !terms.equals(ReceiptTerms.NONE)) {
-      String column = isShared ? TableColumns.SHARED : TableColumns.CLAIM_TOLERANCE;
-      throw Lines.invalid(
-          column, row.text(column), "it applies only to a bank's own desk: leave it empty");
-    }
-    return terms;
+  private static Nostro withOwnBankTerms(Nostro nostro, Row row, int scale) {
+    return nostro
+        .withCreditLine(amount(row, TableColumns.CREDIT_LINE, scale))
+        .withReceipts(
+            new ReceiptTerms(
+                isShared(row),
+                !row.text(TableColumns.SHARED).isEmpty(),
+                amount(row, TableColumns.CLAIM_TOLERANCE, scale)));
   }
 
-  /** A club that drew on a credit line would pay its members money that no member has paid in. */
-  private static long creditLine(Row row, int scale, boolean isOwnDesk) {
-    String text = row.text(TableColumns.CREDIT_LINE);
-    long line = text.isEmpty() ? 0 : MinorUnits.parse(text, scale, TableColumns.CREDIT_LINE);
-    if (line != 0 && !isOwnDesk) {
-      throw Lines.invalid(
-          TableColumns.CREDIT_LINE,
-          text,
-          "only a bank's own desk pays from a credit line: leave it empty");
-    }
-    return line;
+  static boolean isShared(Row row) {
+    String shared = row.text(TableColumns.SHARED);
+    return switch (shared.toLowerCase(Locale.ROOT)) {
+      case "yes", "true" -> true;
+      case "no", "false", "" -> false;
+      default -> throw Lines.invalid(TableColumns.SHARED, shared, "yes or no");
+    };
+  }
+
+  /** In minor units; 0 for an empty cell. */
+  static long amount(Row row, String column, int scale) {
+    return row.text(column).isEmpty() ? 0 : MinorUnits.parse(row.text(column), scale, column);
   }
 
   private static List<Instruction> instructions(

@@ -34,9 +34,10 @@ public record DeskRules(
     BankTables banks,
     Optional<DayHours> hours,
     List<FixSession> fixSessions,
-    VenueNames venueNames) {
+    VenueNames venueNames,
+    Intake intake) {
 
-  /** Rules without names of venues. */
+  /** Rules without names of venues, and with a strict intake. */
   public DeskRules(
       DeskTables tables,
       Calendars calendars,
@@ -46,13 +47,32 @@ public record DeskRules(
       BankTables banks,
       Optional<DayHours> hours,
       List<FixSession> fixSessions) {
-    this(tables, calendars, scales, matching, versions, banks, hours, fixSessions, VenueNames.NONE);
+    this(
+        tables,
+        calendars,
+        scales,
+        matching,
+        versions,
+        banks,
+        hours,
+        fixSessions,
+        VenueNames.NONE,
+        Intake.STRICT);
   }
 
   /** The same rules with other versions of the tables. */
   public DeskRules with(TableVersions otherVersions) {
     return new DeskRules(
-        tables, calendars, scales, matching, otherVersions, banks, hours, fixSessions, venueNames);
+        tables,
+        calendars,
+        scales,
+        matching,
+        otherVersions,
+        banks,
+        hours,
+        fixSessions,
+        venueNames,
+        intake);
   }
 
   /**

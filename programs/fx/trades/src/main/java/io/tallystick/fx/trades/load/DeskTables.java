@@ -73,10 +73,6 @@ public record DeskTables(
     this(members, cutOffs, instalments, rates, tolerance, Optional.empty());
   }
 
-  public boolean isClub() {
-    return ownBank.isEmpty();
-  }
-
   public Bics bics() {
     return new Bics(members.values());
   }
@@ -115,7 +111,6 @@ public record DeskTables(
 
   /** Reads the tables, ignoring rates of currencies that the desk does not settle. */
   public static DeskTables read(TableFiles files, Scales scales) throws IOException {
-    boolean isClub = OwnBankTables.member(files).isEmpty();
     Map<String, CutOff> cutOffs = new HashMap<>();
     Map<String, Instalments> instalments = new HashMap<>();
     files.read(
@@ -128,8 +123,7 @@ public record DeskTables(
           }
           cutOffs.put(currency, cutOff(row));
           instalments.put(
-              currency,
-              Instalments.parse(orDefault(row, "instalments", isClub, "1")).dueAt(dueTimes(row)));
+              currency, Instalments.parse(orDefault(row, "instalments", "1")).dueAt(dueTimes(row)));
           return currency;
         });
     List<Rates.Rate> rates =
@@ -139,7 +133,7 @@ public record DeskTables(
         && rates.stream().noneMatch(rate -> rate.currency().equals(DOLLAR.currency()))) {
       rates.add(DOLLAR);
     }
-    Map<String, Member> members = members(files, scales, isClub);
+    Map<String, Member> members = members(files, scales);
     Tolerance tolerance = tolerance(files);
     return new DeskTables(
         members,
@@ -150,9 +144,9 @@ public record DeskTables(
         OwnBankTables.read(files, members, instalments.keySet(), tolerance));
   }
 
-  /** A cell that a club requires, and a bank's own desk may leave empty. */
-  private static String orDefault(Row row, String column, boolean isClub, String usual) {
-    return isClub || !row.text(column).isEmpty() ? row.required(column) : usual;
+  /** {@link ClubTableRules} requires these cells of a club. */
+  private static String orDefault(Row row, String column, String usual) {
+    return row.text(column).isEmpty() ? usual : row.text(column);
   }
 
   private static Tolerance tolerance(TableFiles files) throws IOException {
@@ -178,10 +172,9 @@ public record DeskTables(
     return new Tolerance(Integer.parseInt(Lines.whole(text)));
   }
 
-  private static Map<String, Member> members(TableFiles files, Scales scales, boolean isClub)
-      throws IOException {
+  private static Map<String, Member> members(TableFiles files, Scales scales) throws IOException {
     Map<String, Map<String, Long>> shortLimits =
-        isClub || files.names().contains("limits") ? shortLimits(files, scales) : Map.of();
+        files.names().contains("limits") ? shortLimits(files, scales) : Map.of();
     Map<String, Member> members = new LinkedHashMap<>();
     Set<String> bics = new HashSet<>();
     Set<String> leis = new HashSet<>();
@@ -192,7 +185,7 @@ public record DeskTables(
           String id = row.required("member");
           String column = "aggregate_limit_usd";
           long limit =
-              MinorUnits.parse(orDefault(row, column, isClub, "0"), TableColumns.USD_SCALE, column);
+              MinorUnits.parse(orDefault(row, column, "0"), TableColumns.USD_SCALE, column);
           String bic = Bics.read(row.text("bic"));
           if (!bic.isEmpty() && !bics.add(Bics.full(bic))) {
             throw Lines.repeated("bic", bic);

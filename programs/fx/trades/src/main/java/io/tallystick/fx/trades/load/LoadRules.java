@@ -43,7 +43,7 @@ public final class LoadRules {
       DeskHolidays.requireKnown(files, now.instalments().keySet());
     }
     if (fresh.contains(TableFiles.NOSTROS)) {
-      BankTableFiles.checkNewNostros(files, rules.scales(), !now.isClub());
+      BankTableFiles.checkNewNostros(files, rules.scales());
     }
     if (fresh.contains(TableFiles.FIX_SESSIONS)) {
       FixSessionTable.checkNew(files, now.members().keySet());

@@ -46,7 +46,6 @@ final class OwnBankTables {
         TableFiles.NETTING,
         TableColumns.NETTING,
         row -> add(row, own, members.keySet(), currencies, netting));
-    Map<String, PaymentTimes> paymentTimes = PaymentTimes.read(files, own.isEmpty());
     Map<String, Map<String, SettlementSystem>> elsewhere =
         elsewhere(files, own, members.keySet(), currencies);
     if (own.isEmpty()) {
@@ -78,7 +77,7 @@ final class OwnBankTables {
             "short limits apply to a club only: state a counterparty's limit in the column aggregate_limit_usd of members");
       }
     }
-    return Optional.of(new OwnBank(own.get(), netting, paymentTimes, elsewhere));
+    return Optional.of(new OwnBank(own.get(), netting, PaymentTimes.read(files), elsewhere));
   }
 
   private static OwnBank.Netting add(

@@ -24,30 +24,26 @@ public record PaymentTimes(List<CutOff> runs, Optional<CutOff> leaving) {
   static final String ORDERS_AT = "orders_at";
 
   /** By currency, from the table {@code currencies}. */
-  static Map<String, PaymentTimes> read(TableFiles files, boolean isClub) throws IOException {
+  static Map<String, PaymentTimes> read(TableFiles files) throws IOException {
     return files
         .read(
             "currencies",
             TableColumns.CURRENCIES,
-            row -> Map.entry(row.required("currency"), of(row, isClub)))
+            row -> Map.entry(row.required("currency"), of(row)))
         .stream()
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
-  private static PaymentTimes of(Row row, boolean isClub) {
-    List<CutOff> leaving = times(row, ORDERS_AT, isClub);
+  private static PaymentTimes of(Row row) {
+    List<CutOff> leaving = times(row, ORDERS_AT);
     LocalTime cutOff = DeskTables.cutOff(row).time();
     if (leaving.size() > 1 || leaving.stream().anyMatch(one -> !one.time().isBefore(cutOff))) {
       throw Lines.invalid(ORDERS_AT, row.text(ORDERS_AT), "one time before the cut-off " + cutOff);
     }
-    return new PaymentTimes(times(row, RUNS_AT, isClub), leaving.stream().findFirst());
+    return new PaymentTimes(times(row, RUNS_AT), leaving.stream().findFirst());
   }
 
-  private static List<CutOff> times(Row row, String column, boolean isClub) {
-    if (isClub && !row.text(column).isEmpty()) {
-      throw Lines.invalid(
-          column, row.text(column), "it applies only to a bank's own desk: leave it empty");
-    }
+  private static List<CutOff> times(Row row, String column) {
     return DeskTables.times(
         row, column, column.equals(RUNS_AT) ? "times such as 08:00/13:00" : "a time such as 14:00");
   }
