@@ -1,5 +1,12 @@
 package io.tallystick.program.health;
 
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.tallystick.base.BuildVersion;
 import io.tallystick.base.ErrorCode;
 import io.tallystick.base.TallystickException;
 import io.tallystick.program.cli.Failures;
@@ -15,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -30,9 +36,12 @@ public final class ProgramHealth {
   /** Outlasts an election. A probe retries for minutes, so an outage first shows as silence. */
   static final Duration SILENCE_MAX = Duration.ofSeconds(15);
 
+  /** Dots become underscores. Micrometer keeps the suffix {@code info} only after a dot. */
+  private static final String PREFIX = "tallystick.program.";
+
   private final String program;
   private final InstantSource clock;
-  private final Map<String, Consumer<Scrape>> metrics = new ConcurrentSkipListMap<>();
+  private final Map<String, MeterBinder> metrics = new ConcurrentSkipListMap<>();
   private final Map<String, BooleanSupplier> conditions = new ConcurrentSkipListMap<>();
   private volatile boolean isStarted;
   private volatile BooleanSupplier holdsLease = () -> true;
@@ -52,7 +61,7 @@ public final class ProgramHealth {
     gauge("heap_bytes", "heap in use", () -> jvm.totalMemory() - jvm.freeMemory());
     gauge("heap_max_bytes", "maximum size of the heap", jvm::maxMemory);
     counter("failures_total", "failures in the log", counts::failures);
-    metrics.put("alarms", scrape -> counts.alarms().forEach(scrape::alarm));
+    metrics.put("alarms", to -> counts.alarms().forEach((code, one) -> addAlarm(to, code, one)));
   }
 
   /**
@@ -61,20 +70,18 @@ public final class ProgramHealth {
    * @param value is called on any thread, and must not block
    */
   public void gauge(String name, String help, LongSupplier value) {
-    metrics.put(name, scrape -> scrape.gauge(name, help, value.getAsLong()));
+    metrics.put(name, to -> gaugeOf(name, help, value.getAsLong()).register(to));
   }
 
   /** The same for a count that only grows. */
   public void counter(String name, String help, LongSupplier count) {
-    metrics.put(name, scrape -> scrape.counter(name, help, count.getAsLong()));
+    metrics.put(name, to -> addCount(to, name, help, count.getAsLong()));
   }
 
   /** The same for counts with the label {@code code}, whose values must be constants. */
   public void counters(String name, String help, Supplier<Map<String, Long>> byCode) {
     metrics.put(
-        name,
-        scrape ->
-            byCode.get().forEach((code, count) -> scrape.counter(name, help, count, "code", code)));
+        name, to -> byCode.get().forEach((code, n) -> addCount(to, name, help, n, "code", code)));
   }
 
   /**
@@ -84,7 +91,7 @@ public final class ProgramHealth {
    * @param expiry of the certificate in use, which may be older than its file
    */
   public void certificate(String use, Supplier<Instant> expiry) {
-    metrics.put("certificate " + use, scrape -> scrape.certificate(expiry.get(), "use", use));
+    metrics.put("certificate " + use, to -> expiryOf(use, expiry.get()).register(to));
   }
 
   /** The same for a chain that is loaded once, and ends with its earliest certificate. */
@@ -99,12 +106,10 @@ public final class ProgramHealth {
   public void peerCertificates(Supplier<Map<String, Instant>> expiries) {
     metrics.put(
         "peers",
-        scrape ->
+        to ->
             expiries
                 .get()
-                .forEach(
-                    (fingerprint, expiry) ->
-                        scrape.certificate(expiry, "use", "peer", "fingerprint", fingerprint)));
+                .forEach((id, end) -> expiryOf("peer", end).tag("fingerprint", id).register(to)));
   }
 
   /**
@@ -174,10 +179,37 @@ public final class ProgramHealth {
         .findFirst();
   }
 
-  /** Prometheus's text format 0.0.4. */
+  /**
+   * Prometheus's text format. Each scrape has its own registry, so a series ends with its source.
+   */
   String metrics() {
-    Scrape scrape = new Scrape(program);
-    metrics.values().forEach(metric -> metric.accept(scrape));
-    return scrape.text();
+    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    registry.config().commonTags("program", program);
+    gaugeOf("info", "the build that runs", 1)
+        .tag("commit", BuildVersion.commit())
+        .register(registry);
+    metrics.values().forEach(metric -> metric.bindTo(registry));
+    return registry.scrape();
+  }
+
+  private static void addAlarm(MeterRegistry to, String code, ServerCounts.Raised raised) {
+    addCount(to, "alarms_total", "alarms in the log", raised.count(), "code", code);
+    String help = "when an alarm was last raised, in seconds since 1970";
+    long last = raised.last().getEpochSecond();
+    gaugeOf("alarm_time_seconds", help, last).tag("code", code).register(to);
+  }
+
+  private static void addCount(
+      MeterRegistry to, String name, String help, double count, String... labels) {
+    Counter.builder(PREFIX + name).description(help).tags(labels).register(to).increment(count);
+  }
+
+  private static Gauge.Builder<?> expiryOf(String use, Instant end) {
+    String help = "when a certificate expires, in seconds since 1970";
+    return gaugeOf("certificate_expiry_time_seconds", help, end.getEpochSecond()).tag("use", use);
+  }
+
+  private static Gauge.Builder<?> gaugeOf(String name, String help, long value) {
+    return Gauge.builder(PREFIX + name, () -> value).description(help);
   }
 }
