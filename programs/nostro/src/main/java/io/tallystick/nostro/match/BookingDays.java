@@ -15,14 +15,16 @@ import java.util.stream.Collectors;
 /**
  * All booking days of an account, as its stored statements decide them. Valid until the books
  * change.
+ *
+ * @param due oldest day first. Once they are booked, another format may have further lines
  */
-public final class BookingDays {
-  private final NavigableMap<LocalDate, BookingDay> days;
-  private final NavigableMap<LocalDate, DayBalance> balances;
-  private final NavigableMap<LocalDate, Fault> faults;
-  private final Map<LocalDate, Question> questions;
-  private final List<Due> due;
-  private final long opening;
+public record BookingDays(
+    NavigableMap<LocalDate, BookingDay> days,
+    NavigableMap<LocalDate, DayBalance> balances,
+    NavigableMap<LocalDate, Fault> faults,
+    Map<LocalDate, Question> questions,
+    List<Due> due,
+    long opening) {
 
   /**
    * Lines of one statement and day that are to be booked, in their order.
@@ -38,36 +40,12 @@ public final class BookingDays {
    */
   record Fault(ItemKind kind, String what, Statement statement) {}
 
-  BookingDays(
-      NavigableMap<LocalDate, BookingDay> days,
-      NavigableMap<LocalDate, DayBalance> balances,
-      NavigableMap<LocalDate, Fault> faults,
-      Map<LocalDate, Question> questions,
-      List<Due> due,
-      long opening) {
-    this.days = days;
-    this.balances = balances;
-    this.faults = faults;
-    this.questions = questions;
-    this.due = due;
-    this.opening = opening;
-  }
-
   public Collection<BookingDay> all() {
     return days.values();
   }
 
   public Optional<BookingDay> on(LocalDate date) {
     return Optional.ofNullable(days.get(date));
-  }
-
-  public NavigableMap<LocalDate, DayBalance> balances() {
-    return balances;
-  }
-
-  /** Oldest day first. Once they are booked, another format may have further lines. */
-  public List<Due> due() {
-    return due;
   }
 
   public Optional<Question> question(LocalDate date) {
@@ -78,10 +56,6 @@ public final class BookingDays {
     return faults.keySet().stream()
         .filter(day -> faults.get(day).kind() == ItemKind.GAP)
         .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  NavigableMap<LocalDate, Fault> faults() {
-    return faults;
   }
 
   /** Whether a statement has booked nothing on a day that asks. */
