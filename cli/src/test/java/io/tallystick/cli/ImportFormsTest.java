@@ -70,16 +70,17 @@ final class ImportFormsTest {
   void whatASpreadsheetOfAnotherCountrySavesIsReadAndWhatIsLeftOutIsNamed() throws IOException {
     String rows =
         "p-1;cash;shop;1.700,05;czk;10.0;6.4.2026;für Mai\n;;;;;;;\nSumme;;;1.700,05;;;;\n";
-    CliRun run = importFiles(PAYMENTS + rows, Charset.forName("windows-1252"), "--json");
+    CliRun run =
+        importFiles(
+            PAYMENTS + rows, Charset.forName("windows-1252"), "--json", "--encoding=windows-1252");
     assertThat(run.exitCode()).as(run.err()).isZero();
     assertThat(received()).isEqualTo("170005");
     assertThat(server.transfer("p-1").path("user_data_32").asInt()).isEqualTo(20260406);
     assertThat(run.err())
-        .contains("windows-1252", "--encoding", "Payments of May", "empty rows: 2")
+        .contains("Payments of May", "empty rows: 2")
         .contains("Summe", "\"channel\"");
     JsonNode file = new ObjectMapper().readTree(run.out()).path("transfers").path("file");
     assertThat(file.path("encoding").asText()).isEqualTo("windows-1252");
-    assertThat(file.path("encoding_guessed").asBoolean()).isTrue();
     assertThat(file.path("separator").asText()).isEqualTo(";");
     assertThat(file.path("totals").asInt()).isEqualTo(1);
     assertThat(file.path("unknown_columns").get(0).asText()).isEqualTo("channel");
@@ -165,30 +166,23 @@ final class ImportFormsTest {
             "--encoding",
             "windows-1250");
     assertThat(run.exitCode()).as(run.err()).isZero();
-    assertThat(run.err()).doesNotContain("guess");
     assertThat(server.account("łódź").path("code").asInt()).isEqualTo(100);
   }
 
   @Test
-  void newNamesOfGuessedLettersWaitForTheEncoding() throws IOException {
+  void aPaymentSettlesOnceInWhateverEncodingItIsSaved() throws IOException {
     Charset western = Charset.forName("windows-1252");
-    Path file = folder.resolve("names.csv");
-    Files.write(file, (ACCOUNTS + "müller,CZK,100\n").getBytes(western));
-    String[] command = {
-      "import", "--url", server.url(), "--accounts", file.toString(), "--rejects", "REJECTS"
-    };
-    command[command.length - 1] = folder.resolve("rejects.csv").toString();
-    CliRun run = CliRun.of(command);
-    assertThat(run.exitCode()).isEqualTo(ExitCode.REFUSED);
-    assertThat(run.err()).contains("account_letters_guessed", "--encoding windows-1252");
-    assertThat(server.accountCount()).isEqualTo(2);
-    assertThat(rejects()).contains("müller,CZK,100");
-    assertThat(CliRun.of(with(command, "--encoding=windows-1252")).exitCode()).isZero();
-    assertThat(CliRun.of(command).exitCode()).as("a name that the ledger knows").isZero();
-    String payments = PAYMENTS + "p-1;cash;müller;1,50;CZK;10;;\np-ü;cash;shop;1,50;CZK;10;;\n";
-    assertThat(importFiles(payments, western).err()).contains("id_letters_guessed");
-    assertThat(server.account("müller").path("credits_posted").asText()).isEqualTo("150");
-    assertThat(received()).isEqualTo("0");
+    String option = "--encoding=windows-1252";
+    String payments = PAYMENTS + "p-1;cash;shop;1,00;CZK;10;;\np-ú;cash;shop;1,50;CZK;10;;\n";
+    CliRun refused = importFiles(payments, western);
+    assertThat(refused.exitCode()).isNotZero();
+    assertThat(refused.err()).contains("line 5 is not valid UTF-8", "--encoding");
+    assertThat(importFiles(payments, western, option).exitCode()).isZero();
+    assertThat(importFiles(payments, StandardCharsets.UTF_8).exitCode()).isZero();
+    assertThat(importFiles(payments, StandardCharsets.UTF_16).exitCode()).isZero();
+    assertThat(importFiles(payments, StandardCharsets.UTF_8, option).err())
+        .contains("the file is UTF-8, not windows-1252");
+    assertThat(received()).isEqualTo("250");
   }
 
   @Test
@@ -207,7 +201,7 @@ final class ImportFormsTest {
   @Test
   void anAmountThatCanBeReadInTwoWaysWaitsForAWord() throws IOException {
     String file = PAYMENTS + "p-1;cash;shop;1.250;CZK;10;;\n";
-    CliRun refused = importFiles(file, StandardCharsets.UTF_16LE);
+    CliRun refused = importFiles(file, StandardCharsets.UTF_16);
     assertThat(refused.exitCode()).isEqualTo(ExitCode.REFUSED);
     assertThat(refused.err()).contains("amount_ambiguous", "--decimal comma");
     assertThat(received()).isEqualTo("0");

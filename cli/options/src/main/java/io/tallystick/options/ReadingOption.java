@@ -13,7 +13,7 @@ public final class ReadingOption {
   @Option(
       names = "--encoding",
       paramLabel = "NAME",
-      description = "Encoding of the files, such as windows-1252 (default: detected).")
+      description = "Encoding of the files, such as windows-1252 (default: UTF-8).")
   Charset encoding;
 
   @Option(

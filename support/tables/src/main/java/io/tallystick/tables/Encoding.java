@@ -1,116 +1,126 @@
 package io.tallystick.tables;
 
+import io.tallystick.base.TallystickException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
 import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 
 /**
- * The encoding of a text file.
+ * The encoding of a text file: that of its byte order mark, else the caller's, else UTF-8.
  *
- * @param charset for decoding
  * @param markBytes length of the byte order mark
- * @param guessed whether nothing in the file confirms the encoding
- * @param assumed whether invalid bytes prove this encoding wrong; otherwise they are damage and
- *     only their row is refused
  */
-record Encoding(Charset charset, int markBytes, boolean guessed, boolean assumed) {
-  /** Default encoding of Western spreadsheets that do not use Unicode. */
-  private static final Charset WINDOWS = Charset.forName("windows-1252");
+record Encoding(Charset charset, int markBytes) {
+  static final Encoding DEFAULT = new Encoding(StandardCharsets.UTF_8, 0);
 
-  /** Number of invalid sequences per valid one above which the valid ones must be coincidence. */
-  private static final int OTHERS_FOR_EACH = 10;
+  /**
+   * Replaces invalid bytes, so that the parser can name their line. Valid text has this low
+   * surrogate only after a high one.
+   */
+  private static final char INVALID = '\uDC00';
 
-  /** Detects the encoding from the start of a file; UTF-8 if there is no evidence. */
-  static Encoding of(byte[] head) {
-    if (begins(head, 0xEF, 0xBB, 0xBF)) {
-      return new Encoding(StandardCharsets.UTF_8, 3, false, false);
+  /** UTF-32LE comes first, because its mark starts with that of UTF-16LE. */
+  private static final List<String> MARKED =
+      List.of("UTF-32LE", "UTF-32BE", "UTF-16LE", "UTF-16BE", "UTF-8");
+
+  private static final int ASCII_MAX = 0x7F;
+  private static final int BUFFER_CHARS = 1 << 13;
+
+  /**
+   * @param head the first bytes of the file
+   * @param given the caller's encoding, or null
+   */
+  static Encoding of(byte[] head, Charset given) {
+    for (String name : MARKED) {
+      Charset charset = Charset.forName(name);
+      byte[] mark = "\uFEFF".getBytes(charset);
+      if (Arrays.equals(mark, 0, mark.length, head, 0, Math.min(head.length, mark.length))) {
+        return new Encoding(charset, mark.length);
+      }
     }
-    if (begins(head, 0xFF, 0xFE, 0, 0)) {
-      return new Encoding(Charset.forName("UTF-32LE"), 4, false, false);
-    }
-    if (begins(head, 0, 0, 0xFE, 0xFF)) {
-      return new Encoding(Charset.forName("UTF-32BE"), 4, false, false);
-    }
-    if (begins(head, 0xFF, 0xFE)) {
-      return new Encoding(StandardCharsets.UTF_16LE, 2, false, false);
-    }
-    if (begins(head, 0xFE, 0xFF)) {
-      return new Encoding(StandardCharsets.UTF_16BE, 2, false, false);
-    }
-    int[] zeros = new int[2];
-    for (int i = 0; i < head.length; i++) {
-      zeros[i % 2] += head[i] == 0 ? 1 : 0;
-    }
-    // In UTF-16, digits, separators and most letters have a zero byte, always on the same side.
-    int many = head.length / 4;
-    if (zeros[1] > many && zeros[0] == 0) {
-      return new Encoding(StandardCharsets.UTF_16LE, 0, true, false);
-    }
-    if (zeros[0] > many && zeros[1] == 0) {
-      return new Encoding(StandardCharsets.UTF_16BE, 0, true, false);
-    }
-    return new Encoding(StandardCharsets.UTF_8, 0, false, true);
+    return given == null ? DEFAULT : new Encoding(given, 0);
   }
 
-  /** The encoding set by the caller, unless a byte order mark indicates another one. */
-  static Encoding given(Charset charset, byte[] head) {
-    Encoding shown = of(head);
-    return shown.markBytes > 0 ? shown : new Encoding(charset, 0, false, false);
+  /** The text after the mark, in which {@link #firstInvalid} finds invalid bytes. */
+  Reader open(Path path) throws IOException {
+    CharsetDecoder decoder =
+        charset
+            .newDecoder()
+            .onMalformedInput(CodingErrorAction.REPLACE)
+            .onUnmappableCharacter(CodingErrorAction.REPLACE)
+            .replaceWith(String.valueOf(INVALID));
+    InputStream in = Files.newInputStream(path);
+    try {
+      in.skipNBytes(markBytes);
+      return new InputStreamReader(in, decoder);
+    } catch (IOException e) {
+      in.close();
+      throw e;
+    }
+  }
+
+  /** The offset of the first character that replaces invalid bytes, or -1. */
+  static int firstInvalid(String text) {
+    int at = text.indexOf(INVALID);
+    while (at > 0 && Character.isHighSurrogate(text.charAt(at - 1))) {
+      at = text.indexOf(INVALID, at + 1);
+    }
+    return at;
   }
 
   /**
-   * Refuses a UTF-8 file for which the caller set a single-byte encoding, which would change names.
-   * This happens because one option applies to several files.
-   *
-   * @throws io.tallystick.base.TallystickException code {@code encoding_differs}
+   * The error for invalid bytes. No option overrides a mark, so a marked file must be corrected.
    */
-  void checkAgainstUtf8(InputStream in) throws IOException {
-    if (markBytes > 0 || !charset.canEncode() || charset.newEncoder().maxBytesPerChar() > 1) {
+  TallystickException invalidAt(long line) {
+    String remedy =
+        markBytes > 0
+            ? "correct that line"
+            : "save the file as UTF-8, or set --encoding to its encoding, such as windows-1252";
+    return TableError.ENCODING_UNCLEAR.error(
+        "line " + line + " is not valid " + charset.name() + "; " + remedy);
+  }
+
+  /**
+   * Refuses to read a UTF-8 file in a legacy encoding: its names would change, so its rows would
+   * get new ids and settle again. A file counts as UTF-8 if at least half of its non-ASCII
+   * characters are valid, since rows may have been appended in another encoding.
+   *
+   * @throws TallystickException code {@code encoding_differs}
+   */
+  void checkAgainstUtf8(Path path) throws IOException {
+    if (charset.name().contains("UTF-")) {
       return;
     }
-    Utf8Letters letters = new Utf8Letters();
-    letters.count(in);
-    if (letters.wellFormed() > 0 && letters.others() == 0) {
+    long valid = 0;
+    long invalid = 0;
+    char[] chars = new char[BUFFER_CHARS];
+    try (Reader in = DEFAULT.open(path)) {
+      for (int read = in.read(chars); read >= 0; read = in.read(chars)) {
+        for (int i = 0; i < read; i++) {
+          if (chars[i] == INVALID) {
+            invalid++;
+          } else if (chars[i] > ASCII_MAX) {
+            valid++;
+          }
+        }
+      }
+    }
+    if (valid > 0 && valid >= invalid) {
       throw TableError.ENCODING_DIFFERS.error(
           "the file is UTF-8, not "
               + charset.name()
-              + "; omit --encoding, and import files with another encoding separately");
+              + (invalid == 0
+                  ? "; omit --encoding, and import files with another encoding separately"
+                  : ", except for some bytes; omit --encoding to find their line, and correct it"));
     }
-  }
-
-  /**
-   * The encoding of a file that turned out not to be UTF-8.
-   *
-   * @param line on which this was found
-   * @throws io.tallystick.base.TallystickException code {@code encoding_unclear} for mixed
-   *     encodings and other scripts, since a wrong guess would change names
-   */
-  static Encoding afterUtf8(InputStream in, long line) throws IOException {
-    Utf8Letters letters = new Utf8Letters();
-    letters.count(in);
-    if (letters.wellFormed() > 0 && letters.wellFormed() >= letters.others()) {
-      return new Encoding(StandardCharsets.UTF_8, 0, false, false);
-    }
-    boolean mixture = letters.wellFormed() * OTHERS_FOR_EACH > letters.others();
-    if (mixture || letters.lookForeign()) {
-      throw TableError.ENCODING_UNCLEAR.error(
-          "line "
-              + line
-              + " is not valid UTF-8; set --encoding, such as windows-1251 for Cyrillic");
-    }
-    return new Encoding(WINDOWS, 0, true, false);
-  }
-
-  private static boolean begins(byte[] head, int... bytes) {
-    if (head.length < bytes.length) {
-      return false;
-    }
-    for (int i = 0; i < bytes.length; i++) {
-      if ((head[i] & 0xFF) != bytes[i]) {
-        return false;
-      }
-    }
-    return true;
   }
 }

@@ -1,9 +1,6 @@
 package io.tallystick.tables;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.util.List;
 
 /**
@@ -28,36 +25,13 @@ record OpenTable(TableFile file, CellReader cells, Survey survey) {
           "an old or password-protected spreadsheet; save it as .xlsx without a password, or as"
               + " CSV");
     }
-    if (options.encoding() == null && isBinary(head)) {
+    Encoding encoding = Encoding.of(head, options.encoding());
+    if (options.encoding() == null && encoding.markBytes() == 0 && isBinary(head)) {
       throw TableError.FILE_UNSUPPORTED.error(
-          "a binary file, not a table; save it as .xlsx or CSV");
+          "a binary file, or UTF-16 without a byte order mark; save it as .xlsx or as CSV in"
+              + " UTF-8, or set --encoding, such as UTF-16LE");
     }
-    Encoding encoding =
-        options.encoding() == null ? Encoding.of(head) : given(input, head, options);
-    try {
-      return ofText(input, encoding, columns, options);
-    } catch (UndecodableException e) {
-      return ofText(input, afterUtf8(input, e.line()), columns, options);
-    }
-  }
-
-  private static Encoding given(Input input, byte[] head, ReadOptions options) throws IOException {
-    Encoding given = Encoding.given(options.encoding(), head);
-    try (InputStream in = Files.newInputStream(input.path())) {
-      given.checkAgainstUtf8(in);
-    }
-    return given;
-  }
-
-  private static Encoding afterUtf8(Input input, long line) throws IOException {
-    try (InputStream in = Files.newInputStream(input.path())) {
-      return Encoding.afterUtf8(in, line);
-    }
-  }
-
-  private static OpenTable ofText(
-      Input input, Encoding encoding, List<Column> columns, ReadOptions options)
-      throws IOException {
+    encoding.checkAgainstUtf8(input.path());
     return surveyed(
         TextFile.of(input.path(), encoding, columns, options.separator()), columns, options);
   }
@@ -84,10 +58,6 @@ record OpenTable(TableFile file, CellReader cells, Survey survey) {
 
   /** Whether a file starts with binary data. Avoids reading all of it in further attempts. */
   private static boolean isBinary(byte[] head) {
-    Encoding shown = Encoding.of(head);
-    if (shown.markBytes() > 0 || !shown.charset().equals(StandardCharsets.UTF_8)) {
-      return false;
-    }
     int controls = 0;
     for (byte each : head) {
       controls += each >= 0 && each < ' ' && (each < '\t' || each > '\r') ? 1 : 0;

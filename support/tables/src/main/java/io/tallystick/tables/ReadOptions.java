@@ -3,9 +3,9 @@ package io.tallystick.tables;
 import java.nio.charset.Charset;
 
 /**
- * Format of a file; everything not set here is detected.
+ * Format of a file; everything not set here is detected, except the encoding.
  *
- * @param encoding of a text file, or null
+ * @param encoding of a text file without a byte order mark, or null for UTF-8
  * @param decimal decimal sign of amounts, or null
  * @param dateOrder order of numeric dates, or null
  * @param separator column separator of a text file, or null
@@ -13,7 +13,7 @@ import java.nio.charset.Charset;
  */
 public record ReadOptions(
     Charset encoding, DecimalSign decimal, DateOrder dateOrder, Character separator, String sheet) {
-  /** Detects everything. */
+  /** Sets nothing. */
   public static final ReadOptions AUTOMATIC = new ReadOptions(null, null, null, null, null);
 
   public ReadOptions withEncoding(Charset given) {

@@ -163,7 +163,7 @@ final class Spreadsheet implements TableFile {
   public Form form() {
     List<String> others =
         sheets.stream().filter(other -> !other.equals(sheet)).map(Sheet::name).toList();
-    return new Form("", false, "", sheet.name, others);
+    return new Form("", "", sheet.name, others);
   }
 
   @Override

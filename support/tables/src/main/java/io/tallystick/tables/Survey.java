@@ -65,7 +65,6 @@ final class Survey {
         rows,
         found.line(),
         form.encoding(),
-        form.encodingGuessed(),
         form.separator(),
         form.sheet(),
         new SkippedLines(titleCount, titleNames),

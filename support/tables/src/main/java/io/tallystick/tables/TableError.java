@@ -22,7 +22,8 @@ public enum TableError implements ErrorCode {
   DATE_INVALID(INVALID, "A cell does not contain a date."),
   DIGITS_LOST(INVALID, "A spreadsheet has dropped digits of a long number."),
   ENCODING_DIFFERS(INVALID, "`--encoding` contradicts the content of the file."),
-  ENCODING_UNCLEAR(INVALID, "The file is not UTF-8, and its encoding cannot be detected."),
+  ENCODING_UNCLEAR(
+      INVALID, "A line is not valid UTF-8, or not valid in the encoding that `--encoding` names."),
   FILE_CHANGED(INVALID, "The file changed while it was being read."),
   FILE_NOT_WRITTEN(
       UNAVAILABLE, "An output file cannot be written, usually because the disk is full."),

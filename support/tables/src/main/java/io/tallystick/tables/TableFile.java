@@ -16,12 +16,7 @@ interface TableFile extends Closeable {
   /**
    * How the file is written. A spreadsheet has no encoding or separator, and a text has no sheets.
    */
-  record Form(
-      String encoding,
-      boolean encodingGuessed,
-      String separator,
-      String sheet,
-      List<String> otherSheets) {
+  record Form(String encoding, String separator, String sheet, List<String> otherSheets) {
     /** Whether every row must have a cell for each column, as in text files. */
     boolean isText() {
       return !separator.isEmpty();

@@ -9,7 +9,6 @@ import java.util.List;
  * @param rows number of rows that will be returned, including malformed ones
  * @param headerLine line of the header, from 1
  * @param encoding name of the encoding; empty for a spreadsheet
- * @param encodingGuessed whether nothing in the file confirms the encoding
  * @param separator column separator; empty for a spreadsheet
  * @param sheet name of the sheet; empty for a text file
  * @param titles titles and notes above the header
@@ -23,7 +22,6 @@ public record TableSummary(
     long rows,
     long headerLine,
     String encoding,
-    boolean encodingGuessed,
     String separator,
     String sheet,
     SkippedLines titles,
@@ -35,10 +33,5 @@ public record TableSummary(
   public TableSummary {
     unknownColumns = List.copyOf(unknownColumns);
     otherSheets = List.copyOf(otherSheets);
-  }
-
-  /** Whether letters beyond ASCII may be wrong: single-byte encodings cannot be told apart. */
-  public boolean lettersGuessed() {
-    return encodingGuessed && !encoding.startsWith("UTF-");
   }
 }

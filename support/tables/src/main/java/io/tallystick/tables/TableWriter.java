@@ -4,6 +4,7 @@ import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.PushbackInputStream;
@@ -74,7 +75,7 @@ public final class TableWriter implements Closeable {
       in.unread(head);
     }
     TextRows rows =
-        new TextRows(new DecodedText(in, StandardCharsets.UTF_8, /* strict= */ false), ',');
+        new TextRows(new InputStreamReader(in, StandardCharsets.UTF_8), Encoding.DEFAULT, ',');
     TableWriter table =
         forSpreadsheet(new BufferedWriter(new OutputStreamWriter(to, StandardCharsets.UTF_8)));
     for (RawRow row = rows.next(); row != null; row = rows.next()) {

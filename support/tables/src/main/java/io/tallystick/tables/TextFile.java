@@ -1,8 +1,6 @@
 package io.tallystick.tables;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -60,14 +58,7 @@ final class TextFile implements TableFile {
   }
 
   private static RowSource open(Path path, Encoding encoding, char separator) throws IOException {
-    InputStream in = Files.newInputStream(path);
-    try {
-      in.skipNBytes(encoding.markBytes());
-      return new TextRows(new DecodedText(in, encoding.charset(), encoding.assumed()), separator);
-    } catch (IOException | RuntimeException e) {
-      in.close();
-      throw e;
-    }
+    return new TextRows(encoding.open(path), encoding, separator);
   }
 
   @Override
@@ -86,7 +77,6 @@ final class TextFile implements TableFile {
 
   @Override
   public Form form() {
-    return new Form(
-        encoding.charset().name(), encoding.guessed(), String.valueOf(separator), "", List.of());
+    return new Form(encoding.charset().name(), String.valueOf(separator), "", List.of());
   }
 }

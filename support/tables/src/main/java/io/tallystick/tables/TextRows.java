@@ -1,7 +1,7 @@
 package io.tallystick.tables;
 
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
+import java.io.Reader;
 import java.util.Arrays;
 
 /**
@@ -16,7 +16,8 @@ final class TextRows implements RowSource {
   private static final int KEPT_OF_LONG_LINE_CHARS = 1_024;
   private static final int END_OF_INPUT = -1;
 
-  private final DecodedText in;
+  private final Encoding encoding;
+  private final Reader in;
   private final char separator;
   private char[] buffer = new char[FIRST_BUFFER_CHARS];
   private final int[] bounds = new int[2 * TableLimits.COLUMNS_MAX];
@@ -28,7 +29,8 @@ final class TextRows implements RowSource {
   private boolean ended;
   private String problem;
 
-  TextRows(DecodedText in, char separator) {
+  TextRows(Reader in, Encoding encoding, char separator) {
+    this.encoding = encoding;
     this.in = in;
     this.separator = separator;
   }
@@ -40,14 +42,6 @@ final class TextRows implements RowSource {
 
   @Override
   public RawRow next() throws IOException {
-    try {
-      return nextRow();
-    } catch (CharacterCodingException e) {
-      throw new UndecodableException(nextLine + lineBreaksBetween(rowStart, limit), e);
-    }
-  }
-
-  private RawRow nextRow() throws IOException {
     skipEmptyLines();
     if (charAt(0) == END_OF_INPUT) {
       return null;
@@ -63,9 +57,9 @@ final class TextRows implements RowSource {
       cells = 0;
     }
     String text = new String(buffer, rowStart, at);
-    if (problem == null && in.isDamaged(text)) {
-      problem = "invalid bytes in this encoding; correct them, or set --encoding";
-      cells = 0;
+    int invalid = Encoding.firstInvalid(text);
+    if (invalid >= 0) {
+      throw encoding.invalidAt(nextLine + lineBreaksBetween(rowStart, rowStart + invalid));
     }
     RawRow row = new RawRow(nextLine, text, Arrays.copyOf(bounds, 2 * cells), null, problem);
     int next = at + lineBreakChars(at);
@@ -253,8 +247,7 @@ final class TextRows implements RowSource {
       limit -= rowStart;
       rowStart = 0;
     }
-    // A surrogate pair is decoded only as a whole.
-    if (buffer.length - limit < 2) {
+    if (limit == buffer.length) {
       buffer = Arrays.copyOf(buffer, 2 * buffer.length);
     }
     int read = in.read(buffer, limit, buffer.length - limit);

@@ -48,7 +48,8 @@ final class AmountFormsTest {
           .append('\n');
     }
     byte[] bytes = file.toString().getBytes(CHARSETS.get(charset));
-    try (TableReader table = Payments.open(bytes, ReadOptions.AUTOMATIC)) {
+    try (TableReader table =
+        Payments.open(bytes, ReadOptions.AUTOMATIC.withEncoding(CHARSETS.get(charset)))) {
       List<String> read = Payments.rows(table);
       assertThat(read).hasSameSizeAs(minorUnits);
       for (int row = 0; row < read.size(); row++) {

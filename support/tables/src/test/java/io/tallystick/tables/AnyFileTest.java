@@ -38,7 +38,7 @@ final class AnyFileTest {
   @Test
   void changedTextsEndInRowsOrARefusal() throws IOException {
     List<byte[]> originals =
-        Stream.of("UTF-8", "UTF-16LE", "windows-1252")
+        Stream.of("UTF-8", "UTF-16", "windows-1252")
             .map(name -> Payments.CLEAN.replace("bob", "müller").getBytes(Charset.forName(name)))
             .toList();
     for (int i = 0; i < TEXT_TRIES; i++) {

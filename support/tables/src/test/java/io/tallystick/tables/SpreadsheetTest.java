@@ -87,7 +87,6 @@ final class SpreadsheetTest {
                   2,
                   3,
                   "",
-                  false,
                   "",
                   "June",
                   new SkippedLines(1, List.of("Payments of June")),

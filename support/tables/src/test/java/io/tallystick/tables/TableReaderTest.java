@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tallystick.base.TallystickException;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -38,24 +39,23 @@ final class TableReaderTest {
 
   @ParameterizedTest
   @CsvSource({
-    "UTF-8, '', UTF-8, false",
-    "UTF-8, \uFEFF, UTF-8, false",
-    "UTF-16LE, \uFEFF, UTF-16LE, false",
-    "UTF-16BE, \uFEFF, UTF-16BE, false",
-    "UTF-32LE, \uFEFF, UTF-32LE, false",
-    "UTF-32BE, \uFEFF, UTF-32BE, false",
-    "UTF-16LE, '', UTF-16LE, true",
-    "UTF-16BE, '', UTF-16BE, true",
-    "windows-1252, '', windows-1252, true",
+    // Encoding of the file, its mark, and the option
+    "UTF-8, '',",
+    "UTF-8, \uFEFF,",
+    "UTF-16LE, \uFEFF,",
+    "UTF-16BE, \uFEFF,",
+    "UTF-32LE, \uFEFF,",
+    "UTF-32BE, \uFEFF,",
+    "UTF-16LE, '', UTF-16LE",
+    "UTF-16BE, '', UTF-16BE",
+    "windows-1252, '', windows-1252",
   })
-  void anyEncodingGivesTheSameNames(String saved, String mark, String encoding, boolean guessed)
-      throws IOException {
+  void anyEncodingGivesTheSameNames(Charset saved, String mark, Charset given) throws IOException {
     String text = mark + Payments.CLEAN.replace("alice", "müller");
     try (TableReader table =
-        Payments.open(text.getBytes(Charset.forName(saved)), ReadOptions.AUTOMATIC)) {
+        Payments.open(text.getBytes(saved), ReadOptions.AUTOMATIC.withEncoding(given))) {
       assertThat(table.next().text("debit_account")).isEqualTo("müller");
-      assertThat(table.summary().encoding()).isEqualTo(encoding);
-      assertThat(table.summary().encodingGuessed()).isEqualTo(guessed);
+      assertThat(table.summary().encoding()).isEqualTo(saved.name());
     }
   }
 
@@ -92,30 +92,59 @@ final class TableReaderTest {
 
   @ParameterizedTest
   @CsvSource({
+    "windows-1252, müller",
     "windows-1251, Алиса",
     "windows-1253, Αλίκη",
     "GBK, 爱丽丝",
     "Shift_JIS, アリス",
     "IBM850, müller",
   })
-  void lettersOfAnotherEncodingAreNotTakenForWesternOnes(String saved, String name) {
-    byte[] file = Payments.CLEAN.replace("alice", name).getBytes(Charset.forName(saved));
-    assertThatThrownBy(() -> Payments.open(file, ReadOptions.AUTOMATIC))
+  void anotherEncodingIsReadOnlyWithItsOption(Charset saved, String name) throws IOException {
+    String text = Payments.CLEAN.replace("alice", name);
+    assertThatThrownBy(() -> Payments.open(text.getBytes(saved), ReadOptions.AUTOMATIC))
         .isInstanceOfSatisfying(
             TallystickException.class, e -> assertThat(e.code()).isEqualTo("encoding_unclear"))
-        .hasMessageContaining("line 2");
+        .hasMessageContainingAll("line 2", "save the file as UTF-8", "--encoding");
+    assertThat(Payments.rows(text, saved, ReadOptions.AUTOMATIC.withEncoding(saved)).get(0))
+        .startsWith("p-1 " + name + " bob");
+  }
+
+  /** Under a legacy encoding, the id p-ú would become another valid id and settle again. */
+  @ParameterizedTest
+  @CsvSource({
+    // Mark, option, a last row in Windows-1252, and the refusal
+    "'', , 'p-3,müller', encoding_unclear, line 4 is not valid UTF-8; save",
+    "'', , 'p-3,\"a\nü\"', encoding_unclear, line 5",
+    "\uFEFF, windows-1252, 'p-3,müller', encoding_unclear, line 4 is not valid UTF-8; correct",
+    "'', windows-1252, 'p-3,müller', encoding_differs, except for some bytes",
+    "'', GBK, '', encoding_differs, not GBK",
+  })
+  void noOptionGivesRowsInUtf8OtherIds(
+      String mark, Charset given, String last, String code, String message) {
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    file.writeBytes((mark + Payments.CLEAN.replace("p-1", "p-ú")).getBytes(StandardCharsets.UTF_8));
+    file.writeBytes(last.getBytes(WINDOWS));
+    ReadOptions options = ReadOptions.AUTOMATIC.withEncoding(given);
+    assertThatThrownBy(() -> Payments.open(file.toByteArray(), options))
+        .isInstanceOfSatisfying(
+            TallystickException.class, e -> assertThat(e.code()).isEqualTo(code))
+        .hasMessageContaining(message);
+  }
+
+  /** U+1F400 ends in the surrogate that replaces invalid bytes. */
+  @ParameterizedTest
+  @ValueSource(ints = {0xFFFD, 0xFFFF, 0x1F400})
+  void noValidCharacterCountsAsInvalidBytes(int character) throws IOException {
+    String text = "x" + Character.toString(character);
+    assertThat(Payments.rows("id,from,to,amount,ccy,code,flags\np,a,b,1.00,EUR,1," + text))
+        .containsExactly("p a b 1.00 EUR 1  " + text);
   }
 
   @Test
-  void aRowInAnotherEncodingCostsThatRow() throws IOException {
-    byte[] first = Payments.CLEAN.replace("alice", "müller").getBytes(StandardCharsets.UTF_8);
-    byte[] second = "p-3,müller,bob,1,EUR,1,\n".getBytes(WINDOWS);
-    byte[] both = new byte[first.length + second.length];
-    System.arraycopy(first, 0, both, 0, first.length);
-    System.arraycopy(second, 0, both, first.length, second.length);
-    try (TableReader table = Payments.open(both, ReadOptions.AUTOMATIC)) {
-      assertThat(Payments.rows(table)).hasSize(3).endsWith("4 row_malformed");
-    }
+  void utf16WithoutAMarkNeedsItsOption() {
+    byte[] file = Payments.CLEAN.getBytes(StandardCharsets.UTF_16LE);
+    assertThatThrownBy(() -> Payments.open(file, ReadOptions.AUTOMATIC))
+        .hasMessageContainingAll("UTF-16 without a byte order mark", "--encoding");
   }
 
   @Test
@@ -143,7 +172,6 @@ final class TableReaderTest {
                   2,
                   5,
                   "UTF-8",
-                  false,
                   ";",
                   "",
                   new SkippedLines(1, List.of("Payments of the year;;;;;;;;")),

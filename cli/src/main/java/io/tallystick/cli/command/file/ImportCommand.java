@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
       "Accounts: account,currency,code; also flags, user_data_128, user_data_64, user_data_32.",
       "Transfers: id,debit_account,credit_account,amount,currency,code; also value_date, flags,"
           + " pending_id, timeout, note, user_data_128, user_data_64, user_data_32.",
-      "Amounts are decimal. A header line names the columns, in any order. Encoding, separators"
+      "Amounts are decimal. A header line names the columns, in any order. Separators"
           + " and formats are detected; an ambiguous row is rejected. Missing ledgers are declared"
           + " by their ISO 4217 code. Files written by export are accepted."
     },

@@ -148,7 +148,7 @@ final class AccountRows implements RowKind<NewAccount> {
 
   @Override
   public void survey(TableReader table) throws IOException {
-    AccountSurvey.of(table, ledger, unclear);
+    AccountSurvey.of(table, unclear);
   }
 
   /**

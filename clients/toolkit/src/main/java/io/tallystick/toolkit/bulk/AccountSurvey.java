@@ -1,7 +1,6 @@
 package io.tallystick.toolkit.bulk;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.client.LedgerClient;
 import io.tallystick.protocol.Id;
 import io.tallystick.tables.Row;
 import io.tallystick.tables.TableReader;
@@ -11,12 +10,8 @@ import java.io.IOException;
 final class AccountSurvey {
   private AccountSurvey() {}
 
-  /**
-   * Holds back accounts that the file spells in two ways, and new accounts whose names depend on a
-   * guessed encoding.
-   */
-  static void of(TableReader table, LedgerClient ledger, HeldRows held) throws IOException {
-    GuessedNames guessed = GuessedNames.ofAccounts(ledger, table.summary(), held);
+  /** Holds back accounts that the file spells in two ways. */
+  static void of(TableReader table, HeldRows held) throws IOException {
     try (Spellings spellings = new Spellings()) {
       for (Row row = table.next(); row != null; row = table.next()) {
         try {
@@ -24,7 +19,6 @@ final class AccountSurvey {
           if (!account.isEmpty()) {
             Id id = Id.parse(account, Id.OPERATOR);
             spellings.see(account, id, row.line());
-            guessed.see(account, id);
           }
         } catch (TallystickException e) {
           if (e.field() == null) {
@@ -34,7 +28,6 @@ final class AccountSurvey {
         }
       }
       spellings.holdTo(held);
-      guessed.finish();
     }
   }
 }

@@ -8,7 +8,7 @@ import io.tallystick.toolkit.format.Quantities;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reports what the import guessed about a file and which parts it skipped. */
+/** Reports the format of an imported file, and which parts were skipped. */
 public final class FileNotes {
   private final String file;
   private final TableSummary found;
@@ -42,9 +42,6 @@ public final class FileNotes {
   /** The notes as sentences; none for a clean file. */
   public List<String> sentences() {
     List<String> sentences = new ArrayList<>();
-    if (found.encodingGuessed()) {
-      add(sentences, "read as " + found.encoding() + " (a guess); set --encoding to override it");
-    }
     addLeftOut(sentences, "above the column names", found.titles());
     if (found.emptyRows() > 0) {
       add(sentences, "skipped empty rows: " + Quantities.count(found.emptyRows()));
@@ -65,7 +62,7 @@ public final class FileNotes {
 
   void writeTo(ObjectNode json) {
     if (found.sheet().isEmpty()) {
-      json.put("encoding", found.encoding()).put("encoding_guessed", found.encodingGuessed());
+      json.put("encoding", found.encoding());
       json.put("separator", found.separator());
     } else {
       json.put("sheet", found.sheet()).put("hidden_rows", found.hiddenRows());

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Asks the server which of the sender's own ids exist and holds back the rest. Ids of other
+ * Asks the server which of the sender's own accounts exist and holds back the rest. Those of other
  * participants cannot be looked up and are let through.
  */
 final class MissingIds {
@@ -23,37 +23,15 @@ final class MissingIds {
   private final List<Id> ids = new ArrayList<>();
   private boolean mayNotAsk;
 
-  private MissingIds(
-      KnownIds known, LedgerClient ledger, HeldRows held, HeldRows rejected, Reason reason) {
-    this.known = known;
-    this.participant = ledger.api().asksForParticipant();
-    this.held = held;
-    this.rejected = rejected;
-    this.reason = reason;
-  }
-
   /**
-   * Looks up accounts.
-   *
-   * @param held collects missing accounts
-   */
-  static MissingIds ofAccounts(LedgerClient ledger, HeldRows held, Reason reason) {
-    return new MissingIds(ledger.knownAccounts(), ledger, held, new HeldRows(), reason);
-  }
-
-  /**
-   * Looks up accounts that transfers name.
-   *
    * @param held collects missing accounts, and rejected accounts that cannot be looked up
    */
-  static MissingIds ofAccounts(LedgerClient ledger, Held held, Reason reason) {
-    return new MissingIds(
-        ledger.knownAccounts(), ledger, held.accounts(), held.rejectedAccounts(), reason);
-  }
-
-  /** Looks up pending transfers. */
-  static MissingIds ofTransfers(LedgerClient ledger, HeldRows held, Reason reason) {
-    return new MissingIds(ledger.knownTransfers(), ledger, held, new HeldRows(), reason);
+  MissingIds(LedgerClient ledger, Held held, Reason reason) {
+    this.known = ledger.knownAccounts();
+    this.participant = ledger.api().asksForParticipant();
+    this.held = held.accounts();
+    this.rejected = held.rejectedAccounts();
+    this.reason = reason;
   }
 
   void see(String text, Id id) {

@@ -5,7 +5,6 @@ import io.tallystick.client.LedgerClient;
 import io.tallystick.protocol.Id;
 import io.tallystick.tables.Row;
 import io.tallystick.tables.TableReader;
-import io.tallystick.tables.TableSummary;
 import io.tallystick.toolkit.bulk.HeldRows.Reason;
 import io.tallystick.toolkit.bulk.RepeatedKeys.Entry;
 import java.io.Closeable;
@@ -24,17 +23,13 @@ final class TransferSurvey implements Closeable {
 
   private final Held held;
   private final MissingIds missing;
-  private final GuessedNames guessedIds;
-  private final GuessedNames guessedAccounts;
   private final SeenTexts seen = new SeenTexts();
   private final RepeatedKeys ids = new RepeatedKeys();
   private final Spellings spellings = new Spellings();
 
-  private TransferSurvey(LedgerClient ledger, TableSummary found, Held held) {
+  private TransferSurvey(LedgerClient ledger, Held held) {
     this.held = held;
-    this.missing = MissingIds.ofAccounts(ledger, held, MISSING);
-    this.guessedIds = GuessedNames.ofTransfers(ledger, found, held.transfers());
-    this.guessedAccounts = GuessedNames.ofAccounts(ledger, found, held.accounts());
+    this.missing = new MissingIds(ledger, held, MISSING);
   }
 
   /**
@@ -43,7 +38,7 @@ final class TransferSurvey implements Closeable {
    * @param held collects ids to hold back
    */
   static void of(TableReader table, LedgerClient ledger, Held held) throws IOException {
-    try (TransferSurvey survey = new TransferSurvey(ledger, table.summary(), held)) {
+    try (TransferSurvey survey = new TransferSurvey(ledger, held)) {
       for (Row row = table.next(); row != null; row = table.next()) {
         survey.see(row);
       }
@@ -58,7 +53,6 @@ final class TransferSurvey implements Closeable {
         Id id = Id.parse(text, Id.OPERATOR);
         boolean mayBeCut = TransferContent.mayBeCut(text, id);
         ids.add(id, mayBeCut ? row.line() : TransferContent.hash(row), row.line());
-        guessedIds.see(text, id);
       }
       seeAccount(row.text(TransferColumns.DEBIT), row.line());
       seeAccount(row.text(TransferColumns.CREDIT), row.line());
@@ -74,9 +68,7 @@ final class TransferSurvey implements Closeable {
     if (!account.isEmpty() && seen.isNew(account)) {
       Id id = Id.parse(account, Id.OPERATOR);
       spellings.see(account, id, line);
-      if (!guessedAccounts.see(account, id)) {
-        missing.see(account, id);
-      }
+      missing.see(account, id);
     }
   }
 
@@ -84,8 +76,6 @@ final class TransferSurvey implements Closeable {
     ids.forEach((id, one, other) -> held.transfers().hold(id, repeated(id, one, other)));
     spellings.holdTo(held.accounts());
     missing.finish();
-    guessedIds.finish();
-    guessedAccounts.finish();
   }
 
   /** Rows with the same id and content are one transfer, which settles once. */

@@ -66,7 +66,7 @@ public final class ShareFile {
    *
    * @param payTo for a register, the payee of each row, with {@code {owner}} or {@code {account}};
    *     null for a table of weights
-   * @param notes receives what was guessed about the file or skipped
+   * @param notes receives what was skipped in the file
    */
   public static ShareFile read(Path file, String payTo, ReadOptions options, Consumer<String> notes)
       throws IOException {

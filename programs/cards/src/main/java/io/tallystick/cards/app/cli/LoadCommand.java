@@ -174,9 +174,6 @@ final class LoadCommand extends LedgerCommand {
     tell(file + "ignored columns: ", found.unknownColumns());
     tell(file + "ignored sheets: ", found.otherSheets());
     tell(file + "lines left out as totals: ", found.totals().names());
-    if (found.encodingGuessed()) {
-      tell(file + "read as a guess, --encoding names another: ", List.of(found.encoding()));
-    }
   }
 
   private void tell(String what, List<String> names) {

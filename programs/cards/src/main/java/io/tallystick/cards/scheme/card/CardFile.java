@@ -56,7 +56,7 @@ public final class CardFile {
    * All rows of a file.
    *
    * @param seal receives each card number
-   * @param notices receives a line about anything that was ignored or guessed
+   * @param notices receives a line about anything that was ignored
    * @throws TallystickException INVALID, for the first row that is malformed
    */
   public static List<CardEntry> read(
@@ -89,9 +89,6 @@ public final class CardFile {
     notice.accept("ignored columns: ", found.unknownColumns());
     notice.accept("ignored sheets: ", found.otherSheets());
     notice.accept("lines left out as totals: ", found.totals().names());
-    if (found.lettersGuessed()) {
-      notice.accept("read as a guess, --encoding names another: ", List.of(found.encoding()));
-    }
   }
 
   private static String masked(String text) {
