@@ -2,9 +2,9 @@ package io.tallystick.tables;
 
 import io.tallystick.base.TallystickException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.Reader;
+import java.nio.channels.Channels;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CodingErrorAction;
@@ -33,7 +33,7 @@ record Encoding(Charset charset, int markBytes) {
       List.of("UTF-32LE", "UTF-32BE", "UTF-16LE", "UTF-16BE", "UTF-8");
 
   private static final int ASCII_MAX = 0x7F;
-  private static final int BUFFER_CHARS = 1 << 13;
+  private static final int BUFFER_SIZE = 1 << 15;
 
   /**
    * @param head the first bytes of the file
@@ -58,10 +58,9 @@ record Encoding(Charset charset, int markBytes) {
             .onMalformedInput(CodingErrorAction.REPLACE)
             .onUnmappableCharacter(CodingErrorAction.REPLACE)
             .replaceWith(String.valueOf(INVALID));
-    InputStream in = Files.newInputStream(path);
+    SeekableByteChannel in = Files.newByteChannel(path);
     try {
-      in.skipNBytes(markBytes);
-      return new InputStreamReader(in, decoder);
+      return Channels.newReader(in.position(markBytes), decoder, BUFFER_SIZE);
     } catch (IOException e) {
       in.close();
       throw e;
@@ -102,7 +101,7 @@ record Encoding(Charset charset, int markBytes) {
     }
     long valid = 0;
     long invalid = 0;
-    char[] chars = new char[BUFFER_CHARS];
+    char[] chars = new char[BUFFER_SIZE];
     try (Reader in = DEFAULT.open(path)) {
       for (int read = in.read(chars); read >= 0; read = in.read(chars)) {
         for (int i = 0; i < read; i++) {
