@@ -103,6 +103,22 @@ class DisputedNetTest extends PayingDesk {
   }
 
   @Test
+  void aRebookedTradeHoldsALargerNetToo() throws IOException {
+    advice("ADV1", "", 1400, -1750);
+    receive("B", "EUR", 1400, "ADV1");
+    assertThat(pay()).hasSize(1);
+
+    ours("B", "T3", 400, "cancel,T2");
+    confirmed("B", "T4", 404);
+    confirmed("B", "T5", 200);
+    ok("fixing run");
+    advice("ADV2", "", 604, -755);
+
+    assertThat(pay()).hasSize(1);
+    assertThat(tasks()).contains("possibly_rebooked B/N270113-2 USD");
+  }
+
+  @Test
   void aRebookedTradeOfAPaidNetWaitsUntilItsMoneyIsBack() throws IOException {
     advice("ADV1", "", 1400, -1750);
     receive("B", "EUR", 1400, "ADV1");

@@ -62,6 +62,7 @@ class RebookedTradeTest extends PayingDesk {
 
     assertThat(pay()).containsExactly(FIRST, "C/USD/T4-1-C 500");
     assertThat(tasks()).containsExactly("debit_unapplied C/T3-1 USD");
+    assertThat(json("risk show C").get("exposure").asLong()).isEqualTo(1250_00 + 500_00);
     approved("bank order confirm C/USD/T1-1-C");
     assertThat(pay()).hasSize(2);
     assertThat(tasks()).containsExactly(HELD);

@@ -4,7 +4,6 @@ import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.book.Receipt;
 import io.tallystick.fx.bilateral.event.Amount;
 import io.tallystick.fx.bilateral.rules.BankDoubts;
-import io.tallystick.fx.bilateral.rules.Rebookings;
 import io.tallystick.fx.bilateral.rules.UnappliedEntry;
 import io.tallystick.fx.bilateral.rules.UnappliedEntry.Trait;
 import io.tallystick.nostro.event.entry.EntryNote.Wording;
@@ -154,16 +153,17 @@ public final class NostroEntries implements BankDoubts {
   }
 
   @Override
-  public Optional<String> paidAfterAll(String counterparty, Amount payable) {
+  public Map<String, Amount> paidAfterAll(String counterparty) {
     read();
-    return refundsInDoubt.stream()
-        .filter(
-            one ->
-                one.payee().member().equals(counterparty)
-                    && one.payee().currency().equals(payable.currency()))
-        .filter(one -> Rebookings.isSimilar(one.amount(), payable.size()))
-        .map(PaymentOrder::payOut)
-        .findFirst();
+    Map<String, Amount> orders = new LinkedHashMap<>();
+    for (PaymentOrder order : refundsInDoubt) {
+      if (order.payee().member().equals(counterparty)) {
+        String currency = order.payee().currency();
+        orders.put(
+            order.payOut(), new Amount(currency, order.amount(), desk.scales().of(currency)));
+      }
+    }
+    return orders;
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.tallystick.fx.bilateral.rules;
 import io.tallystick.fx.bilateral.book.Receipt;
 import io.tallystick.fx.bilateral.event.Amount;
 import java.time.LocalDate;
+import java.util.Map;
 import java.util.Optional;
 
 /** What the nostro accounts show against making a payment. */
@@ -17,7 +18,7 @@ public interface BankDoubts {
   Optional<String> heldNotice(Amount receivable);
 
   /**
-   * The reference of an order of about this amount that is refunded, although the bank has paid it.
+   * The orders to a counterparty that are refunded although the bank has paid them, by reference.
    */
-  Optional<String> paidAfterAll(String counterparty, Amount payable);
+  Map<String, Amount> paidAfterAll(String counterparty);
 }

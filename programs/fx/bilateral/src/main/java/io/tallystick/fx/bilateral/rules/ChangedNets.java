@@ -4,15 +4,29 @@ import io.tallystick.fx.bilateral.book.BilateralBook;
 import io.tallystick.fx.bilateral.book.FixedTrades;
 import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.event.Amount;
+import io.tallystick.fx.trades.book.Trade;
 import io.tallystick.fx.trades.book.TradeState;
 import io.tallystick.fx.trades.book.TradeView;
 import io.tallystick.fx.trades.currency.Scales;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the trades that have changed after their net was paid, for {@link Rebookings}. */
+/** Reads the trades of nets, for {@link Rebookings}. */
 record ChangedNets(FixingRules fixings, Scales scales) {
-  /** Our leg of each such trade, as far as the counterparty has not paid it back. */
+  /** The minor units that we pay in a currency for each trade that a net includes. */
+  List<Long> paidIn(Fixing net, String currency) {
+    return fixings.book().trades().of(net.name()).stream()
+        .filter(line -> line.sign() > 0 && line.covers(currency))
+        .map(line -> fixings.version(line.trade()).trade())
+        .filter(ours -> ours.paidCurrency().equals(currency))
+        .map(Trade::paidAmount)
+        .toList();
+  }
+
+  /**
+   * Our leg of each trade that has changed since its net was paid, as far as it has not come back.
+   */
   Stream<Amount> unreturnedIn(Fixing net) {
     return fixings.book().trades().of(net.name()).stream()
         .filter(line -> line.sign() > 0)

@@ -46,8 +46,12 @@ final class Exposures {
 
     void add(String deal) {
       if (deals.add(deal)) {
-        owedOn(deal).forEach(one -> totals.merge(one.currency(), one, Amount::plus));
+        owedOn(deal).forEach(this::add);
       }
+    }
+
+    void add(Amount amount) {
+      totals.merge(amount.currency(), amount, Amount::plus);
     }
 
     SettlementRisk with(Collection<String> ordering) {
@@ -73,11 +77,13 @@ final class Exposures {
   /**
    * @param unfixed the amounts of the counterparty's drafts, by deal
    * @param disputed credits, with the minor units that count as not received
+   * @param paidAfterAll orders that the book shows as refunded, and that the bank has debited
    */
   Exposures(
       CounterpartyBook book,
       Lazy<Map<String, List<Amount>>> unfixed,
       Map<Receipt, Long> disputed,
+      Collection<Amount> paidAfterAll,
       Timetable timetable,
       Instant now) {
     this.counterparty = book.counterparty();
@@ -95,6 +101,8 @@ final class Exposures {
         }
       }
     }
+    paidAfterAll.forEach(paid::add);
+    paidAfterAll.forEach(paidWithoutRelease::add);
     disputed.forEach((credit, lost) -> addDisputed(book, credit, lost));
     for (Fixing fixing : fixings) {
       if (fixing.isPaidOut()) {

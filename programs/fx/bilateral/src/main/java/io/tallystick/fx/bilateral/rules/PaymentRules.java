@@ -123,7 +123,10 @@ public final class PaymentRules {
                     book(fixing),
                     one -> fixings.pendingChange(one).isPresent(),
                     new ChangedNets(fixings, scales)::unreturnedIn))
-        .holding(fixing, payable);
+        .holding(
+            fixing,
+            payable,
+            new Lazy<>(() -> new ChangedNets(fixings, scales).paidIn(fixing, payable.currency())));
   }
 
   public Optional<SuspectDebit> suspectDebit(Fixing fixing, Leg payable) {
@@ -142,7 +145,14 @@ public final class PaymentRules {
                   "the debit %s of %s may have paid %s already: end that open item first"
                       .formatted(one.name(), one.rest().text(), counterparty)));
     }
-    Optional<String> order = doubts.paidAfterAll(counterparty, payable.open());
+    Optional<String> order =
+        doubts.paidAfterAll(counterparty).entrySet().stream()
+            .filter(
+                one ->
+                    one.getValue().currency().equals(payable.currency())
+                        && Rebookings.isSimilar(one.getValue().size(), payable.open().size()))
+            .map(Map.Entry::getKey)
+            .findFirst();
     if (order.isPresent()) {
       return order.map(
           name ->
@@ -240,6 +250,7 @@ public final class PaymentRules {
         fixings.book().of(counterparty),
         new Lazy<>(() -> unfixed(counterparty)),
         disputed(counterparty),
+        doubts.paidAfterAll(counterparty).values(),
         fixings.timetable(),
         now);
   }

@@ -36,8 +36,10 @@ public final class Rebookings {
   public record Unreturned(
       Fixing paid, Amount amount, Optional<FixingName> refund, Lazy<Boolean> isChanged) {
     /** A gross trade's own later fixings are offset instead. A net's series has many trades. */
-    boolean holds(Fixing fixing, Leg payable) {
-      return isSimilar(amount.size(), payable.open().size())
+    boolean holds(Fixing fixing, Leg payable, Lazy<List<Long>> netted) {
+      return (isSimilar(amount.size(), payable.open().size())
+              || (fixing.isNet()
+                  && netted.get().stream().anyMatch(size -> isSimilar(amount.size(), size))))
           && paid.madeNs() < fixing.madeNs()
           && (paid.isNet() || !paid.name().series().equals(fixing.name().series()))
           && isChanged.get()
@@ -92,14 +94,18 @@ public final class Rebookings {
   }
 
   /** Whether a payable may repeat a payment. Both are minor units of one currency. */
-  public static boolean isSimilar(long paid, long payable) {
+  static boolean isSimilar(long paid, long payable) {
     return Math.abs(paid - payable) <= paid / 100.0 * SIMILAR_PERCENT;
   }
 
-  /** The payments that hold a payable, apart from those despite which two people released it. */
-  List<Unreturned> holding(Fixing fixing, Leg payable) {
+  /**
+   * The payments that hold a payable, apart from those despite which two people released it.
+   *
+   * @param netted of a net, the minor units that we pay for each of its trades
+   */
+  List<Unreturned> holding(Fixing fixing, Leg payable, Lazy<List<Long>> netted) {
     return byCurrency.getOrDefault(payable.currency(), List.of()).stream()
-        .filter(one -> one.holds(fixing, payable))
+        .filter(one -> one.holds(fixing, payable, netted))
         .toList();
   }
 }

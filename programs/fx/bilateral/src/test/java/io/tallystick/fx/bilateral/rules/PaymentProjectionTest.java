@@ -119,7 +119,12 @@ class PaymentProjectionTest {
         Map.of("USD", funds),
         any ->
             new Exposures(
-                script.book, new Lazy<>(Map::of), Map.of(), timetable, BookScript.MORNING));
+                script.book,
+                new Lazy<>(Map::of),
+                Map.of(),
+                List.of(),
+                timetable,
+                BookScript.MORNING));
   }
 
   private static Payment payment(Fixing fixing, String[] words) {

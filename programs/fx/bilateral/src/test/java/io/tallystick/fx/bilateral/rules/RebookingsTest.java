@@ -2,6 +2,7 @@ package io.tallystick.fx.bilateral.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tallystick.base.Lazy;
 import io.tallystick.fx.bilateral.book.BookScript;
 import io.tallystick.fx.bilateral.book.CounterpartyBook;
 import java.util.List;
@@ -45,7 +46,10 @@ class RebookingsTest {
             book.fixings().stream()
                 .filter(
                     one ->
-                        one.openPayables().anyMatch(leg -> !rebookings.holding(one, leg).isEmpty()))
+                        one.openPayables()
+                            .anyMatch(
+                                leg ->
+                                    !rebookings.holding(one, leg, new Lazy<>(List::of)).isEmpty()))
                 .map(one -> one.name().reference()))
         .isEqualTo(isHeld ? List.of("NEW-1") : List.of());
   }

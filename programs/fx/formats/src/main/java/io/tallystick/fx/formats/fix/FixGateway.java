@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import quickfix.SessionID;
 
 /**
  * Serves the sessions of the table {@code fix-sessions}. The owner repeats {@link #listen} and
@@ -185,7 +187,9 @@ public final class FixGateway implements Closeable {
         link.apply(order.get(), store, () -> term.orElseThrow().stores.commit(store));
       }
     }
-    link.startSubscription(status, () -> predecessor(session));
+    if (link.lacksStart(status)) {
+      link.startSubscription(predecessor(session), lastHeardOfRemoved());
+    }
     link.record(desk, status);
     link.alarm(status).ifPresent(alarm -> events.alarm(session, alarm.code(), alarm.text()));
     return !link.isStopped() && status.stop().isEmpty();
@@ -199,6 +203,17 @@ public final class FixGateway implements Closeable {
         .filter(one -> one.venue().equals(session.venue()) && !current.contains(one.session()))
         .map(Received::until)
         .max(Comparator.naturalOrder());
+  }
+
+  /** Their state files name no venue. */
+  private Optional<Instant> lastHeardOfRemoved() throws IOException {
+    List<Instant> heard = new ArrayList<>();
+    List<SessionID> current =
+        desk.rules().fixSessions().stream().map(one -> BankPort.id(one, settings)).toList();
+    for (Path file : term.orElseThrow().stores.stateFilesExcept(current)) {
+      VenueState.read(file).flatMap(state -> state.heard).ifPresent(heard::add);
+    }
+    return heard.stream().max(Comparator.naturalOrder());
   }
 
   private VenueLink link(FixSession session) throws IOException {

@@ -31,6 +31,7 @@ import quickfix.SessionSettings;
 final class StoreFolder {
   private static final String TERMS = "terms";
   private static final String ENDING = ".store";
+  private static final String STATE_ENDING = ".state";
 
   private final Path root;
   private final Path own;
@@ -125,7 +126,14 @@ final class StoreFolder {
 
   /** The file of a {@link VenueState}. */
   Path stateFile(SessionID session) {
-    return own.resolve(FileUtil.sessionIdFileName(session) + ".state");
+    return own.resolve(FileUtil.sessionIdFileName(session) + STATE_ENDING);
+  }
+
+  List<Path> stateFilesExcept(List<SessionID> sessions) throws IOException {
+    List<Path> excepted = sessions.stream().map(this::stateFile).toList();
+    return MemberFolders.visible(own).stream()
+        .filter(file -> file.toString().endsWith(STATE_ENDING) && !excepted.contains(file))
+        .toList();
   }
 
   /** Releases up to 0.6 kept QuickFIX/J's files in the root. They are read once, and stay. */

@@ -21,7 +21,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import quickfix.MessageStore;
 import quickfix.field.LastUpdateTime;
 import quickfix.field.TransactTime;
@@ -83,24 +82,27 @@ final class VenueLink {
     return subscription;
   }
 
+  /** Whether the session subscribes, and nothing tells from when the venue is to replay. */
+  boolean lacksStart(SessionStatus status) {
+    return subscription.isPresent() && received().isEmpty() && status.received().isEmpty();
+  }
+
   /**
-   * Sets the time from which the venue replays. It is set before the first logon, so trades that
-   * are dealt while that fails are requested too.
+   * Sets the first start. That happens before the first logon, so trades that are dealt while it
+   * fails are requested too.
    *
-   * @param predecessor where the venue's removed sessions have ended
+   * @param predecessor where the subscriptions of the venue's removed sessions have ended
+   * @param removed when a removed session was last heard. It may have been another venue's, so it
+   *     opens a task in place of a replay
    */
-  synchronized void startSubscription(
-      SessionStatus status, Supplier<Optional<Instant>> predecessor) {
-    subscription.ifPresent(
-        own ->
-            own.advance(
-                status
-                    .received()
-                    .map(Received::until)
-                    .or(own::received)
-                    .or(predecessor)
-                    .or(() -> state.heard)
-                    .orElse(clock.instant())));
+  synchronized void startSubscription(Optional<Instant> predecessor, Optional<Instant> removed) {
+    Instant now = clock.instant();
+    Optional<Instant> start = predecessor.or(() -> state.heard);
+    if (start.isEmpty() && removed.isPresent()) {
+      addGap(removed.get(), now);
+      save();
+    }
+    subscription.orElseThrow().advance(start.orElse(now));
   }
 
   /** The venue has refused or ended the subscription. */
@@ -219,9 +221,12 @@ final class VenueLink {
     save();
   }
 
-  /** It begins earlier, since the last messages may not have reached the ledger. */
   private void addGap(Instant now) {
-    Instant last = received().or(() -> state.heard).orElse(now.minus(UNKNOWN_PAST));
+    addGap(received().or(() -> state.heard).orElse(now.minus(UNKNOWN_PAST)), now);
+  }
+
+  /** It begins earlier, since the last messages may not have reached the ledger. */
+  private void addGap(Instant last, Instant now) {
     Instant from = (last.isAfter(now) ? now : last).minus(SessionHours.SLACK);
     state.unrecorded.add(
         new Gap(
@@ -349,6 +354,7 @@ final class VenueLink {
   /** Only the ledger keeps it, so that a recovery sets it back together with the trades. */
   private void recordProgress(Subscription own, DeskQueue desk, SessionStatus status) {
     Optional<Instant> stored = status.received().map(Received::until);
+    stored.ifPresent(own::advance);
     if (!progress.isDone()) {
       return;
     }

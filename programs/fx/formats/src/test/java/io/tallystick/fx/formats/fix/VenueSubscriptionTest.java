@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tallystick.fx.trades.event.SessionEvent.Gap;
 import io.tallystick.fx.trades.event.SessionEvent.Received;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -169,6 +170,19 @@ class VenueSubscriptionTest extends DeskAtVenue {
 
     until(() -> starts.size() == 1);
     assertThat(starts).containsExactly(timestamp(last.minusSeconds(60)));
+  }
+
+  @Test
+  void theTimeSinceARemovedSessionWithoutASubscriptionWasHeardIsATask() throws Exception {
+    Instant last = now().truncatedTo(ChronoUnit.SECONDS).minus(Duration.ofHours(2));
+    VenueState removed = new VenueState();
+    removed.heard = Optional.of(last);
+    removed.write(Files.createDirectories(folder.resolve("fix/terms/1")).resolve("FORMER.state"));
+
+    subscribe();
+
+    untilAfterSomeSeconds(() -> status().gap().isPresent());
+    assertThat(status().gap().orElseThrow().from()).isEqualTo(last.minusSeconds(60));
   }
 
   @Test
