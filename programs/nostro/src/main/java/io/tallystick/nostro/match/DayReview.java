@@ -62,7 +62,9 @@ final class DayReview {
     long opening = past.map(DroppedPast::closing).orElse(nostro.openingBalance());
     DayReview review =
         new DayReview(
-            new DecidedGaps(days, statements), new MissingStatements(days, nostro.habits(), from), new UndatedRepeats(days, opening));
+            new DecidedGaps(days, statements),
+            new MissingStatements(days, nostro.habits(), from),
+            new UndatedRepeats(days, opening));
     days.values().forEach(day -> review.decide(day, books));
     NavigableMap<LocalDate, DayBalance> balances =
         DayBalance.of(days, opening, day -> review.faults.containsKey(day.date()));
@@ -96,7 +98,11 @@ final class DayReview {
             .filter(lines -> gaps.isDeclaredEmpty(date, lines))
             .findFirst()
             .map(lines -> late(day, lines.get(0).statement()))
-            .or(() -> surplus.stream().flatMap(lines -> repeats.question(day, lines).stream()).findFirst());
+            .or(
+                () ->
+                    surplus.stream()
+                        .flatMap(lines -> repeats.question(day, lines).stream())
+                        .findFirst());
     List<List<StoredLine>> toBook = approved.isEmpty() && hold.isEmpty() ? surplus : approved;
     toBook.forEach(lines -> due.add(new Due(day, lines, gaps.isAssigned(date, lines))));
     if (!toBook.isEmpty() || books.decided().toReverse().containsValue(date)) {
