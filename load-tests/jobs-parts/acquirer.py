@@ -12,7 +12,8 @@ from bench import Failed
 LINKS = 32
 PATIENCE_SECONDS = 60
 TICK_SECONDS = 0.001
-# As in `cards load-test`, a tenth of the messages raise or reverse a purchase. This is odd, so it never names one of them.
+# As in `cards load-test`, a tenth of the messages raise or reverse a purchase.
+# This is odd, so it never names one of them.
 CHANGED_AFTER = 1_001
 
 

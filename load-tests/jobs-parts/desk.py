@@ -52,7 +52,8 @@ def load_tables(bench: Bench) -> None:
 
 
 def balances(bench: Bench) -> dict[str, int]:
-    return {f'{row["member"]} {row["currency"]}': int(row['balance']) for row in bench.ask('fx balance list')['balances']}
+    rows = bench.ask('fx balance list')['balances']
+    return {f'{row["member"]} {row["currency"]}': int(row['balance']) for row in rows}
 
 
 def nets_of(trades: range) -> dict[str, int]:

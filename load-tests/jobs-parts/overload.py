@@ -136,7 +136,8 @@ def of_acceptor(bench: Bench, seconds: int) -> Result:
             stack.enter_context(bench.running())
             network.load_tables(bench)
             network.load_cards(bench, CARDS)
-            stack.enter_context(bench.serving('acceptor', f'cards acceptor serve --port {port}', str(port), warms_up=True))
+            serve = f'cards acceptor serve --port {port}'
+            stack.enter_context(bench.serving('acceptor', serve, str(port), warms_up=True))
         rate = 2_000.0
         offer(rate, WARM_UP_SECONDS['acceptor'], False)
         capacity = 0.0

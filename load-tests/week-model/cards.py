@@ -226,7 +226,8 @@ class CardWeek:
         for currency, amount in amounts.items():
             if amount:
                 purpose = ['--collateral'] if account is self.collateral else []
-                self.machine.run('cards', 'member', 'pay-in', member, currency, typed(amount, currency), '--reference', reference,
+                self.machine.run('cards', 'member', 'pay-in', member, currency, typed(amount, currency),
+                                 '--reference', reference,
                                  *purpose)
                 account[member, currency] += amount
 

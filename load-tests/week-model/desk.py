@@ -109,7 +109,8 @@ class DeskWeek:
         for currency, amount in out.items():
             missing = amount - self.balance[bank, currency]
             if missing > 0:
-                self.machine.run('fx', 'member', 'pay-in', bank, currency, decimal(missing), '--reference', f'in-{number}')
+                self.machine.run('fx', 'member', 'pay-in', bank, currency, decimal(missing),
+                                 '--reference', f'in-{number}')
                 self.balance[bank, currency] += missing
 
     def pay(self, payer, payee, currency, amount):

@@ -20,7 +20,6 @@ final class OptionOrderTest {
           transfer --participant submit show t-1    | transfer show        | --participant=submit
           transfer --json list --limit 1            | transfer list        | --json=true --limit=1
           transfer --since 2026-01-01 list --       | transfer list        | --since=2026-01-01
-          account --at list show a                  | account show         | --at=list
           participant --url U key --json list       | participant key list | --url=U --json=true
           cards --json position list                | cards position list  | --json=true
           cards dispute --json show 1               | cards dispute show   | --json=true

@@ -62,10 +62,10 @@ class RecoveredDayTest {
   }
 
   private void decide(String command, String payOut) {
-    assertThat(run("bank", command, payOut)).as(text.toString()).isZero();
+    assertThat(run("bank", "order", command, payOut)).as(text.toString()).isZero();
     assertThat(text.toString()).startsWith("waits for a second person");
     assertThat(scheme.ledger.approveAll()).containsExactly("created");
-    assertThat(run("bank", command, payOut)).as("a repeat: %s", text).isZero();
+    assertThat(run("bank", "order", command, payOut)).as("a repeat: %s", text).isZero();
     assertThat(scheme.ledger.approveAll()).isEmpty();
   }
 

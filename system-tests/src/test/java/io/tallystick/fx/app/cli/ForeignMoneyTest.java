@@ -564,7 +564,7 @@ class ForeignMoneyTest {
         List.of(
             "cards window list",
             "cards file list",
-            "cards table show",
+            "cards table list",
             "fx trade list",
             "fx balance list",
             "queue run")) {

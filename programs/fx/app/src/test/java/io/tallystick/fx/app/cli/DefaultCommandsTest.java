@@ -490,10 +490,10 @@ class DefaultCommandsTest {
       delimiter = '|',
       textBlock =
           """
-          suspend X                                                             | 1 | member_unknown
-          suspend A --reference a,b                                             | 1 | reference_malformed
-          share-loss D EUR                                                      | 1 | nothing_owed
-          share-loss D CHF                                                      | 1 | currencies.csv
+          default suspend X                                                             | 1 | member_unknown
+          default suspend A --reference a,b                                             | 1 | reference_malformed
+          default share-loss D EUR                                                      | 1 | nothing_owed
+          default share-loss D CHF                                                      | 1 | currencies.csv
           default cover D USD 81 --provider A --pair EUR/USD --fx-rate 0.8 --reference c   | 1 | worth USD 80.00
           default cover D USD 10 --provider A --pair USD/EUR --fx-rate 0.8 --reference c   | 1 | the table's 1.25
           default cover D USD 10 --provider A --pair EUR/USD --fx-rate 0 --reference c     | 2 | not a rate above 0
