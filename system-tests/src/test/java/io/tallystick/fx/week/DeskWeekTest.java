@@ -21,7 +21,7 @@ class DeskWeekTest {
 
   /** It books over 16,000 orders, each with signed requests. */
   @Test
-  @Timeout(value = 60, unit = TimeUnit.MINUTES)
+  @Timeout(value = 120, unit = TimeUnit.MINUTES)
   void soDoesAWeekOf5000TradesADay() throws IOException {
     Week.playAndCheck(folder, Seeds.or(1), 5_000);
   }

@@ -18,6 +18,7 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -178,12 +179,11 @@ final class Week {
 
   private void check() throws IOException {
     List<Payment> unowed = new ArrayList<>(banks.paid.values());
-    List<Payment> missed = new ArrayList<>();
-    for (Payment owed : market.obligations()) {
-      if (owed.amount() < 0 && !unowed.remove(owed)) {
-        missed.add(owed);
-      }
-    }
+    // Equal deals of two days may each be paid a day late, so the earliest deadline is matched
+    // first.
+    List<Payment> missed =
+        new ArrayList<>(market.obligations().stream().filter(one -> one.amount() < 0).toList());
+    missed.sort(Comparator.comparing(market::lastDayToPay));
     missed.removeIf(
         one ->
             one.date()

@@ -120,8 +120,9 @@ public final class OrderRules {
       return new Effect(next, false, -debited, "debit differs from the order's amount", false);
     }
     OrderProgress next = now.state().isMoneyBack() ? now : now.ended(EXECUTED, 0);
-    String remark = now.isCancelled() ? "debit of an order that the bank has cancelled" : "";
-    return new Effect(next.with(Fact.DEBITED), true, amount - debited, remark, now.isCancelled());
+    boolean isAlarm = now.isCancelled() && !now.isCredited();
+    String remark = isAlarm ? "debit of an order that the bank has cancelled" : "";
+    return new Effect(next.with(Fact.DEBITED), true, amount - debited, remark, isAlarm);
   }
 
   private Effect credit(long credited) {

@@ -55,7 +55,7 @@ final class OrderRulesTest {
           DUPLICATE CANCELLATION              | REJECTED | 400 |       | false |    0
           SETTLEMENT CANCELLATION             | ACCEPTED |   0 |       | false | -400
           DEBIT:400 CANCELLATION              | EXECUTED |   0 |       | false |    0
-          CANCELLATION DEBIT:400              | REJECTED | 400 |       | false |  400
+          CANCELLATION DEBIT:400              | REJECTED | 400 |       | true  |  400
           CANCELLATION DEBIT:400 CREDIT:385   | REJECTED | 400 |   -15 | false |    0
           CANCELLATION DEBIT:400 DEBIT:400    | REJECTED | 400 |  -400 | true  |  400
           CANCELLATION DEBIT:400 CONFIRM      | EXECUTED |   0 |       | false |    0
