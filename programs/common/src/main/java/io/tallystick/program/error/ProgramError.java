@@ -166,6 +166,7 @@ public enum ProgramError implements ErrorCode {
   SERVER_ENDED(UNAVAILABLE, "The demonstration's own node ended unexpectedly."),
   SERVER_NOT_STARTED(UNAVAILABLE, "The demonstration's own node did not start."),
   SIGNATURE_MISSING(UNAUTHENTICATED, "A request for the program's pages is not signed."),
+  TABLE_COLUMN_UNKNOWN(INVALID, "A file has a column that its table does not have."),
   TABLE_EMPTY(INVALID, "A table that must have rows has none."),
   TABLE_NOT_LOADED(NOT_FOUND, "The ledger has no version of this table."),
   TABLE_TOO_LARGE(INVALID, "A table in the console has too many rows to download."),

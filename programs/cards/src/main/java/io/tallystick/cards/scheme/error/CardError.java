@@ -134,7 +134,6 @@ public enum CardError implements ErrorCode {
           + " hold stays."),
   ROWS_TOO_MANY(INVALID, "A file of cards has too many rows."),
   TABLE_CHANGED_MEANWHILE(CONFLICT, "Another process loaded the same table at the same time."),
-  TABLE_COLUMN_UNKNOWN(INVALID, "A file has a column that its table does not have."),
   TABLE_ROWS_OVERLAP(INVALID, "Two rows of a table apply to the same transactions."),
   TABLE_VALUE_MALFORMED(
       INVALID,

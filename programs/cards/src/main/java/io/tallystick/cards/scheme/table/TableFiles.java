@@ -1,11 +1,11 @@
 package io.tallystick.cards.scheme.table;
 
 import io.tallystick.base.TallystickException;
-import io.tallystick.cards.scheme.error.CardError;
 import io.tallystick.nostro.table.BankTableRows;
 import io.tallystick.program.calendar.HolidayTable;
 import io.tallystick.program.currency.Money;
 import io.tallystick.program.error.ProgramError;
+import io.tallystick.program.error.UnknownColumns;
 import io.tallystick.tables.Column;
 import io.tallystick.tables.ReadOptions;
 import io.tallystick.tables.TableReader;
@@ -100,24 +100,13 @@ public final class TableFiles {
     }
   }
 
-  /**
-   * An absent column has a default, and an absent condition matches everything. So an unknown
-   * column may be a misspelt one, or a condition that the table cannot apply.
-   */
+  /** An absent condition matches everything, so one that the table cannot apply is refused too. */
   private static void refuseUnknownColumns(TableName table, TableSummary found) {
     List<String> unknown =
         found.unknownColumns().stream()
             .filter(name -> table != TableName.CAPS || !name.equalsIgnoreCase(FORMER_CAP))
             .toList();
-    if (!unknown.isEmpty()) {
-      throw CardError.TABLE_COLUMN_UNKNOWN.error(
-          "rename or remove the unknown %s '%s'. The columns of %s are %s"
-              .formatted(
-                  unknown.size() == 1 ? "column" : "columns",
-                  String.join("', '", unknown),
-                  table.wireName(),
-                  String.join(", ", table.columns())));
-    }
+    UnknownColumns.refuse(unknown, table.wireName(), table.columns());
   }
 
   /** All rows of a stored text, which may have columns that are no longer read. */

@@ -64,6 +64,12 @@ class LoadTablesTest {
     return text.toString();
   }
 
+  @Test
+  void anUnknownColumnIsRefusedWhereItMayStandForAnOptionalOne() throws IOException {
+    assertThat(load("matching.csv", "cut_off,zone,Margin\n17:00,UTC,5\n"))
+        .contains("table_column_unknown", "'Margin'", "tolerance");
+  }
+
   @BeforeEach
   void loadTables() throws IOException {
     assertThat(

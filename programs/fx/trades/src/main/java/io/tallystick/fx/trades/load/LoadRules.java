@@ -14,6 +14,9 @@ import java.util.Set;
  * readable.
  */
 public final class LoadRules {
+  /** All their columns are required, and other systems export them with further ones. */
+  private static final Set<String> WITHOUT_DEFAULTS = Set.of("rates", "limits");
+
   private final TableFiles files;
   private final Set<String> fresh;
 
@@ -36,6 +39,11 @@ public final class LoadRules {
   public void check(DeskRules rules, Rates before, boolean ratesChecked, Instant moment)
       throws IOException {
     DeskTables now = rules.tables();
+    for (String name : TableFiles.NAMES) {
+      if (fresh.contains(name) && !WITHOUT_DEFAULTS.contains(name)) {
+        files.refuseUnknownColumns(name, rules.scales());
+      }
+    }
     if (fresh.contains(TableFiles.MEMBERS)) {
       checkMembers();
     }

@@ -6,10 +6,12 @@ import io.tallystick.fx.trades.currency.Scales;
 import io.tallystick.fx.trades.error.DeskError;
 import io.tallystick.fx.trades.ledger.TableVersions;
 import io.tallystick.program.error.ProgramError;
+import io.tallystick.program.error.UnknownColumns;
 import io.tallystick.tables.Column;
 import io.tallystick.tables.DecimalSign;
 import io.tallystick.tables.ReadOptions;
 import io.tallystick.tables.Row;
+import io.tallystick.tables.TableReader;
 import io.tallystick.tables.TableWriter;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -172,6 +174,16 @@ public final class TableFiles {
   <T> List<T> readIfThere(String name, List<Column> columns, Function<Row, T> read)
       throws IOException {
     return tables.containsKey(name) ? read(name, columns, read) : List.of();
+  }
+
+  void refuseUnknownColumns(String name, Scales scales) throws IOException {
+    List<Column> columns = TableColumns.of(name, scales);
+    try (TableReader table = TableReader.open(file(name), columns, tables.get(name).form)) {
+      UnknownColumns.refuse(
+          table.summary().unknownColumns(),
+          fileName(name),
+          columns.stream().map(Column::name).toList());
+    }
   }
 
   /** The name of a table's file, such as {@code rates.xlsx}. */
