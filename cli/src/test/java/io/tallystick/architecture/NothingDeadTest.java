@@ -86,9 +86,6 @@ class NothingDeadTest {
   private static final Set<String> OF_SHA256SUM = Set.of("--check", "--ignore-missing");
   private static final Set<String> OF_CI_RUN = Set.of("--keep-going");
 
-  /** Removed options, whose upgrade steps are in the changelog. */
-  private static final Set<String> REMOVED = Set.of("--clean");
-
   /** Production code without comments, by path. */
   private static final Map<String, String> CODE = new HashMap<>();
 
@@ -198,7 +195,8 @@ class NothingDeadTest {
   private static Set<String> onPages() throws IOException {
     Set<String> names = new TreeSet<>();
     for (Path page : PagesTest.pages()) {
-      if (!page.endsWith("commands.md")) {
+      // The changelog names the removed options too.
+      if (!page.endsWith("commands.md") && !page.endsWith("CHANGELOG.md")) {
         NAME.matcher(Files.readString(page)).results().forEach(name -> names.add(name.group()));
       }
     }
@@ -227,7 +225,6 @@ class NothingDeadTest {
     unknown.removeAll(OF_USERADD);
     unknown.removeAll(OF_SHA256SUM);
     unknown.removeAll(OF_CI_RUN);
-    unknown.removeAll(REMOVED);
     assertThat(unknown).as("pages mention options that do not exist").isEmpty();
   }
 }

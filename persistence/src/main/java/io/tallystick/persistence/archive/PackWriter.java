@@ -116,7 +116,10 @@ public final class PackWriter {
           "it reaches height "
               + head.lastHeight()
               + ", but this node's epoch began after height "
-              + history.restoredHeight());
+              + history.restoredHeight()
+              + ". Unless you meant to discard its later transfers, stop here, and bring them back with recover --archive "
+              + folder.address()
+              + " --keep-source archive. Otherwise they stay lost");
     }
   }
 
