@@ -7,7 +7,10 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.nostro.ModelTruth.Fact;
 import io.tallystick.nostro.item.ItemDecisions;
 import io.tallystick.nostro.item.OpenItems;
+import io.tallystick.nostro.match.BookingDay;
+import io.tallystick.nostro.match.DayPart;
 import io.tallystick.nostro.match.ItemKind;
+import io.tallystick.nostro.match.NostroBooks;
 import io.tallystick.nostro.match.OpenItem;
 import io.tallystick.nostro.message.Counterparty;
 import io.tallystick.nostro.money.Debts;
@@ -130,6 +133,30 @@ final class ModelOperator {
             .statement()
             .label();
     decide("accept " + item + ' ' + label, () -> ends.accept(item.name(), List.of(label)));
+    books.bookDue();
+  }
+
+  /** Decides the day before a gap again, now also by the statement that has the gap's lines. */
+  void nameExcluded(OpenItem gap) {
+    NostroBooks stored = items.bank().standing().books();
+    BookingDay day = stored.days().on(stored.days().balances().lowerKey(gap.day())).orElseThrow();
+    DayPart excluded =
+        day.parts().stream()
+            .filter(part -> day.isExcluded(part) && part.closing() - part.opening() == gap.amount())
+            .findFirst()
+            .orElseThrow();
+    DayPart before =
+        day.parts().stream()
+            .filter(
+                part ->
+                    !day.isExcluded(part)
+                        && part.closing() == excluded.opening()
+                        && part.statement().format() == excluded.statement().format())
+            .findFirst()
+            .orElseThrow();
+    List<String> labels = List.of(before.statement().label(), excluded.statement().label());
+    String name = books.money.ids().itemName(stored.dayKey(day.date()));
+    decide("accept " + name + ' ' + labels, () -> ends.accept(name, labels));
     books.bookDue();
   }
 

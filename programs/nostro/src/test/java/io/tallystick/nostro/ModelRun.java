@@ -233,12 +233,22 @@ final class ModelRun implements BankModelTest.Run {
   }
 
   private Optional<OpenItem> dayItem() {
-    return items.list().stream().filter(item -> item.kind() == ItemKind.CONFLICT).findFirst();
+    // A day's decision also excludes the undated lines of later days that counted on it.
+    boolean mayLeaveGap = !asked.isEmpty() && bank.bank.has(Habit.BLANK_ENTRY_DATES);
+    return items.list().stream()
+        .filter(
+            item ->
+                item.kind() == ItemKind.CONFLICT || (mayLeaveGap && item.kind() == ItemKind.GAP))
+        .findFirst();
   }
 
   /** The bank sends a statement of the whole day, and operators name it unless it ends the item. */
   private void answer(OpenItem item) throws IOException {
     assertThat(asked.add(item.day())).as("a day asks once: %s", item).isTrue();
+    if (item.kind() == ItemKind.GAP) {
+      operator.nameExcluded(item);
+      return;
+    }
 
     log.add(() -> "whole day for " + item);
     books.load(
