@@ -346,16 +346,12 @@ groups:
         annotations:
           summary: The node keeps refusing requests because its queue is full.
           runbook_url: docs/operate/troubleshooting.md#requests-get-429-or-503
-      # Earlier releases report no shares, so all their holds may belong to one participant.
       - alert: TallystickManyHolds
-        expr: |
-          tallystick_pending_transfers > 0.8 * tallystick_pending_transfers_limit
-          or (tallystick_pending_transfers > 0.4 * tallystick_pending_transfers_limit
-            unless tallystick_pending_share_used_ratio)
+        expr: tallystick_pending_transfers > 0.8 * tallystick_pending_transfers_limit
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: Open holds are near tallystick.ledger.pendings-max, or the half of it that a participant can use.
+          summary: Open holds are near tallystick.ledger.pendings-max.
           runbook_url: docs/operate/troubleshooting.md#new-accounts-or-holds-are-refused
       - alert: TallystickShareOfHoldsNearlyUsed
         expr: max by (job) (tallystick_pending_share_used_ratio) > 0.8

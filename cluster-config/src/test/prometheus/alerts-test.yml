@@ -920,27 +920,19 @@ tests:
       - {series: 'tallystick_pending_transfers{job="t",instance="a"}', values: 81x40}
       - {series: 'tallystick_pending_transfers_limit{job="t",instance="a"}', values: 100x40}
       - {series: 'tallystick_pending_share_used_ratio{job="t",instance="a"}', values: 0x40}
-      - {series: 'tallystick_pending_transfers{job="t",instance="earlier"}', values: 41x40}
-      - {series: 'tallystick_pending_transfers_limit{job="t",instance="earlier"}', values: 100x40}
     alert_rule_test:
       - alertname: TallystickManyHolds
         eval_time: 30m
         exp_alerts:
           - exp_labels: {job: t, instance: a, severity: warning}
             exp_annotations:
-              summary: Open holds are near tallystick.ledger.pendings-max, or the half of it that a participant can use.
-              runbook_url: docs/operate/troubleshooting.md#new-accounts-or-holds-are-refused
-          - exp_labels: {job: t, instance: earlier, severity: warning}
-            exp_annotations:
-              summary: Open holds are near tallystick.ledger.pendings-max, or the half of it that a participant can use.
+              summary: Open holds are near tallystick.ledger.pendings-max.
               runbook_url: docs/operate/troubleshooting.md#new-accounts-or-holds-are-refused
   - interval: 1m
     input_series:
       - {series: 'tallystick_pending_transfers{job="t",instance="a"}', values: 79x40}
       - {series: 'tallystick_pending_transfers_limit{job="t",instance="a"}', values: 100x40}
       - {series: 'tallystick_pending_share_used_ratio{job="t",instance="a"}', values: 0x40}
-      - {series: 'tallystick_pending_transfers{job="t",instance="earlier"}', values: 39x40}
-      - {series: 'tallystick_pending_transfers_limit{job="t",instance="earlier"}', values: 100x40}
     alert_rule_test:
       - {alertname: TallystickManyHolds, eval_time: 30m, exp_alerts: []}
 

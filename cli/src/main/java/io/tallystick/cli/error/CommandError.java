@@ -65,8 +65,7 @@ public enum CommandError implements ErrorCode {
       UNAVAILABLE, "A process of the local cluster did not exit when it was stopped."),
   RECEIPT_NOT_A_PAYMENT(
       UNPROCESSABLE,
-      "A supply receipt proves no payment, so it cannot be checked against a document."),
-  SERVER_OUTDATED(UNPROCESSABLE, "The server is too old to return whole batches. Upgrade it.");
+      "A supply receipt proves no payment, so it cannot be checked against a document.");
 
   private final ErrorKind kind;
   private final String meaning;

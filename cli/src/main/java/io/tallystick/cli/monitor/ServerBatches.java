@@ -52,10 +52,6 @@ final class ServerBatches implements SealedBatchSource {
     if (at == page.length) {
       page = api.getBytes("/v1/batches?after=" + after, TYPE);
       at = 0;
-      if (page.length > 0 && page[0] == '{' && page[1] == '"') {
-        throw CommandError.SERVER_OUTDATED.error(
-            "The server answers with headers alone: it runs an earlier release");
-      }
     }
     if (page.length == 0) {
       return Optional.empty();

@@ -121,10 +121,8 @@ public final class PolicyView {
     return ledgers.ofNumber(ledger).amountWithCode(one.get("amount").asText());
   }
 
-  /** Earlier releases do not report how many approvals count. */
   private static String approved(JsonNode one) {
-    int counted = one.path("approvals_counted").asInt(one.path("approved").size());
-    return counted + " of " + one.path("approvals_needed").asInt();
+    return one.path("approvals_counted").asInt() + " of " + one.path("approvals_needed").asInt();
   }
 
   /** A waiting request, or its result. */

@@ -7,7 +7,7 @@ import java.util.Optional;
 public final class VoterShortage {
   private VoterShortage() {}
 
-  /** Empty for gateways and earlier releases, which report no voters. */
+  /** Empty for gateways, which report no voters. */
   public static Optional<String> in(StatusDocument status) {
     if (status.voters().isEmpty() || status.votersExpected().isEmpty()) {
       return Optional.empty();

@@ -35,7 +35,7 @@ public record LedgerInfo(int number, String code, int scale, String issueAccount
         Json.text(json, "registrar"));
   }
 
-  /** The request that declares it. Options are omitted unless set: earlier releases refuse them. */
+  /** The request that declares it. */
   ObjectNode declaration() {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("code", code).put("id", unsignedNumber()).put("scale", scale);

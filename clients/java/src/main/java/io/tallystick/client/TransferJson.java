@@ -85,7 +85,6 @@ final class TransferJson {
       }
     }
     json.writeEndArray();
-    // Omitted unless set, since earlier releases refuse the field.
     if (row.flags().contains(AccountFlag.RESTRICTED)) {
       json.writeBooleanField("restricted", true);
     }

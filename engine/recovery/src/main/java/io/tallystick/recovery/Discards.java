@@ -17,6 +17,7 @@ import io.tallystick.protocol.Restores;
 import io.tallystick.protocol.TransferFlags;
 import io.tallystick.protocol.TransferRequest;
 import io.tallystick.protocol.member.KeyAction;
+import io.tallystick.protocol.member.KeyIds;
 import io.tallystick.protocol.member.KeyRequest;
 import io.tallystick.protocol.member.ParticipantRequest;
 import io.tallystick.recovery.report.Discarded;
@@ -148,8 +149,8 @@ final class Discards {
   private static Optional<String> endedKeys(byte[] b, int at) {
     return switch (KeyAction.of(KeyRequest.action(b, at)).orElseThrow()) {
       case ADD -> Optional.empty();
-      case REVOKE -> Optional.of("key " + KeyRequest.id(b, at).toHex() + " revoked");
-      case ROTATE -> Optional.of("key " + KeyRequest.replaces(b, at).toHex() + " replaced");
+      case REVOKE -> Optional.of("key " + KeyIds.text(KeyRequest.id(b, at)) + " revoked");
+      case ROTATE -> Optional.of("key " + KeyIds.text(KeyRequest.replaces(b, at)) + " replaced");
       case RECOVER ->
           (KeyRequest.flags(b, at) & KeyRequest.REVOKE_OTHERS) == 0
               ? Optional.empty()
@@ -159,7 +160,12 @@ final class Discards {
 
   private static String name(LedgerReads reads, Id account) {
     String name = reads.accountName(account.high(), account.low());
-    return name == null ? account.toHex() : name;
+    if (name == null) {
+      return account.toHex();
+    }
+    String owner = reads.members().code(reads.accountOwner(account.high(), account.low()));
+    // The operator who repeats a step is seldom the account's owner.
+    return name.startsWith("@") || owner.equals(Id.OPERATOR) ? name : "@" + owner + "/" + name;
   }
 
   private static String text(byte[] note) {

@@ -197,6 +197,9 @@ final class EpochPlan {
     }
     if (chosen.archive().isPresent()) {
       changes.add(continuesArchive ? "The archive continues." : "A new archive begins.");
+    } else if (options.until().goesBack() && !sources.archives().isEmpty()) {
+      changes.add(
+          "The archive keeps the discarded batches, so the node requires a new one: ./tallystick archive create DIR");
     }
     if (terms.endsOrigin()) {
       changes.add("The public log gets a new origin: give its keys to witnesses and members.");

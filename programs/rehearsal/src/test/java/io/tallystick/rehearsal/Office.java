@@ -231,6 +231,6 @@ final class Office {
           case FX -> FxCommandLine.create(context);
           case QUEUE -> QueueCommandLine.create(context);
         };
-    return world.as(program, () -> commands.executeLiterally(words.subList(1, words.size())));
+    return world.as(program, () -> commands.executeInsideServer(words.subList(1, words.size())));
   }
 }

@@ -48,19 +48,24 @@ public final class CommandRunner {
 
   /** Runs one command and returns its {@link ExitCode}. {@code @FILE} adds a file's arguments. */
   public int execute(String... typed) {
-    return executeLiterally(withArgumentFiles(typed));
+    return execute(withArgumentFiles(typed), /* isInsideServer= */ false);
   }
 
   /**
-   * Runs a command whose arguments come from another user, who must not read files through them.
+   * Runs a command inside a server. Its arguments come from another user, who must not read files
+   * through them. An {@link Error} is thrown on, since the server must not carry on.
    */
-  public int executeLiterally(List<String> typed) {
+  public int executeInsideServer(List<String> typed) {
+    return execute(typed, /* isInsideServer= */ true);
+  }
+
+  private int execute(List<String> typed, boolean isInsideServer) {
     try {
       if (typed.equals(List.of(HelpPages.HELP, HelpPages.EXIT_CODES))) {
         HelpPages.exitCodes().print(console.out());
         return ExitCode.DONE;
       }
-      return run(OptionOrder.of(grammar, typed));
+      return run(OptionOrder.of(grammar, typed), isInsideServer);
     } finally {
       console.out().flush();
       console.err().flush();
@@ -123,7 +128,7 @@ public final class CommandRunner {
     return new Assembly(grammar, invocation, arguments).build();
   }
 
-  private int run(List<String> ordered) {
+  private int run(List<String> ordered, boolean isInsideServer) {
     // Parsing may fail before the option is read.
     boolean asJson = ordered.contains(JSON);
     FailureReport applicable = report;
@@ -137,6 +142,9 @@ public final class CommandRunner {
     } catch (ParameterException e) {
       return reportUsage(e, asJson);
     } catch (RuntimeException | Error e) {
+      if (isInsideServer && unwrap(e) instanceof Error fatal) {
+        throw fatal;
+      }
       Failure failure = applicable.explain(unwrap(e));
       console.err().println(asJson ? failure.json() : applicable.text(failure));
       if ("1".equals(invocation.environment().get(TRACE_VARIABLE))) {

@@ -83,7 +83,7 @@ public final class StatusCommand extends ClientCommand {
     return table;
   }
 
-  /** Gateways and earlier releases do not report a drill. */
+  /** Gateways do not report a drill. */
   private static boolean isDrill(StatusDocument status) {
     return status.drill().orElse(false);
   }
@@ -124,7 +124,7 @@ public final class StatusCommand extends ClientCommand {
                     + "); set each again with ./tallystick policy set NAME --file FILE"));
   }
 
-  /** Gateways and earlier releases do not report the hold, but their list of ledgers shows it. */
+  /** Gateways do not report the hold, but their list of ledgers shows it. */
   private static String payOuts(ApiClient api, StatusDocument status) {
     if (isDrill(status)) {
       return "held, as in every drill";

@@ -134,7 +134,7 @@ final class MemberAnnouncer implements AutoCloseable {
         link.tell(node, hello);
         link.tell(node, new MemberMessage.Built(self.node(), BuildVersion.commit()));
         link.tell(node, new MemberMessage.Heap(self.node(), ledgerRoom.ownHeapBytes()));
-        link.tell(node, service.standing(node));
+        link.tell(node, service.standing());
         measureClock(node);
       }
     }

@@ -164,15 +164,12 @@ public sealed interface MemberMessage {
       implements MemberMessage, Announced {}
 
   /**
-   * A node's clock and journal position, sent with each {@link Hello}.
+   * A node's journal position, sent with each {@link Hello}.
    *
-   * @param wallNanos its wall clock when it sent the message, nanoseconds since 1970
+   * @param steadyNanos its steady clock, nanoseconds since 1970, which only 0.8 reads
    * @param journalledHeight journalled height known to it; -1 if unknown
-   * @param receiverAheadNanos minimum by which the receiver's clock is ahead of the sender's; 0 if
-   *     unknown
    */
-  record Standing(int from, long wallNanos, long journalledHeight, long receiverAheadNanos)
-      implements MemberMessage {}
+  record Standing(int from, long steadyNanos, long journalledHeight) implements MemberMessage {}
 
   /**
    * The newest format that the sender can read, sent with each {@link Hello}, {@link WhoAreYou} and
@@ -213,10 +210,7 @@ public sealed interface MemberMessage {
    */
   record LogCheckpoint(int from, byte[] note) implements MemberMessage {}
 
-  /**
-   * Asks for a node's clocks, every second; the response is {@link Time}. Releases up to 0.7 ignore
-   * it.
-   */
+  /** Asks for a node's clocks, every second; the response is {@link Time}. */
   record WantTime(int from, long request) implements MemberMessage {}
 
   record Time(int from, long request, ClockReport clocks) implements Answer {}

@@ -121,9 +121,8 @@ final class MemberMessageCodec {
       out.writeBoolean(hello.complete());
       out.writeBoolean(hello.fit());
     } else if (message instanceof MemberMessage.Standing standing) {
-      // In place of the request number, which this message does not have.
-      request(out, STANDING, standing.from(), standing.receiverAheadNanos());
-      out.writeLong(standing.wallNanos());
+      request(out, STANDING, standing.from(), 0);
+      out.writeLong(standing.steadyNanos());
       out.writeLong(standing.journalledHeight());
     } else if (message instanceof MemberMessage.Invited invited) {
       request(out, INVITED, invited.from(), 0);
@@ -296,7 +295,7 @@ final class MemberMessageCodec {
               ? new MemberMessage.Reads(from, Math.toIntExact(-request))
               : new MemberMessage.Done(from, request);
       case REMOVED -> new MemberMessage.Removed(from, readReplica(in));
-      case STANDING -> new MemberMessage.Standing(from, in.readLong(), in.readLong(), request);
+      case STANDING -> new MemberMessage.Standing(from, in.readLong(), in.readLong());
       case TIME -> new MemberMessage.Time(from, request, readClocks(in));
       case INVITED -> new MemberMessage.Invited(from, in.readInt(), in.readUTF());
       case LOG_CHECKPOINT -> new MemberMessage.LogCheckpoint(from, readBytes(in));

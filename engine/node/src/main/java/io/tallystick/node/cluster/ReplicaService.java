@@ -308,14 +308,13 @@ final class ReplicaService implements MemberService, AutoCloseable {
 
   @Override
   public void standing(MemberMessage.Standing standing) {
-    clock.announced(standing.from(), standing.wallNanos(), standing.receiverAheadNanos());
     journalReach.heard(standing.journalledHeight());
   }
 
   /** The report for another node: this node's clock, the other's lead, and the journal position. */
-  MemberMessage.Standing standing(int node) {
+  MemberMessage.Standing standing() {
     return new MemberMessage.Standing(
-        replica.node(), clock.report().steadyNanos(), journalReach.height(), clock.leadNanos(node));
+        replica.node(), clock.report().steadyNanos(), journalReach.height());
   }
 
   @Override

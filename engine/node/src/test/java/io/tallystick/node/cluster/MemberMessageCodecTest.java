@@ -51,7 +51,7 @@ class MemberMessageCodecTest {
         new MemberMessage.ReadsMessages(2, 1),
         new MemberMessage.Removed(1, REPLICA),
         new MemberMessage.Invited(2, 4, "10.0.0.4:25520"),
-        new MemberMessage.Standing(2, 1_795_000_000_123_456_789L, -1, 600_000_000),
+        new MemberMessage.Standing(2, 1_795_000_000_123_456_789L, -1),
         new MemberMessage.Hello(3, REPLICA, "[::1]:25520", "http://h:1", true, false, true));
   }
 

@@ -22,7 +22,7 @@ public record Discarded(
     boolean isComplete) {
 
   /**
-   * @param what such as {@code key 0x… revoked}
+   * @param what such as {@code key 9100… revoked}
    */
   public record Revocation(long timeNs, String participant, String what) {}
 

@@ -13,8 +13,6 @@ record ClockRange(long earliest, long latest) {
   /** Clocks that differ by no more than this agree. */
   static final long TOLERANCE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  static final long UNBOUNDED = Long.MAX_VALUE;
-
   static ClockRange exactly(long origin) {
     return new ClockRange(origin, origin);
   }

@@ -17,11 +17,7 @@ final class MemberClocks {
   /** A node that has been silent for longer may have had its clock set. */
   static final long VALID_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /**
-   * @param isRoundTrip false for an announcement, which is all that releases up to 0.7 send
-   */
-  private record Measurement(
-      ClockRange wall, ClockRange steady, boolean isRoundTrip, long atNanos) {}
+  private record Measurement(ClockRange wall, ClockRange steady, long atNanos) {}
 
   private final int self;
   private final SteadyClock own;
@@ -45,30 +41,7 @@ final class MemberClocks {
         new Measurement(
             new ClockRange(report.wallNanos() - nowNanos, report.wallNanos() - askedNanos),
             new ClockRange(report.steadyNanos() - nowNanos, report.steadyNanos() - askedNanos),
-            true,
             nowNanos));
-  }
-
-  /**
-   * @param ownLeadNanos the sender's {@link #leadNanos} for this node
-   */
-  void announced(int node, long steadyNanos, long ownLeadNanos, long nowNanos) {
-    if (newest.containsKey(node) && newest.get(node).isRoundTrip) {
-      return;
-    }
-    long earliest = steadyNanos - nowNanos;
-    long latest =
-        ownLeadNanos > 0 ? Math.max(earliest, own.origin() - ownLeadNanos) : ClockRange.UNBOUNDED;
-    ClockRange clock = new ClockRange(earliest, latest);
-    newest.put(node, new Measurement(clock, clock, false, nowNanos));
-  }
-
-  /**
-   * The minimum by which a node's steady clock is ahead of this one's; 0 if it may not be ahead.
-   */
-  long leadNanos(int node) {
-    Measurement last = newest.get(node);
-    return last == null ? 0 : Math.max(0, last.steady.earliest() - own.origin());
   }
 
   boolean isVoter(int node) {

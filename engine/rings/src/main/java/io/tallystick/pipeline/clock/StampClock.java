@@ -160,22 +160,6 @@ public final class StampClock {
     compare(now);
   }
 
-  /**
-   * Records a node's announcement of its steady clock, which counts if it sends no reports.
-   *
-   * @param ownLeadNanos its {@link #leadNanos} for this node
-   */
-  public synchronized void announced(int node, long steadyNanos, long ownLeadNanos) {
-    long now = refresh();
-    members.announced(node, steadyNanos, ownLeadNanos, now);
-    compare(now);
-  }
-
-  /** The minimum by which a node's clock is ahead of this one's. */
-  public synchronized long leadNanos(int node) {
-    return members.leadNanos(node);
-  }
-
   /** Whether the wall clocks of a majority of voters agree. */
   public synchronized boolean isAgreed() {
     refresh();

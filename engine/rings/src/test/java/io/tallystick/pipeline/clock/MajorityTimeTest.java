@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tallystick.base.TallystickException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -130,19 +130,19 @@ final class MajorityTimeTest {
   }
 
   @Test
-  void aLeaderStampsNothingUntilOneAnnouncementMakesAMajority() {
+  void aLeaderStampsNothingUntilAVotersReportMakesAMajority() {
     start("28800 - -");
     StampClock clock = node(1).clock;
+    ClockReport right = new ClockReport(trueNanos, trueNanos, OptionalLong.empty());
     assertThatThrownBy(clock::now).hasMessageContaining("waiting for the other nodes' clocks");
-    clock.announced(9, trueNanos, 0);
+    clock.measure(9).accept(right);
     assertThatThrownBy(clock::now).as("node 9 has no vote").isInstanceOf(TallystickException.class);
 
-    clock.announced(2, trueNanos, 0);
+    clock.measure(2).accept(right);
     assertStampError(0);
-    clock.announced(3, trueNanos, 0);
-    assertThat(refusing()).as("the announcements may be late").isEmpty();
+    assertThat(refusing()).isEmpty();
 
-    Stream.of(2, 3).forEach(peer -> clock.announced(peer, trueNanos, 8 * HOUR * SECOND));
+    clock.measure(3).accept(right);
     assertThat(refusing()).containsExactly(1);
   }
 

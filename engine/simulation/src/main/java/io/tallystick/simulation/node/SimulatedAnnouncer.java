@@ -71,13 +71,10 @@ final class SimulatedAnnouncer {
   }
 
   private void compareClocks(int index) {
-    long steadyNanos = clock.report().steadyNanos();
-    long leadNanos = clock.leadNanos(index + 1);
     Consumer<ClockReport> measurement = clock.measure(index + 1);
     tell(
         index,
         peer -> {
-          peer.clock.announced(self.node(), steadyNanos, leadNanos);
           ClockReport report = peer.clock.report();
           peer.tell(self.node() - 1, asker -> measurement.accept(report));
         });

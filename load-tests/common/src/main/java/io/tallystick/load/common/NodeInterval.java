@@ -24,8 +24,7 @@ record NodeInterval(ServerMetrics.Node before, ServerMetrics.Node after) {
       return Optional.of("the node restarted during the run, or the URL leads to several nodes");
     }
     if (Stream.of(STAGE_COUNT, ROWS_COUNT, MESSAGES).noneMatch(this::has)) {
-      return Optional.of(
-          "/metrics has no stage times; gateways and releases up to 0.6 record none");
+      return Optional.of("/metrics has no stage times; gateways record none");
     }
     return Optional.empty();
   }

@@ -208,7 +208,7 @@ public final class RemoteLedger implements Ledger {
     return DiscardedLists.read(client.api());
   }
 
-  /** Only a policy lets an account be debited, which also shows on servers of earlier releases. */
+  /** Only a policy lets an account be debited. */
   @Override
   public boolean isPolicyLost() {
     boolean isLost =

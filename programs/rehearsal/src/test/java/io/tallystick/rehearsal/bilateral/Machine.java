@@ -196,7 +196,7 @@ final class Machine {
         new ProgramContext(
             new Invocation(out, out, Map.of("USER", "clerk"), world.folder.resolve(name), clock),
             options -> connection);
-    int exitCode = FxCommandLine.create(context).executeLiterally(List.of(line.split(" ")));
+    int exitCode = FxCommandLine.create(context).executeInsideServer(List.of(line.split(" ")));
     String output = connection.isDead() ? "(killed)" : written.toString().strip();
     world.log("%s $ fx %s: %s", name, line, output);
     Check.WINDS_UP.that(

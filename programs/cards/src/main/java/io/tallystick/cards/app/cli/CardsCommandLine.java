@@ -32,7 +32,8 @@ public final class CardsCommandLine {
 
   /** Runs the commands that operators start from a server's pages. */
   static ProgramCommands.Runner inside(ProgramContext server) {
-    return (ledger, output, words) -> create(server.with(ledger, output)).execute(words);
+    return (ledger, output, words) ->
+        create(server.with(ledger, output)).executeInsideServer(List.of(words));
   }
 
   private Grammar grammar() {

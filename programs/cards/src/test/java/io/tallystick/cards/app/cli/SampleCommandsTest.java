@@ -33,7 +33,7 @@ class SampleCommandsTest {
     return CardsCommandLine.create(
             new ProgramContext(
                 out, out, options -> InMemoryLedger.unsigned(Code::isOurs), () -> NOW, Map.of()))
-        .executeLiterally(words);
+        .executeInsideServer(words);
   }
 
   private Path file() {

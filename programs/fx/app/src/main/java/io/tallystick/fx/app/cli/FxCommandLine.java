@@ -37,7 +37,9 @@ public final class FxCommandLine {
   /** Runs the commands that operators start from a server's pages. */
   static ProgramCommands.Runner inside(ProgramContext server, DeskFolder place) {
     return (ledger, output, words) ->
-        new FxCommandLine(server.with(ledger, output), place.folder).runner().execute(words);
+        new FxCommandLine(server.with(ledger, output), place.folder)
+            .runner()
+            .executeInsideServer(List.of(words));
   }
 
   private CommandRunner runner() {
