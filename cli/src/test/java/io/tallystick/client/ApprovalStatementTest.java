@@ -10,12 +10,14 @@ import io.tallystick.protocol.policy.ChainSubject;
 import io.tallystick.protocol.policy.Policy;
 import io.tallystick.protocol.policy.PolicyBytes;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class ApprovalStatementTest {
   private static final Id ACCOUNT = new Id(7, 8);
   private static final Policy POLICY =
-      new Policy(true, 80, List.of(), List.of(new Id(0, 5)), List.of(), 0, 0, 60, 0);
+      new Policy(
+          true, 80, List.of(), List.of(new Id(0, 5)), List.of(), 0, 0, 60, 0, false, Map.of());
 
   private static ApprovalStatement of(Id what, Policy policy) {
     byte[] bytes = PolicyBytes.write(policy);
@@ -23,7 +25,8 @@ final class ApprovalStatementTest {
     LittleEndian.putLong(subject, 0, 3);
     System.arraycopy(bytes, 0, subject, Long.BYTES, bytes.length);
     Approval waiting =
-        new Approval(what, Approval.Kind.POLICY, 1, 2, 1, Id.ZERO, 0, subject, List.of());
+        new Approval(
+            what, Approval.Kind.POLICY, 1, 2, 1, Id.ZERO, 0, subject, new byte[0], List.of());
     return new ApprovalStatement(ApprovalRules.statement(ACCOUNT, waiting));
   }
 

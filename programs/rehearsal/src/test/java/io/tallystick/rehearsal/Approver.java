@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -34,7 +35,17 @@ final class Approver {
     List<Id> keys = world.ledger.policy().orElseThrow().approvers();
     world.ledger.setPolicy(
         new Policy(
-            false, Policy.NO_LIMIT, List.of(), List.of(), keys, 1, 0, lifetime.toSeconds(), 1));
+            false,
+            Policy.NO_LIMIT,
+            List.of(),
+            List.of(),
+            keys,
+            1,
+            0,
+            lifetime.toSeconds(),
+            1,
+            false,
+            Map.of()));
     world.log(
         "the approver %s, and requests last %d hours",
         goesHome ? "keeps office hours" : "is always there", lifetime.toHours());

@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -145,7 +146,9 @@ class LostNodeTest {
         0,
         0,
         60,
-        0);
+        0,
+        false,
+        Map.of());
   }
 
   private static String words(CompletionStage<AccountAnswer> answer) {

@@ -34,6 +34,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -144,7 +145,9 @@ class ShardedAccountsTest {
         0,
         0,
         60,
-        0);
+        0,
+        false,
+        Map.of());
   }
 
   private static String words(CompletionStage<AccountAnswer> answer) {
@@ -243,7 +246,18 @@ class ShardedAccountsTest {
             new ParticipantView(1, "a", "A", Roles.APPROVE, false, 0, 1, SampleMembers.ADDED, 0, 1),
             List.of(SampleMembers.key(1, alice, Roles.APPROVE, 0, 0, false)));
     Policy approved =
-        new Policy(false, Policy.NO_LIMIT, List.of(), List.of(), List.of(alice.id()), 1, 0, 60, 0);
+        new Policy(
+            false,
+            Policy.NO_LIMIT,
+            List.of(),
+            List.of(),
+            List.of(alice.id()),
+            1,
+            0,
+            60,
+            0,
+            false,
+            Map.of());
     for (Id account : List.of(TestLedger.VAULT, TestLedger.RESERVE)) {
       assertThat(words(nodes.get(0).setPolicy(account, approved, 0, Id.ZERO)))
           .contains("\"version\":1");

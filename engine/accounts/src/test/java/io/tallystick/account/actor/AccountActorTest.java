@@ -16,6 +16,7 @@ import io.tallystick.protocol.policy.Policy;
 import io.tallystick.protocol.policy.WindowLimit;
 import io.tallystick.settlement.Body;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
@@ -85,7 +86,9 @@ class AccountActorTest {
             0,
             0,
             60,
-            0);
+            0,
+            false,
+            Map.of());
     accounts
         .setPolicy(TestLedger.VAULT, aDay, 0, Id.ZERO)
         .toCompletableFuture()

@@ -73,6 +73,7 @@ class ApproverKeysTest {
             maker,
             makerKey,
             new byte[128],
+            new byte[0],
             List.of(signed));
     assertThat(new ApproverKeys(approvers, members, NOW).counted(waiting)).isEqualTo(counted);
   }

@@ -20,6 +20,7 @@ import io.tallystick.settlement.Body;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -116,7 +117,9 @@ public final class Approvers {
         approvals,
         above,
         seconds,
-        0);
+        0,
+        false,
+        Map.of());
   }
 
   /** Requests waiting at an account. */

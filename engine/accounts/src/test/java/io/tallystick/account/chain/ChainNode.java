@@ -91,7 +91,9 @@ final class ChainNode {
             0,
             0,
             60,
-            0));
+            0,
+            false,
+            Map.of()));
   }
 
   void policy(Id account, Policy policy) {

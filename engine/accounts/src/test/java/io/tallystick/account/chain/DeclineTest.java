@@ -178,7 +178,17 @@ class DeclineTest {
 
   private Policy needsOneApproval(long transferMax) {
     return new Policy(
-        false, transferMax, List.of(), List.of(), List.of(people.bob.id()), 1, 0, 60, 1);
+        false,
+        transferMax,
+        List.of(),
+        List.of(),
+        List.of(people.bob.id()),
+        1,
+        0,
+        60,
+        1,
+        false,
+        Map.of());
   }
 
   private String propose(Policy policy, long ifVersion) {

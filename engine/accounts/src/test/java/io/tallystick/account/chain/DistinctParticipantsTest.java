@@ -14,6 +14,7 @@ import io.tallystick.protocol.Id;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.policy.Policy;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -30,7 +31,7 @@ class DistinctParticipantsTest {
   private static Policy twoOf(boolean distinct, SigningKey... keys) {
     List<Id> approvers = Stream.of(keys).map(SigningKey::id).toList();
     return new Policy(
-        false, Policy.NO_LIMIT, List.of(), List.of(), approvers, 2, 0, 60, 2, distinct);
+        false, Policy.NO_LIMIT, List.of(), List.of(), approvers, 2, 0, 60, 2, distinct, Map.of());
   }
 
   private String propose(Policy policy, long ifVersion) {

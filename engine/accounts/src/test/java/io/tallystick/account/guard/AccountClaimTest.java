@@ -10,6 +10,7 @@ import io.tallystick.ledger.guard.GuardView;
 import io.tallystick.protocol.policy.Policy;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Two actors of one account, as during a move: at most one of them may grant debits. */
 class AccountClaimTest {
   private static final Policy POLICY =
-      new Policy(false, 100, List.of(), List.of(), List.of(), 0, 0, 60, 0);
+      new Policy(false, 100, List.of(), List.of(), List.of(), 0, 0, 60, 0, false, Map.of());
 
   private final TestLedger ledger = new TestLedger();
   private final AccountEngine one = ledger.new Node(1);

@@ -20,6 +20,7 @@ import io.tallystick.protocol.policy.WindowLimit;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,7 +87,9 @@ class ApprovalTest {
         approvals,
         above,
         60,
-        changeApprovals);
+        changeApprovals,
+        false,
+        Map.of());
   }
 
   private Owner owner() {

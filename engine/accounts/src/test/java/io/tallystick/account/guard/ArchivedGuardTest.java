@@ -12,6 +12,7 @@ import io.tallystick.protocol.policy.Approval;
 import io.tallystick.protocol.policy.Policy;
 import io.tallystick.protocol.policy.PolicyBytes;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,8 @@ class ArchivedGuardTest {
   private final ArchivedGuard archived = new ArchivedGuard(ACCOUNT);
 
   private static Policy policy(long transferMax) {
-    return new Policy(false, transferMax, List.of(), List.of(), List.of(), 0, 0, 60, 0);
+    return new Policy(
+        false, transferMax, List.of(), List.of(), List.of(), 0, 0, 60, 0, false, Map.of());
   }
 
   private static GuardEvent set(long version) {
@@ -36,7 +38,16 @@ class ArchivedGuardTest {
     byte[] transfer = new byte[TransferRequest.BYTES];
     return new GuardEvent.Opened(
         new Approval(
-            new Id(0, id), Approval.Kind.TRANSFER, at, END, 1, Id.ZERO, 0, transfer, List.of()));
+            new Id(0, id),
+            Approval.Kind.TRANSFER,
+            at,
+            END,
+            1,
+            Id.ZERO,
+            0,
+            transfer,
+            new byte[0],
+            List.of()));
   }
 
   private static GuardEvent approved(int id, long at) {

@@ -53,7 +53,8 @@ class GuardDocumentTest {
       signed.add(new Approval.Signed(new Id(-1, i), 1, new byte[32], new byte[64]));
     }
     Id longest = new Id(-1, -1);
-    Approval chain = new Approval(longest, Approval.Kind.CHAIN, 1, 2, 16, longest, 1, rows, signed);
+    Approval chain =
+        new Approval(longest, Approval.Kind.CHAIN, 1, 2, 16, longest, 1, rows, new byte[0], signed);
     ApproverKeys nobody = new ApproverKeys(List.of(), new MemberDirectory(), 1);
     assertThat(GuardDocument.one(longest, chain, nobody).length).isLessThan(BYTES_MAX);
   }

@@ -15,7 +15,8 @@ class GuardEventBytesTest {
   private static final Id WHAT = new Id(0x11, 0x22);
 
   private static Approval waits(Approval.Kind kind, byte[] subject) {
-    return new Approval(WHAT, kind, 1, 2, 3, new Id(0x44, 0x55), 6, subject, List.of());
+    return new Approval(
+        WHAT, kind, 1, 2, 3, new Id(0x44, 0x55), 6, subject, new byte[0], List.of());
   }
 
   private static String hex(GuardEvent event) {

@@ -17,7 +17,7 @@ class GuardStateTest {
   private void ends(Id what, Approval.Kind kind, End how, TransferResult result) {
     state.on(
         new GuardEvent.Opened(
-            new Approval(what, kind, 1, 2, 1, Id.ZERO, 0, new byte[0], List.of())));
+            new Approval(what, kind, 1, 2, 1, Id.ZERO, 0, new byte[0], new byte[0], List.of())));
     state.on(new Ended(what, how, result.number()));
   }
 

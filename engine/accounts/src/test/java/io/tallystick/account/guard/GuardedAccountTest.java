@@ -17,6 +17,7 @@ import io.tallystick.protocol.policy.WindowLimit;
 import io.tallystick.settlement.Body;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
@@ -50,7 +51,9 @@ class GuardedAccountTest {
         0,
         0,
         60,
-        0);
+        0,
+        false,
+        Map.of());
   }
 
   private Owner ownerWith(Policy policy) {

@@ -10,6 +10,7 @@ import io.tallystick.account.chain.Approvers;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.policy.Policy;
 import java.util.Base64;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -73,7 +74,9 @@ class LostAnswerTest {
             0,
             0,
             60,
-            1);
+            1,
+            false,
+            Map.of());
     set(guarded, 0, "done");
     set(like, 1, "waits");
     JsonNode proposal = owner.waiting(0);

@@ -9,6 +9,7 @@ import io.tallystick.account.chain.Approvers;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.policy.Policy;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -20,7 +21,17 @@ class LostPolicyTest {
   private final Approvers people = new Approvers(ledger);
   private final Policy frozen =
       new Policy(
-          true, 0, List.of(), List.of(), people.policy(2, 0, 1, 60).approvers(), 2, 0, 60, 2);
+          true,
+          0,
+          List.of(),
+          List.of(),
+          people.policy(2, 0, 1, 60).approvers(),
+          2,
+          0,
+          60,
+          2,
+          false,
+          Map.of());
 
   private Owner owner(MemoryJournal journal) {
     return new Owner(ACTORS.kit(), ledger, journal);

@@ -13,6 +13,7 @@ import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.policy.Policy;
 import io.tallystick.settlement.Body;
 import java.util.Base64;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -81,7 +82,9 @@ class RotatedApproverTest {
             0,
             0,
             60,
-            1);
+            1,
+            false,
+            Map.of());
     Owner owner = ownerWith(guarded);
     assertThat(Owner.words(owner.policy(open, 1, last.id()))).isEqualTo("waits");
     JsonNode proposal = owner.waiting(0);

@@ -10,6 +10,7 @@ import io.tallystick.account.chain.Approvers;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.policy.Policy;
 import java.util.Base64;
+import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -38,7 +39,9 @@ class SlowJournalTest {
         1,
         0,
         60,
-        1);
+        1,
+        false,
+        Map.of());
   }
 
   private String approveTooSlowly() throws Exception {

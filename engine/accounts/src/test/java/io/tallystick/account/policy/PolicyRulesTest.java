@@ -8,6 +8,7 @@ import io.tallystick.protocol.policy.Policy;
 import io.tallystick.protocol.policy.WindowLimit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -120,7 +121,8 @@ class PolicyRulesTest {
       }
     }
     List<Id> approvers = List.of(new Id(0, 1), new Id(0, 2), new Id(0, 3));
-    return new Policy(frozen, max, windows, friends, approvers, approvals, above, 60, 0);
+    return new Policy(
+        frozen, max, windows, friends, approvers, approvals, above, 60, 0, false, Map.of());
   }
 
   private static long number(String text) {

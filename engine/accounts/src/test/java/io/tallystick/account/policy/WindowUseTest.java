@@ -10,6 +10,7 @@ import io.tallystick.protocol.policy.PolicyBytes;
 import io.tallystick.protocol.policy.WindowLimit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -156,7 +157,9 @@ class WindowUseTest {
             1,
             44,
             600,
-            1);
+            1,
+            false,
+            Map.of());
     byte[] bytes = PolicyBytes.write(policy);
     assertThat(PolicyBytes.read(bytes)).isEqualTo(policy);
     assertThat(policy.windows().get(0).seconds()).isEqualTo(60);

@@ -33,22 +33,6 @@ public record Approval(
     byte[] annotations,
     List<Signed> signed) {
 
-  private static final byte[] NOTHING = new byte[0];
-
-  /** Without annotations. */
-  public Approval(
-      Id what,
-      Kind kind,
-      long openedAt,
-      long expiresAt,
-      int needed,
-      Id maker,
-      int makerKey,
-      byte[] subject,
-      List<Signed> signed) {
-    this(what, kind, openedAt, expiresAt, needed, maker, makerKey, subject, NOTHING, signed);
-  }
-
   /** Kinds of requests that can wait for approvals. */
   public enum Kind {
     TRANSFER(1),

@@ -70,7 +70,17 @@ public record Policy(
   /** Allows the account's owner all debits. */
   public static final Policy OPEN =
       new Policy(
-          false, NO_LIMIT, List.of(), List.of(), List.of(), 0, 0, APPROVAL_SECONDS_DEFAULT, 0);
+          false,
+          NO_LIMIT,
+          List.of(),
+          List.of(),
+          List.of(),
+          0,
+          0,
+          APPROVAL_SECONDS_DEFAULT,
+          0,
+          false,
+          Map.of());
 
   /**
    * Sorts the lists and checks all values.
@@ -101,56 +111,6 @@ public record Policy(
     Map<Id, String> sorted = new TreeMap<>(BY_NUMBER);
     sorted.putAll(keyNames);
     keyNames = Collections.unmodifiableMap(sorted);
-  }
-
-  /** A policy that names no keys. */
-  public Policy(
-      boolean frozen,
-      long transferMax,
-      List<WindowLimit> windows,
-      List<Id> counterparties,
-      List<Id> approvers,
-      int approvals,
-      long approvalsAbove,
-      long approvalSeconds,
-      int changeApprovals,
-      boolean distinctParticipants) {
-    this(
-        frozen,
-        transferMax,
-        windows,
-        counterparties,
-        approvers,
-        approvals,
-        approvalsAbove,
-        approvalSeconds,
-        changeApprovals,
-        distinctParticipants,
-        Map.of());
-  }
-
-  /** A policy whose approvals count once per person. */
-  public Policy(
-      boolean frozen,
-      long transferMax,
-      List<WindowLimit> windows,
-      List<Id> counterparties,
-      List<Id> approvers,
-      int approvals,
-      long approvalsAbove,
-      long approvalSeconds,
-      int changeApprovals) {
-    this(
-        frozen,
-        transferMax,
-        windows,
-        counterparties,
-        approvers,
-        approvals,
-        approvalsAbove,
-        approvalSeconds,
-        changeApprovals,
-        false);
   }
 
   /** The longest window in ns; 0 without windows. */

@@ -17,6 +17,7 @@ import io.tallystick.protocol.member.Roles;
 import io.tallystick.protocol.policy.Policy;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -63,7 +64,17 @@ class WaitingWatchTest {
     NodeAccounts first = node(before);
     Policy policy =
         new Policy(
-            false, Policy.NO_LIMIT, List.of(), List.of(), List.of(approver.id()), 1, 0, HOUR_S, 0);
+            false,
+            Policy.NO_LIMIT,
+            List.of(),
+            List.of(),
+            List.of(approver.id()),
+            1,
+            0,
+            HOUR_S,
+            0,
+            false,
+            Map.of());
     first
         .setPolicy(TestLedger.VAULT, policy, 0, Id.ZERO)
         .toCompletableFuture()

@@ -75,7 +75,9 @@ public final class InMemoryLedger extends ProgramReads {
           1,
           0,
           Duration.ofDays(1).toSeconds(),
-          1);
+          1,
+          false,
+          Map.of());
 
   private final ControlAccount control = new ControlAccount(node);
   private final MemoryGuard guard = control.guard();

@@ -113,7 +113,18 @@ final class Site {
     String line = "table import " + Tables.write(world, this);
     // Approvers come after the tables, which saves two imports.
     ledger.setPolicy(
-        new Policy(false, Policy.NO_LIMIT, List.of(), List.of(), List.of(), 0, 0, 86_400, 0));
+        new Policy(
+            false,
+            Policy.NO_LIMIT,
+            List.of(),
+            List.of(),
+            List.of(),
+            0,
+            0,
+            86_400,
+            0,
+            false,
+            Map.of()));
     Check.WINDS_UP.that(machine.command(line) == 0, "%s has refused its tables", name);
     ledger.setPolicy(InMemoryLedger.Policy.APPROVERS);
   }
