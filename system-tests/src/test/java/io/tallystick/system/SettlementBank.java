@@ -57,9 +57,12 @@ public final class SettlementBank {
       throws IOException {
     this.folder = folder;
     this.today = today;
+    boolean isFx = use == Nostro.Use.FX;
     List<String> nostros =
         new ArrayList<>(
-            List.of("nostro,currency,use,bic,account,own_bic,service,zone,from,opening_balance"));
+            List.of(
+                "nostro,currency,use,bic,account,own_bic,service,zone,from,opening_balance"
+                    + (isFx ? ",shared" : "")));
     List<String> instructions = new ArrayList<>(List.of("member,currency,bic,account"));
     for (String currency : currencies) {
       Nostro nostro =
@@ -80,14 +83,14 @@ public final class SettlementBank {
               ",",
               nostro.name(),
               currency,
-              use == Nostro.Use.FX ? "fx" : "settlement",
+              isFx ? "fx" : "settlement",
               nostro.bic(),
               nostro.account(),
               nostro.ownBic(),
               nostro.service(),
               "UTC",
               today.toString(),
-              opening + ".00"));
+              opening + (isFx ? ".00,no" : ".00")));
       for (String member : List.of("A", "B")) {
         instructions.add(String.join(",", member, currency, bic(member), "AC-" + member));
       }
