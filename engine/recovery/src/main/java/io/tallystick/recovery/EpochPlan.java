@@ -197,9 +197,6 @@ final class EpochPlan {
     }
     if (chosen.archive().isPresent()) {
       changes.add(continuesArchive ? "The archive continues." : "A new archive begins.");
-    } else if (options.until().goesBack() && !sources.archives().isEmpty()) {
-      changes.add(
-          "The archive keeps the discarded batches, so the node requires a new one: ./tallystick archive create DIR");
     }
     if (terms.endsOrigin()) {
       changes.add("The public log gets a new origin: give its keys to witnesses and members.");
@@ -212,6 +209,10 @@ final class EpochPlan {
         "Start this node with its usual options, and then the programs. It loads its new settings from "
             + chosen.folder()
             + "; keep a copy of that folder.";
+    if (chosen.archive().isEmpty() && options.until().goesBack() && !sources.archives().isEmpty()) {
+      start +=
+          " The archive keeps the discarded batches, so first run ./tallystick archive create DIR, and start with --archive DIR.";
+    }
     if (!options.node().place().isAlone()) {
       start +=
           (chosen.changesGroup()

@@ -2,6 +2,7 @@ package io.tallystick.persistence.archive;
 
 import io.tallystick.base.Checks;
 import io.tallystick.base.TallystickException;
+import io.tallystick.persistence.error.PersistenceError;
 import io.tallystick.persistence.journal.HistoryRow;
 import io.tallystick.persistence.journal.HistoryVerdict;
 import io.tallystick.persistence.segment.BatchStoreSettings;
@@ -112,14 +113,11 @@ public final class PackWriter {
     }
     requireNoLaterEpoch(head);
     if (head.epoch() < history.epoch() && head.lastHeight() > history.restoredHeight()) {
-      throw differs(
-          "it reaches height "
-              + head.lastHeight()
-              + ", but this node's epoch began after height "
-              + history.restoredHeight()
-              + ". Unless you meant to discard its later transfers, stop here, and bring them back with recover --archive "
-              + folder.address()
-              + " --keep-source archive. Otherwise they stay lost");
+      throw PersistenceError.ARCHIVE_DIFFERS.error(
+          ("The archive %s has another history: it reaches height %d, but this node's epoch began after height %d."
+                  + " To bring its later transfers back, run recover with this node's --data, --config and Cassandra options, and with --archive %1$s --keep-source archive."
+                  + " If you meant to discard them, start the node with a new archive instead: ./tallystick archive create DIR")
+              .formatted(folder.address(), head.lastHeight(), history.restoredHeight()));
     }
   }
 
