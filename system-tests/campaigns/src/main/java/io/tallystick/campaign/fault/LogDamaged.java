@@ -106,9 +106,13 @@ final class LogDamaged implements FaultCase {
   private static void damage(FileChannel channel, int bytes, RandomGenerator random)
       throws IOException {
     long written = FileDamage.writtenBytes(channel);
-    long at = random.nextLong(written / 4, 3 * written / 4 - bytes);
     ByteBuffer changed = ByteBuffer.allocate(bytes);
-    channel.read(changed, at);
+    long at;
+    // Zeros may pad a group to its sector. Nothing reads those, so they need no repair.
+    do {
+      at = random.nextLong(written / 4, 3 * written / 4 - bytes);
+      channel.read(changed.clear(), at);
+    } while (changed.get(0) == 0);
     if (bytes == 1) {
       changed.put(0, (byte) (changed.get(0) ^ (1 << random.nextInt(8))));
     } else {
