@@ -26,11 +26,10 @@ class CaughtErrorsTest {
 
   private static final Pattern ENDS = Pattern.compile("\\bthrow |DaemonThreads\\.escalate\\(");
 
-  /** These report the error to an owner that stops the node, the load run or the command. */
+  /** These report the error to an owner that stops the node or the load run. */
   private static final List<String> STOPPING =
       List.of(
           "CheckpointScheduler",
-          "CommandRunner",
           "CommitFeeder",
           "Driver",
           "GroupCommitter",
