@@ -39,6 +39,12 @@ final class Subscription {
   /** No report is still on its way after this time. */
   private static final Duration DELAY_MAX = Duration.ofDays(7);
 
+  /**
+   * No message ends a replay, so it is over once it has brought nothing for this time. Waiting
+   * longer only makes the next replay longer, while stopping early loses fills.
+   */
+  private static final Duration REPLAY_PAUSE_MAX = Duration.ofHours(1);
+
   private enum State {
     DUE,
     REQUESTED,
@@ -50,9 +56,7 @@ final class Subscription {
 
   private final FixSession.Subscribe config;
   private final Cooldown retry = new Cooldown(RETRY);
-
-  /** No message ends a replay, so it is over once it has brought nothing for this time. */
-  private final Cooldown replay = new Cooldown(SessionHours.SLACK);
+  private final Cooldown replay = new Cooldown(REPLAY_PAUSE_MAX);
 
   private State state = State.DUE;
   private Optional<Request> request = Optional.empty();

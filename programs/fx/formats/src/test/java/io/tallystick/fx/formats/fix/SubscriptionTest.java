@@ -56,7 +56,9 @@ class SubscriptionTest {
     // each report's time and arrival, the start of the next request
     "09:10:00@12:00:01 12:00:02@12:00:02,                   08:59:00",
     "12:00:30@12:00:30 09:10:00@12:00:50 12:01:20@12:01:20, 08:59:00",
-    "12:00:30@12:00:30 09:10:00@12:00:50 12:01:55@12:01:55, 12:00:55",
+    "09:10:00@12:00:01 12:01:55@12:01:55 12:55:00@12:55:00, 08:59:00",
+    "12:00:30@12:00:30 09:10:00@12:40:00 13:30:00@13:30:00, 08:59:00",
+    "12:00:30@12:00:30 09:10:00@12:00:50 13:01:55@13:01:55, 13:00:55",
     "09:20:00@12:00:01 09:10:00@12:00:02,                   08:59:00"
   })
   void theStartMovesOnlyAfterTheReplay(String reports, String start) {
@@ -67,7 +69,7 @@ class SubscriptionTest {
           at("11-10T" + report.substring(0, 8)), at("11-10T" + report.substring(9)));
     }
     subscription.restart();
-    assertThat(FixBank.fields(subscription.next(NOW.plusSeconds(300)).orElseThrow(), 779))
+    assertThat(FixBank.fields(subscription.next(at("11-10T14:00:00")).orElseThrow(), 779))
         .isEqualTo("20261110-" + start);
   }
 }

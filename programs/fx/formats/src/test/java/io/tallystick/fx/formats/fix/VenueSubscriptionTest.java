@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -72,11 +73,16 @@ class VenueSubscriptionTest extends DeskAtVenue {
     return time;
   }
 
-  private void untilReceived(Instant time) {
-    untilAfterSomeSeconds(
+  /** Time passes meanwhile, since the start moves only an hour after the replay. */
+  private void untilReceived(Supplier<Instant> time) {
+    until(
         () -> {
+          if (status().received().map(Received::until).equals(Optional.of(time.get()))) {
+            return true;
+          }
+          jumpTo(now().plus(Duration.ofMinutes(10)));
           venue.session().generateHeartbeat();
-          return status().received().map(Received::until).equals(Optional.of(time));
+          return false;
         });
   }
 
@@ -95,7 +101,7 @@ class VenueSubscriptionTest extends DeskAtVenue {
     deal("STRANGER");
     Instant last = deal("B");
     untilCaptured(1);
-    untilReceived(last);
+    untilReceived(() -> last);
     desk().refusedReports().dismiss(List.of(desk().refusedReports().open().get(0).id()));
     stopServer();
 
@@ -106,7 +112,7 @@ class VenueSubscriptionTest extends DeskAtVenue {
     jumpTo(now().plusSeconds(20));
     Instant live = deal("B");
     untilCaptured(3);
-    untilReceived(live);
+    untilReceived(() -> live);
 
     assertThat(starts).hasSize(2).endsWith(timestamp(last.minusSeconds(60)));
     assertThat(status().gap()).isEmpty();
@@ -223,6 +229,6 @@ class VenueSubscriptionTest extends DeskAtVenue {
     assertThat(starts.get(0)).isGreaterThan(timestamp(now().minus(Duration.ofDays(31))));
 
     // A quiet month must not put the next subscription out of reach.
-    untilReceived(now().truncatedTo(ChronoUnit.DAYS).minus(Duration.ofDays(7)));
+    untilReceived(() -> now().truncatedTo(ChronoUnit.DAYS).minus(Duration.ofDays(7)));
   }
 }
