@@ -5,6 +5,8 @@ import static io.tallystick.nostro.TestBank.statement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tallystick.nostro.match.BookingDay;
+import io.tallystick.nostro.match.BookingDays;
 import io.tallystick.nostro.match.ItemKind;
 import io.tallystick.nostro.order.PayOut;
 import io.tallystick.program.ledger.PaymentOutcome;
@@ -282,6 +284,12 @@ final class DayDecisionsTest {
             statement("0-1", 100, 166, "0 C50 NORTH", "0 C7 NORTH", "1 C9 NORTH")));
     bank.load("950\n" + statement("1", 157, 166, "1 C9 NORTH"));
     assertState(57, "CONFLICT 1");
+    BookingDays days = bank.saveBooks().days();
+    BookingDay asked = days.on(TestBank.DAY.plusDays(1)).orElseThrow();
+    assertThat(asked.parts())
+        .filteredOn(part -> days.holds(asked, part))
+        .extracting(part -> part.statement().label())
+        .containsExactly("S2");
 
     String day =
         bank.money.ids().itemName(TestBank.NOSTRO.name() + "/day/" + TestBank.DAY.plusDays(1));

@@ -41,11 +41,9 @@ final class StatementsCommand extends BankCommand {
           "Such as 2026-12-22 (default: the last ten booking days, and those in question).")
   LocalDate date;
 
-  private record Row(Nostro nostro, BookingDay day, String item, DayPart part) {
+  private record Row(Nostro nostro, BookingDays days, BookingDay day, String item, DayPart part) {
     String state() {
-      return day.isExcluded(part)
-          ? "excluded"
-          : day.isHeld(part) || day.isInDoubt(part) ? "held" : "";
+      return day.isExcluded(part) ? "excluded" : days.holds(day, part) ? "held" : "";
     }
 
     int booked() {
@@ -66,9 +64,10 @@ final class StatementsCommand extends BankCommand {
       if (currency == null || nostro.currency().equals(currency(currency))) {
         BankLedger bank = new BankLedger(money, nostro, tables);
         NostroBooks books = (date == null ? bank.standing() : bank.standing(date)).books();
-        for (BookingDay day : shown(books.days())) {
+        BookingDays days = books.days();
+        for (BookingDay day : shown(days)) {
           String item = money.ids().itemName(books.dayKey(day.date()));
-          day.parts().forEach(part -> rows.add(new Row(nostro, day, item, part)));
+          day.parts().forEach(part -> rows.add(new Row(nostro, days, day, item, part)));
         }
       }
     }

@@ -176,6 +176,10 @@ public final class BookingDay {
     return parts;
   }
 
+  DayPart partOf(Statement statement) {
+    return parts.stream().filter(part -> part.statement() == statement).findFirst().orElseThrow();
+  }
+
   public List<StoredLine> booked() {
     return booked;
   }
@@ -189,15 +193,13 @@ public final class BookingDay {
     return excluded.contains(part) || (isSeen(part) && !isNamed(part) && contradicts(part));
   }
 
-  public boolean isHeld(DayPart part) {
+  boolean isHeld(DayPart part) {
     return !isSeen(part) && contradicts(part);
   }
 
   /** Whether some of its lines wait for a decision, since it may repeat another statement. */
-  public boolean isInDoubt(DayPart part) {
-    return !isSeen(part)
-        && readings.get().values().stream()
-            .anyMatch(one -> one.tally.doubts().containsKey(part) && hasSurplus(one.tally.most()));
+  boolean isInDoubt(DayPart part) {
+    return readings.get().values().stream().anyMatch(one -> doubts(one).containsKey(part));
   }
 
   private boolean contradicts(DayPart part) {
@@ -266,11 +268,15 @@ public final class BookingDay {
   }
 
   /** A doubt ends once another statement has booked all that it concerns. */
+  private Map<DayPart, DayPart> doubts(Reading reading) {
+    Map<DayPart, DayPart> open = new LinkedHashMap<>(reading.tally.doubts());
+    open.keySet().removeIf(this::isSeen);
+    return open.isEmpty() || hasSurplus(reading.tally.most()) ? open : Map.of();
+  }
+
   private Optional<Question> doubt(Reading reading) {
-    return reading.tally.doubts().entrySet().stream()
-        .filter(pair -> !isSeen(pair.getKey()))
+    return doubts(reading).entrySet().stream()
         .findFirst()
-        .filter(pair -> hasSurplus(reading.tally.most()))
         .map(
             pair ->
                 Question.about(

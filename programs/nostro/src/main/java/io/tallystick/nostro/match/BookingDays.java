@@ -52,6 +52,15 @@ public record BookingDays(
     return Optional.ofNullable(questions.get(date));
   }
 
+  /** Whether lines of a statement wait for a decision on their day. */
+  public boolean holds(BookingDay day, DayPart part) {
+    return day.isHeld(part)
+        || day.isInDoubt(part)
+        || question(day.date()).flatMap(Question::newcomer).stream()
+            .flatMap(DayPart::pages)
+            .anyMatch(part::equals);
+  }
+
   public NavigableSet<LocalDate> gapDays() {
     return faults.keySet().stream()
         .filter(day -> faults.get(day).kind() == ItemKind.GAP)

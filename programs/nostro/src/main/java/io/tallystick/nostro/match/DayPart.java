@@ -128,6 +128,23 @@ public final class DayPart {
         && later.opening() != opening();
   }
 
+  /** Whether it opens with a balance, or with one to which lines of the others lead from there. */
+  boolean continues(long balance, List<DayPart> others) {
+    Set<Long> reached = new HashSet<>(Set.of(balance));
+    int before = 0;
+    while (!reached.contains(opening()) && before < reached.size()) {
+      before = reached.size();
+      for (DayPart other : others) {
+        for (int at = 0; at < other.size(); at++) {
+          if (reached.contains(other.balance(at))) {
+            reached.add(other.balance(at + 1));
+          }
+        }
+      }
+    }
+    return reached.contains(opening());
+  }
+
   private static DayPart join(List<DayPart> pages) {
     Statement newest =
         pages.stream()

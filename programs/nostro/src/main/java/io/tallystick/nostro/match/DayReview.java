@@ -97,7 +97,7 @@ final class DayReview {
         surplus.stream()
             .filter(lines -> gaps.isDeclaredEmpty(date, lines))
             .findFirst()
-            .map(lines -> late(day, lines.get(0).statement()))
+            .map(lines -> late(day.partOf(lines.get(0).statement())))
             .or(
                 () ->
                     surplus.stream()
@@ -139,9 +139,7 @@ final class DayReview {
             .values());
   }
 
-  private static Question late(BookingDay day, Statement statement) {
-    DayPart part =
-        day.parts().stream().filter(one -> one.statement() == statement).findFirst().orElseThrow();
+  private static Question late(DayPart part) {
     return Question.about(
         part, "is not booked: operators have confirmed that nothing is missing here");
   }

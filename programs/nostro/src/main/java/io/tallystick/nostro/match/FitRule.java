@@ -3,7 +3,6 @@ package io.tallystick.nostro.match;
 import io.tallystick.nostro.table.StatementHabits.Coverage;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -238,19 +237,8 @@ final class FitRule {
     if (first.endsDay() || second.beginsDay() || first.sequence().isAfter(second.sequence())) {
       return false;
     }
-    Set<Long> reached = new HashSet<>(Set.of(first.closing()));
-    int before = 0;
-    while (!reached.contains(second.opening()) && before < reached.size()) {
-      before = reached.size();
-      for (DayPart other : day) {
-        for (int at = 0; other != first && other != second && at < other.size(); at++) {
-          if (reached.contains(other.balance(at))) {
-            reached.add(other.balance(at + 1));
-          }
-        }
-      }
-    }
-    return reached.contains(second.opening());
+    List<DayPart> others = day.stream().filter(one -> one != first && one != second).toList();
+    return second.continues(first.closing(), others);
   }
 
   private List<Fit> overlaps(boolean isConsecutive) {

@@ -3,14 +3,11 @@ package io.tallystick.nostro.match;
 import io.tallystick.base.Lazy;
 import io.tallystick.nostro.match.BookingDay.Question;
 import java.time.LocalDate;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Holds lines without a booking date that may repeat those of an earlier day. The question ends by
@@ -32,11 +29,9 @@ final class UndatedRepeats {
    * @param lines of one statement, which the day would book
    */
   Optional<Question> question(BookingDay day, List<StoredLine> lines) {
-    Statement statement = lines.get(0).statement();
-    DayPart part =
-        day.parts().stream().filter(one -> one.statement() == statement).findFirst().orElseThrow();
+    DayPart part = day.partOf(lines.get(0).statement());
     return earlierDayWith(lines, day.date())
-        .filter(any -> !reachedBalances(day).contains(part.opening()))
+        .filter(any -> !continuesPreviousDay(part, day))
         .map(
             earlier ->
                 Question.about(
@@ -73,18 +68,9 @@ final class UndatedRepeats {
     return line.statement() != booked.statement() && !line.report().contradicts(booked.report());
   }
 
-  /** The previous day's closing balance, and those to which the day's statements lead from it. */
-  private Set<Long> reachedBalances(BookingDay day) {
-    Set<Long> reached =
-        new HashSet<>(Set.of(balances.get().lowerEntry(day.date()).getValue().closing()));
-    for (int before = 0; before < reached.size(); ) {
-      before = reached.size();
-      for (DayPart part : day.parts()) {
-        if (reached.contains(part.opening())) {
-          IntStream.rangeClosed(1, part.size()).forEach(at -> reached.add(part.balance(at)));
-        }
-      }
-    }
-    return reached;
+  private boolean continuesPreviousDay(DayPart part, BookingDay day) {
+    return part.continues(
+        balances.get().lowerEntry(day.date()).getValue().closing(),
+        day.parts().stream().filter(other -> other != part).toList());
   }
 }
