@@ -6,7 +6,7 @@ import io.tallystick.ordering.OrderingStatus;
 import io.tallystick.ordering.raft.ReplicaId;
 import io.tallystick.ordering.raft.Role;
 
-/** What a replica announces to gateways. */
+/** Describes a replica to gateways: its role, term and URL. */
 record ReplicaCard(ReplicaId replica, long history, Ordering ordering, ReplicaService service) {
   /** Null until the node serves HTTP. */
   NodeCard current() {

@@ -25,6 +25,7 @@ public final class PaymentRules {
   private final Instant now;
   private final Scales scales;
   private final BankDoubts doubts;
+  private final ChangedNets nets;
   private final Lazy<List<Draft>> drafts;
   private final Map<String, Exposures> exposures = new HashMap<>();
   private final Map<String, Rebookings> rebookings = new HashMap<>();
@@ -35,6 +36,7 @@ public final class PaymentRules {
     this.scales = scales;
     this.drafts = new Lazy<>(() -> fixings.drafts().stream().filter(Draft::isSettledHere).toList());
     this.fixings = fixings;
+    this.nets = new ChangedNets(fixings, scales);
     this.now = now;
   }
 
@@ -119,14 +121,8 @@ public final class PaymentRules {
         .computeIfAbsent(
             fixing.name().counterparty(),
             any ->
-                new Rebookings(
-                    book(fixing),
-                    one -> fixings.pendingChange(one).isPresent(),
-                    new ChangedNets(fixings, scales)::unreturnedIn))
-        .holding(
-            fixing,
-            payable,
-            new Lazy<>(() -> new ChangedNets(fixings, scales).paidIn(fixing, payable.currency())));
+                new Rebookings(book(fixing), one -> fixings.pendingChange(one).isPresent(), nets))
+        .holding(fixing, payable);
   }
 
   public Optional<SuspectDebit> suspectDebit(Fixing fixing, Leg payable) {

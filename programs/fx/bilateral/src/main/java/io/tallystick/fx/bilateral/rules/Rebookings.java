@@ -11,9 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Finds the payments to one counterparty that a newer payable may repeat. A trade that is cancelled
@@ -23,6 +21,7 @@ public final class Rebookings {
   /** A corrected rate changes an amount by less. */
   private static final int SIMILAR_PERCENT = 5;
 
+  private final ChangedNets nets;
   private final Map<String, List<Unreturned>> byCurrency = new HashMap<>();
 
   /**
@@ -49,17 +48,13 @@ public final class Rebookings {
 
   /**
    * @param isChanging whether either bank has asked to change a fixing's trade
-   * @param changedIn the unreturned amounts of a paid net's changed trades
    */
-  Rebookings(
-      CounterpartyBook book,
-      Predicate<Fixing> isChanging,
-      Function<Fixing, Stream<Amount>> changedIn) {
+  Rebookings(CounterpartyBook book, Predicate<Fixing> isChanging, ChangedNets nets) {
+    this.nets = nets;
     Lazy<Boolean> always = new Lazy<>(() -> true);
     for (Fixing fixing : book.fixings()) {
       if (fixing.isNet() && fixing.isPaidOut()) {
-        changedIn
-            .apply(fixing)
+        nets.unreturnedIn(fixing)
             .forEach(one -> add(new Unreturned(fixing, one, Optional.empty(), always)));
       }
       for (Leg leg : fixing.legs()) {
@@ -98,12 +93,9 @@ public final class Rebookings {
     return Math.abs(paid - payable) <= paid / 100.0 * SIMILAR_PERCENT;
   }
 
-  /**
-   * The payments that hold a payable, apart from those despite which two people released it.
-   *
-   * @param netted of a net, the minor units that we pay for each of its trades
-   */
-  List<Unreturned> holding(Fixing fixing, Leg payable, Lazy<List<Long>> netted) {
+  /** The payments that hold a payable, apart from those despite which two people released it. */
+  List<Unreturned> holding(Fixing fixing, Leg payable) {
+    Lazy<List<Long>> netted = new Lazy<>(() -> nets.paidIn(fixing, payable.currency()));
     return byCurrency.getOrDefault(payable.currency(), List.of()).stream()
         .filter(one -> one.holds(fixing, payable, netted))
         .toList();

@@ -2,11 +2,9 @@ package io.tallystick.fx.bilateral.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tallystick.base.Lazy;
 import io.tallystick.fx.bilateral.book.BookScript;
 import io.tallystick.fx.bilateral.book.CounterpartyBook;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -40,16 +38,14 @@ class RebookingsTest {
             .run("fix NEW-1 EUR 800 USD -" + dollars)
             .run(steps)
             .book;
-    Rebookings rebookings = new Rebookings(book, any -> isAsked, net -> Stream.empty());
+    // The book has no nets.
+    Rebookings rebookings = new Rebookings(book, any -> isAsked, /* nets= */ null);
 
     assertThat(
             book.fixings().stream()
                 .filter(
                     one ->
-                        one.openPayables()
-                            .anyMatch(
-                                leg ->
-                                    !rebookings.holding(one, leg, new Lazy<>(List::of)).isEmpty()))
+                        one.openPayables().anyMatch(leg -> !rebookings.holding(one, leg).isEmpty()))
                 .map(one -> one.name().reference()))
         .isEqualTo(isHeld ? List.of("NEW-1") : List.of());
   }
