@@ -210,6 +210,7 @@ public final class TestLedger {
     private long aheadNanos;
     private TallystickException refusal;
     private int lookups;
+    private volatile boolean isStalled;
     private volatile int format = GroupFormat.NEWEST;
 
     public Node() {
@@ -254,6 +255,11 @@ public final class TestLedger {
     /** Sets whether transfers are applied but their results lost. */
     public synchronized void loseAnswers(boolean lose) {
       losesAnswers = lose;
+    }
+
+    /** Sets whether its own ledger stands still, while the leader answers what it submits. */
+    public void stallDisk(boolean stalls) {
+      isStalled = stalls;
     }
 
     /** Refuses everything from now on; null ends that. */
@@ -318,7 +324,10 @@ public final class TestLedger {
 
     @Override
     public CompletionStage<Optional<GuardView>> guard(Id account) {
-      return CompletableFuture.completedFuture(TestLedger.this.guard(account));
+      return isStalled
+          ? CompletableFuture.failedFuture(
+              TallystickException.of(ErrorKind.UNAVAILABLE, "read_timed_out", "stalled"))
+          : CompletableFuture.completedFuture(TestLedger.this.guard(account));
     }
 
     @Override

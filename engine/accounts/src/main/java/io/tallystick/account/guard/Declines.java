@@ -79,7 +79,6 @@ final class Declines {
       store(waiting, Id.ZERO, decline);
     } else if (waiting.complete()) {
       // It may have been granted, and be on its way to the ledger.
-      handler.claimAnew();
       handler.claim(() -> unlessOrdered(waiting, decline), problem -> failed(reply, problem));
     } else {
       unlessOrdered(waiting, decline);

@@ -27,6 +27,7 @@ import io.tallystick.settlement.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Handles the commands of a guarded account's actor. Confined to the actor's thread. */
 final class GuardCommandHandler {
@@ -53,6 +54,12 @@ final class GuardCommandHandler {
 
   /** The current claim, which is included in every grant; 0 without one. */
   private long incarnation;
+
+  /**
+   * A claim that was given up only because a debit's outcome is unknown; 0 for none. That debit
+   * still counts, so those that fit beside it can be granted while this node cannot claim.
+   */
+  private long lingering;
 
   private long grants;
 
@@ -96,7 +103,7 @@ final class GuardCommandHandler {
     state.on(event);
     if (event instanceof GuardEvent.PolicySet) {
       // The new version has not been claimed yet, which makes grants under the previous one stale.
-      incarnation = 0;
+      claimAnew();
       lost = Optional.empty();
     }
   }
@@ -104,7 +111,7 @@ final class GuardCommandHandler {
   void forget() {
     state = new GuardState(account);
     lost = Optional.empty();
-    incarnation = 0;
+    claimAnew();
     approvals.chains().forget();
   }
 
@@ -147,13 +154,29 @@ final class GuardCommandHandler {
       claimedFor = null;
       return true;
     }
+    if (lingering != 0 && command instanceof AccountCommand.Submit submit && fits(submit)) {
+      // A claim would wait for this node's ledger, which stands still while its disk does.
+      host.onceDone(engine.guard(account), responds -> lingering = 0, silent -> {});
+      return true;
+    }
     claimedFor = command;
-    claimAnew();
     claim(
         () -> {},
         problem ->
             host.failAll(GuardedAccount.policyUnavailable("its actor has no authority", problem)));
     return false;
+  }
+
+  /** Any other verdict is final, and so requires the exact use that only a claim shows. */
+  private boolean fits(AccountCommand.Submit submit) {
+    return !state.waiting().containsKey(idOf(submit.body()))
+        && use.outstanding() < settings.grantedMax()
+        && judge(submit.body().records(), 0, 0) instanceof Verdict.Allowed;
+  }
+
+  private static Id idOf(Body single) {
+    byte[] row = single.records();
+    return new Id(TransferRequest.idHigh(row, 0), TransferRequest.idLow(row, 0));
   }
 
   private static boolean needsPolicy(AccountCommand.Request command) {
@@ -216,10 +239,12 @@ final class GuardCommandHandler {
    */
   void claimAnew() {
     incarnation = 0;
+    lingering = 0;
   }
 
-  /** Claims the account with the current policy. */
-  void claim(Runnable then, java.util.function.Consumer<Throwable> otherwise) {
+  /** Gives up the current claim, and claims the account with the current policy. */
+  void claim(Runnable then, Consumer<Throwable> otherwise) {
+    claimAnew();
     host.await(
         claim.of(account, newest.known(), state.version(), state.policy().orElseThrow()),
         authority -> {
@@ -314,8 +339,7 @@ final class GuardCommandHandler {
       pass(body, submit.deadlineNanos(), submit.reply());
       return;
     }
-    Id id =
-        new Id(TransferRequest.idHigh(body.records(), 0), TransferRequest.idLow(body.records(), 0));
+    Id id = idOf(body);
     Approval waiting = state.waiting().get(id);
     if (waiting != null) {
       approvals.transfers().again(waiting, submit);
@@ -400,7 +424,8 @@ final class GuardCommandHandler {
 
   /** Submits a body with a grant; its outcome is recorded before the caller is notified. */
   void grant(Body body, long deadlineNanos, GrantListener listener) {
-    if (incarnation == 0) {
+    long under = incarnation != 0 ? incarnation : lingering;
+    if (under == 0) {
       listener.ended(null, GuardedAccount.policyUnavailable("its actor has no authority", null));
       return;
     }
@@ -410,7 +435,7 @@ final class GuardCommandHandler {
     }
     long grant = count(TransferRequest.amount(body.records(), 0));
     byte[] value = new byte[SideKind.GRANT_BYTES];
-    LittleEndian.putLong(value, 0, incarnation);
+    LittleEndian.putLong(value, 0, under);
     Body granted = body.with(List.of(new Body.Value(0, SideKind.GRANT, value)));
     singles++;
     host.onceDone(
@@ -449,8 +474,9 @@ final class GuardCommandHandler {
             && (known.kind() == ErrorKind.UNAVAILABLE || known.kind() == ErrorKind.TOO_MANY);
     if (never) {
       use.released(grant);
-    } else {
-      claimAnew();
+    } else if (incarnation != 0) {
+      lingering = incarnation;
+      incarnation = 0;
     }
   }
 

@@ -254,6 +254,23 @@ class GuardedAccountTest {
   }
 
   @Test
+  void whatFitsBesideALostAnswerSettlesWhileTheNodesDiskStalls() {
+    Owner owner = ownerWith(aDay(100));
+    owner.node.stallDisk(true);
+    owner.node.loseAnswers(true);
+    assertThat(owner.result(1, 40)).isEqualTo("outcome_unknown");
+    owner.node.loseAnswers(false);
+    assertThat(owner.result(1, 40)).isEqualTo("exists");
+    assertThat(owner.result(2, 50)).isEqualTo("created");
+    assertThat(owner.result(3, 11)).isEqualTo("policy_unavailable");
+
+    owner.node.stallDisk(false);
+    assertThat(owner.result(3, 11)).isEqualTo("policy_refused window_amount");
+    assertThat(owner.result(4, 10)).isEqualTo("created");
+    assertThat(ledger.debited()).isEqualTo(100);
+  }
+
+  @Test
   void aStaleOwnerThatStillChangesThePolicyCannotMakeTwoOfOneVersion() {
     Owner old = ownerWith(aDay(100));
     Owner next = owner();
