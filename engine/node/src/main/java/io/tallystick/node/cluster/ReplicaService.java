@@ -311,7 +311,7 @@ final class ReplicaService implements MemberService, AutoCloseable {
     journalReach.heard(standing.journalledHeight());
   }
 
-  /** The report for another node: this node's clock, the other's lead, and the journal position. */
+  /** The report for the other nodes: this node's clock and journal position. */
   MemberMessage.Standing standing() {
     return new MemberMessage.Standing(
         replica.node(), clock.report().steadyNanos(), journalReach.height());

@@ -93,7 +93,6 @@ public final class SimulatedNode {
       machine.disk().restoreFlips(SimulatedCheckpoints.BAD);
     }
     process().start();
-
     failure = null;
     life = null;
     note("start", process().life());

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A gateway in front of a group. It has {@code --peers}, or {@code --ledger} if requests are
+ * A gateway in front of a group. It has {@code --peers}, or {@code --ledger-url} if requests are
  * signed, since such nodes accept no forwarded bodies from a gateway.
  */
 final class GroupGateway implements AutoCloseable {

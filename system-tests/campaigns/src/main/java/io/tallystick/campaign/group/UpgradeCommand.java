@@ -60,7 +60,8 @@ public final class UpgradeCommand extends RunCommand {
 
   @Option(
       names = "--signed",
-      description = "Require signed requests. The gateway then has --ledger instead of --peers.")
+      description =
+          "Require signed requests. The gateway then has --ledger-url instead of --peers.")
   boolean signed;
 
   @Option(

@@ -61,7 +61,7 @@ final class GatewayMeasurement {
       String ledger = plan.urls().stream().map(URI::toString).collect(Collectors.joining(","));
       try (NodeProcess member =
               gateway(1, "--node", FIRST_GATEWAY, "--peers", plan.peers(Network.LOOPBACK));
-          NodeProcess relay = gateway(2, "--ledger", ledger)) {
+          NodeProcess relay = gateway(2, "--ledger-url", ledger)) {
         ways.put(Way.MEMBER, member);
         ways.put(Way.RELAY, relay);
         for (NodeProcess each : List.of(member, relay)) {

@@ -16,7 +16,7 @@ record GatewayRun(String scenario, Way way, int repetition, JsonNode figures) {
     LEADER("the leader"),
     FOLLOWER("a follower"),
     MEMBER("a gateway with `--peers`"),
-    RELAY("a gateway with `--ledger`");
+    RELAY("a gateway with `--ledger-url`");
 
     private final String words;
 

@@ -30,6 +30,6 @@ final class GatewayTableTest {
         .contains(
             "| bulk | the leader | 300 | 1.00 | 1.5 | 9.3 | 7.5 |",
             "| bulk | a follower | 150 | 0.50 | 1.5 | 9.3 | 15.0 |",
-            "| bulk | a gateway with `--ledger` | 150 | 0.50 |");
+            "| bulk | a gateway with `--ledger-url` | 150 | 0.50 |");
   }
 }
