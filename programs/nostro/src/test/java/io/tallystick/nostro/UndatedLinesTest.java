@@ -50,6 +50,20 @@ final class UndatedLinesTest {
     assertThat(BookingDaysTest.questions(bank)).isEqualTo(items);
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({"the balance goes back, 100, 50, CONFLICT 1", "the balance continues, 150, 107, ''"})
+  void anEqualLineUnderNewDatesIsNewOnlyIfTheBalanceShowsIt(
+      String name, int opening, long euros, String items) throws IOException {
+    TestBank bank = new TestBank(folder);
+    bank.passTo(2);
+    String second = TestBank.statement("1", opening, opening + 57, "1 C50 NORTH", "1 C7 NORTH");
+    bank.load(TestBank.withoutBookingDates(TestBank.statement("0", 100, 150, "0 C50 NORTH")));
+    bank.load(TestBank.withoutBookingDates(second));
+
+    assertThat(bank.has("NORTH")).isEqualTo(euros * 100);
+    assertThat(BookingDaysTest.questions(bank)).isEqualTo(items);
+  }
+
   private static String undated(String text) {
     List<String> words = List.of(text.split(" ", -1));
     Stream<String> lines =

@@ -40,25 +40,28 @@ final class UndatedRepeats {
                         + earlier));
   }
 
+  /** The previous day always counts, since a bank may give a repeat new dates. */
   private Optional<LocalDate> earlierDayWith(List<StoredLine> lines, LocalDate date) {
     Map<Long, List<StoredLine>> undated =
         lines.stream()
-            .filter(line -> line.earliestDay() < date.toEpochDay())
             .filter(line -> line.report().bookingDay() == Report.UNDATED)
-            .collect(Collectors.groupingBy(StoredLine::amountAndValueDay));
+            .collect(Collectors.groupingBy(StoredLine::amount));
+    LocalDate previous = days.lowerKey(date);
+    if (undated.isEmpty() || previous == null) {
+      return Optional.empty();
+    }
     long first =
         undated.values().stream()
             .flatMap(List::stream)
             .mapToLong(StoredLine::earliestDay)
-            .min()
-            .orElse(date.toEpochDay());
+            .reduce(previous.toEpochDay(), Math::min);
     return days.subMap(LocalDate.ofEpochDay(first), date).values().stream()
         .filter(
             earlier ->
                 earlier.booked().stream()
                     .anyMatch(
                         booked ->
-                            undated.getOrDefault(booked.amountAndValueDay(), List.of()).stream()
+                            undated.getOrDefault(booked.amount(), List.of()).stream()
                                 .anyMatch(line -> mayRepeat(line, booked))))
         .map(BookingDay::date)
         .findFirst();
