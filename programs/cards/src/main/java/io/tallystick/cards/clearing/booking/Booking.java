@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * An accepted presentment or reversal on its way into the ledger. Only its {@link BookingState}
@@ -39,8 +40,8 @@ final class Booking implements Judged {
    */
   final boolean isRoutedSale;
 
-  /** The network id of the original credit that it presents; 0 for none. */
-  final long creditId;
+  /** Of a routed card's refund, the network id of the request that it presents; 0 for none. */
+  final OptionalLong refundId;
 
   private BookingState state;
 
@@ -49,11 +50,19 @@ final class Booking implements Judged {
   }
 
   Booking(RecordTransfers transfers, boolean isRoutedSale, CardSide card) {
+    this(transfers, isRoutedSale, card, OptionalLong.empty());
+  }
+
+  private Booking(
+      RecordTransfers transfers, boolean isRoutedSale, CardSide card, OptionalLong refundId) {
     this.transfers = transfers;
     this.isRoutedSale = isRoutedSale;
-    this.creditId =
-        !isRoutedSale && card instanceof RoutedSale credit ? credit.key().networkId() : 0;
+    this.refundId = refundId;
     this.state = new Clearable(0, card);
+  }
+
+  static Booking ofRoutedRefund(RecordTransfers transfers, CardSide card, long networkId) {
+    return new Booking(transfers, /* isRoutedSale= */ false, card, OptionalLong.of(networkId));
   }
 
   Presentment record() {

@@ -20,6 +20,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -116,10 +117,11 @@ final class FileReport {
         .transaction()
         .ifPresent(one -> fees.add(one, record.amount(), transfers.issuer(), transfers.acquirer()));
     // The issuer ends its own hold by the network id, so it gets only one that was verified.
-    long networkId = booking.isRoutedSale ? result.note().networkId() : booking.creditId;
+    OptionalLong networkId =
+        booking.isRoutedSale ? OptionalLong.of(result.note().networkId()) : booking.refundId;
     out.accepted(
-        booking.isRoutedSale || booking.creditId != 0
-            ? transfers.with(record.withNetworkId(networkId))
+        networkId.isPresent()
+            ? transfers.with(record.withNetworkId(networkId.getAsLong()))
             : transfers,
         ledger.publicId(result.principal().id()),
         windows.windowOf(result.principal().timestampNs()));

@@ -87,24 +87,25 @@ final class FileRoutes {
     if (!(judged instanceof RecordTransfers transfers)) {
       return judged;
     }
-    if (namesCredit) {
-      return new Booking(
-          transfers, /* isRoutedSale= */ false, RoutedCredit.side(record, route.get().log()));
-    }
-    if (versions.isEmpty() || !record.kind().isDebit()) {
+    if (versions.isEmpty() || (route.isEmpty() && !bins.isRouted(record.card().first()))) {
       return new Booking(transfers);
+    }
+    if (!record.kind().isDebit()) {
+      return Booking.ofRoutedRefund(
+          transfers,
+          namesCredit ? RoutedCredit.side(record, route.get().log()) : new CardSide.AtIssuer(),
+          route.map(one -> one.log().key().networkId()).orElse(0L));
     }
     if (route.isPresent()) {
       return new Booking(
           transfers, /* isRoutedSale= */ true, new RoutedSale(record, route.get().log()));
     }
-    boolean isRouted = bins.isRouted(record.card().first());
     return new Booking(
         transfers,
-        isRouted,
-        isRouted && !References.of(record.fields()).isEmpty()
-            ? new CardSide.UnmatchedRouted()
-            : new CardSide.AtIssuer());
+        /* isRoutedSale= */ true,
+        References.of(record.fields()).isEmpty()
+            ? new CardSide.AtIssuer()
+            : new CardSide.UnmatchedRouted());
   }
 
   /** A former issuer has no use for a token under the key of the range's new one. */

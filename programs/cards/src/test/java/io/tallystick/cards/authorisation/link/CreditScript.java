@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * lines. Credits count from 1, in the order of their first messages:
  *
  * <pre>
- * clear KIND:AMOUNT[:id=N|code=N|rrn=N|usd]… -> RESULT…   A's next file
+ * clear KIND:AMOUNT[:id=N|code=N|rrn=N|stray=N|usd]… -> RESULT…   A's next file
  * credits AMOUNT (reserved) | tasks AMOUNT… (of expired credits) | release N | positions OF_A OF_B
  * pay-in AMOUNT | pay-out AMOUNT -> RESULT | suspend
  * </pre>
@@ -179,6 +179,7 @@ final class CreditScript {
       String[] pair = word.split("=", -1);
       switch (pair[0]) {
         case "id" -> record.set(Field.NETWORK_ID, "" + credit(pair[1]).key().networkId());
+        case "stray" -> record.set(Field.NETWORK_ID, "" + (credit(pair[1]).key().networkId() + 1));
         case "code" -> record.set(Field.AUTHORISATION, credit(pair[1]).first().authorisationCode());
         case "rrn" -> record.set(Field.RRN, credit(pair[1]).message().origin().rrn().strip());
         default -> record.set(Field.CURRENCY, "USD");

@@ -167,6 +167,14 @@ class OriginalCreditsTest {
   }
 
   @Test
+  void aRefundKeepsOnlyANetworkIdThatItsCardHas() {
+    CreditScript script = new CreditScript(folder);
+    script.play("approved a 600 3=200000; clear refund:600:id=1 refund:5:stray=1 -> ok ok");
+
+    assertThat(script.forwardedIds()).containsExactly(script.credit("1").key().networkId(), 0L);
+  }
+
+  @Test
   void membersAndOperatorsCanTraceTheRepaymentOfAReleasedCredit() throws IOException {
     CreditScript script = new CreditScript(folder);
     script.play("approved a 600 3=260000; clear refund:100:id=1 -> ok; pass P8D; release 1");
