@@ -293,8 +293,24 @@ final class DayDecisionsTest {
 
     String day =
         bank.money.ids().itemName(TestBank.NOSTRO.name() + "/day/" + TestBank.DAY.plusDays(1));
-    approve(bank.decisions().accept(day, List.of("S3")));
+    PaymentOutcome request = bank.decisions().accept(day, List.of("S3"));
+    assertThat(bank.evidence()).doesNotContain("Warning");
+    approve(request);
     bank.assertReconciled(66_00, 0);
+  }
+
+  @Test
+  void theApproverReadsWhyTheLinesToBookWereHeld() throws IOException {
+    bank.passTo(1);
+    bank.load(TestBank.withoutBookingDates(statement("0", 100, 150, "0 C50 NORTH")));
+    bank.load(TestBank.withoutBookingDates(statement("1", 100, 157, "1 C50 NORTH", "1 C7 NORTH")));
+
+    bank.decisions()
+        .accept(
+            bank.money.ids().itemName(TestBank.NOSTRO.name() + "/day/" + TestBank.DAY.plusDays(1)),
+            List.of());
+
+    assertThat(bank.evidence()).contains("Warning: S2", "may repeat those of " + TestBank.DAY);
   }
 
   @Test

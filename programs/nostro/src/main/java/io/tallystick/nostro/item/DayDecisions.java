@@ -141,6 +141,11 @@ final class DayDecisions {
 
   private List<String> warnings(DayDifference difference) {
     List<String> lines = new ArrayList<>();
+    books
+        .days()
+        .question(day.date())
+        .filter(question -> onlyAdds(difference, question))
+        .ifPresent(question -> lines.add("Warning: " + question.what() + '.'));
     if (difference.named().stream().map(part -> part.statement().format()).distinct().count() > 1
         && !difference.toBook().isEmpty()) {
       lines.add(
@@ -155,6 +160,15 @@ final class DayDecisions {
           "Warning: a named statement lacks pages that are stored. A page that a correction leaves unchanged is stored only once: name it too.");
     }
     return lines;
+  }
+
+  /** Whether it books the lines in question beside all others, which doubles any repeat. */
+  private static boolean onlyAdds(DayDifference difference, BookingDay.Question question) {
+    Set<StoredLine> toBook = Set.copyOf(difference.toBook());
+    return difference.toReverse().isEmpty()
+        && question.newcomer().stream()
+            .flatMap(part -> part.lines().stream())
+            .anyMatch(toBook::contains);
   }
 
   /**
