@@ -14,6 +14,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -21,6 +23,9 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ClientCommandsTest {
   private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -70,6 +75,22 @@ final class ClientCommandsTest {
         "1",
         "--value-date",
         "1993-01-31");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'version': 0, 'windows': []}, 'transfer_max': 5}",
+        "{'version': 0} {'frozen': true}",
+        "{'version': 0, 'transfer_max': 5, 'transfer_max': 500}"
+      })
+  void aPolicyFileIsReadWholeOrRefused(String text, @TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("policy.json"), text.replace('\'', '"'));
+
+    CliRun set = run("policy", "set", "vault", "--file", file.toString(), "--json");
+
+    assertThat(set.exitCode()).isNotZero();
+    assertThat(set.err()).contains("json_malformed", "policy.json is not valid JSON");
   }
 
   @Test

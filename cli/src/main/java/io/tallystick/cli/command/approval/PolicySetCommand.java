@@ -1,13 +1,16 @@
 package io.tallystick.cli.command.approval;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tallystick.api.error.ApiError;
+import io.tallystick.api.format.Json;
 import io.tallystick.cli.command.common.ClientCommand;
 import io.tallystick.cli.view.PolicyView;
 import io.tallystick.client.ApiClient;
-import io.tallystick.client.Json;
 import io.tallystick.client.LedgerClient;
 import io.tallystick.client.Ledgers;
 import io.tallystick.options.WaitingOption;
@@ -117,11 +120,16 @@ public final class PolicySetCommand extends ClientCommand {
                 "distinct_participants"));
   }
 
+  /** A lenient parser would drop the limits after a stray brace, or one of two equal fields. */
   private JsonNode policy() throws IOException {
-    JsonNode policy = Json.parseOrNull(Files.readAllBytes(file));
-    if (policy == null) {
-      throw ApiError.JSON_MALFORMED.error(file + " is not valid JSON.");
+    try {
+      return Json.mapper()
+          .reader()
+          .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+          .readTree(Files.readAllBytes(file));
+    } catch (JsonProcessingException e) {
+      throw ApiError.JSON_MALFORMED.error(file + " is not valid JSON: " + e.getOriginalMessage());
     }
-    return policy;
   }
 }
