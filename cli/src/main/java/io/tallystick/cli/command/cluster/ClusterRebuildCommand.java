@@ -73,6 +73,7 @@ public final class ClusterRebuildCommand extends ClusterWork {
           }
           Shorthands.recover(launcher.get(), options, console(), output);
         });
+    err().println("The other nodes of a local cluster require no recovery: they copy the data.");
     err().println("Next: ./tallystick cluster start" + dataShown());
     return ExitCode.DONE;
   }

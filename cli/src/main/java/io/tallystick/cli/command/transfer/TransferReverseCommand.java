@@ -87,7 +87,9 @@ public final class TransferReverseCommand extends ClientCommand {
       JsonNode transfer = api.get("/v1/transfers/" + ApiClient.encode(id("transfer", id)));
       long rest = transfer.path("amount").asLong() - transfer.path("reversed_amount").asLong();
       String left = inUnits(api, Long.toString(rest));
-      throw refusal.withMessage(
+      throw TallystickException.of(
+          refusal.kind(),
+          refusal.code(),
           refusal.is(ApiError.REVERSAL_EXCEEDS_REST)
               ? "--amount %s: only %s is left to reverse".formatted(amount, left)
               : "--amount %s: the transfer's last possible reversal must return all that is left, %s"
