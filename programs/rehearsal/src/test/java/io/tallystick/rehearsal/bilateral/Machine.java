@@ -15,6 +15,7 @@ import io.tallystick.fx.bilateral.rules.Wait;
 import io.tallystick.fx.trades.load.DeskRules;
 import io.tallystick.nostro.money.MemberMoney;
 import io.tallystick.nostro.order.PayOut;
+import io.tallystick.options.InternalErrors;
 import io.tallystick.options.Invocation;
 import io.tallystick.program.cli.Attempts;
 import io.tallystick.program.cli.ProgramContext;
@@ -196,7 +197,12 @@ final class Machine {
         new ProgramContext(
             new Invocation(out, out, Map.of("USER", "clerk"), world.folder.resolve(name), clock),
             options -> connection);
-    int exitCode = FxCommandLine.create(context).executeInsideServer(List.of(line.split(" ")));
+    int exitCode;
+    try {
+      exitCode = FxCommandLine.create(context).executeInsideServer(List.of(line.split(" ")));
+    } catch (Connection.Killed killed) {
+      exitCode = InternalErrors.EXIT_CODE;
+    }
     String output = connection.isDead() ? "(killed)" : written.toString().strip();
     world.log("%s $ fx %s: %s", name, line, output);
     Check.WINDS_UP.that(

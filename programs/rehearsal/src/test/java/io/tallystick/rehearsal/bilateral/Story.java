@@ -1,5 +1,6 @@
 package io.tallystick.rehearsal.bilateral;
 
+import io.tallystick.fx.bilateral.book.Fixing;
 import io.tallystick.fx.bilateral.desk.BilateralDesk;
 import io.tallystick.fx.bilateral.tasks.BilateralTask;
 import io.tallystick.fx.bilateral.tasks.BilateralTasks;
@@ -139,7 +140,8 @@ final class Story {
     return site.hasReadAll()
         && site.ledger.waiting().isEmpty()
         && !site.ledger.holdsPayOuts()
-        && site.machine.server().desk.orders().open().isEmpty()
+        // A refund has no task in its first five days.
+        && site.machine.server().desk.settlements().fixings().noneMatch(Fixing::isOpen)
         && site.machine.server().desk.fixingRules().drafts().stream()
             .noneMatch(one -> one.isSettledHere());
   }

@@ -28,6 +28,10 @@ import java.util.stream.Stream;
 final class Tally {
   private final Map<FixingName, Fixed> fixings = new LinkedHashMap<>();
   private final List<ReceiptEvent.Applied> applied = new ArrayList<>();
+
+  /** By the bank's entry, its amount without a sign. */
+  private final Map<String, Long> booked = new HashMap<>();
+
   private final Set<String> reversed = new HashSet<>();
 
   /** By counterparty and currency: the debits that two people have written off or claimed back. */
@@ -124,7 +128,8 @@ final class Tally {
   }
 
   private void count(ReceiptEvent event, Instant at) {
-    if (event instanceof ReceiptEvent.Booked) {
+    if (event instanceof ReceiptEvent.Booked entry) {
+      booked.put(event.receipt(), entry.amount().size());
       reversed.remove(event.receipt());
     } else if (event instanceof ReceiptEvent.Undone) {
       reversed.add(event.receipt());
@@ -137,7 +142,7 @@ final class Tally {
           Math.min(part.amount().size(), unsettled(get(part.fixing()), currency(part.amount())));
       applied.add(
           new ReceiptEvent.Applied(part.receipt(), part.fixing(), part.amount().sized(size)));
-    } else if (event instanceof ReceiptEvent.Repaid repaid) {
+    } else if (event instanceof ReceiptEvent.Repaid repaid && isLeft(repaid)) {
       fixings.put(repaid.terms().fixing(), new Fixed(repaid.terms(), at));
       Amount amount = repaid.terms().amounts().get(0);
       unowed.merge(
@@ -148,6 +153,18 @@ final class Tally {
           Math.max(0, -off.amount().minor()),
           Long::sum);
     }
+  }
+
+  /** An approval may come after the entry has settled something else, and then repays nothing. */
+  private boolean isLeft(ReceiptEvent.Repaid repaid) {
+    long used =
+        applied.stream()
+            .filter(part -> part.receipt().equals(repaid.receipt()))
+            .filter(part -> fixings.containsKey(part.fixing()))
+            .mapToLong(part -> part.amount().size())
+            .sum();
+    return booked.getOrDefault(repaid.receipt(), Long.MAX_VALUE) - used
+        >= repaid.terms().amounts().get(0).size();
   }
 
   /** The part of a payable or receivable that money has settled. */
