@@ -7,6 +7,7 @@ import io.tallystick.cards.app.console.CardsPages;
 import io.tallystick.cards.settlement.bank.CardBank;
 import io.tallystick.fx.app.cli.FxCommandLine;
 import io.tallystick.fx.app.cli.PagesOfDesk;
+import io.tallystick.options.InternalErrors;
 import io.tallystick.options.Invocation;
 import io.tallystick.options.grammar.CommandRunner;
 import io.tallystick.program.cli.ProgramContext;
@@ -231,6 +232,10 @@ final class Office {
           case FX -> FxCommandLine.create(context);
           case QUEUE -> QueueCommandLine.create(context);
         };
-    return world.as(program, () -> commands.executeInsideServer(words.subList(1, words.size())));
+    try {
+      return world.as(program, () -> commands.executeInsideServer(words.subList(1, words.size())));
+    } catch (Connection.Killed killed) {
+      return InternalErrors.EXIT_CODE;
+    }
   }
 }
