@@ -61,8 +61,9 @@ final class ClusterRunTest {
     Node healthy = new Node();
     Node freezing =
         new Node() {
+          /** Synchronized, or the 20th transfer could see the count of the 21st. */
           @Override
-          public String apply(ScriptedServer.Request request) {
+          public synchronized String apply(ScriptedServer.Request request) {
             String response = super.apply(request);
             return transfers.get() > 20 ? ScriptedServer.SILENCE : response;
           }
