@@ -11,11 +11,11 @@ public enum ItemKind {
   /** A booked payment that the statement of its day lacks. */
   UNCONFIRMED("match or dismiss"),
   /** The booked lines do not lead to a closing balance, or a number, page or day is skipped. */
-  GAP("load, or else assign"),
+  GAP("import, or else assign"),
   /** A day whose statements contradict or may repeat each other. */
   CONFLICT("dismiss or accept"),
   /** A statement that lacks pages, or whose load was interrupted. */
-  INCOMPLETE("load, or else dismiss"),
+  INCOMPLETE("import, or else dismiss"),
   /** A payment order whose fate is in doubt. */
   ORDER("reject or confirm"),
   /** Members' money differs from the bank's balance by more than all other items. */

@@ -35,7 +35,7 @@ public record OpenItem(
   /** The commands that end it. A debit has no payer to return it to. */
   public String commands() {
     if (kind == ItemKind.GAP && amount == 0) {
-      return "load, or else assign or dismiss";
+      return "import, or else assign or dismiss";
     }
     return kind == ItemKind.UNIDENTIFIED && amount < 0 ? "assign or match" : kind.commands();
   }
