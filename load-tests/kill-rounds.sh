@@ -56,6 +56,8 @@ start_ledger() {
       fail "the cluster did not start: $(tail -n 3 node.log)"
     return
   fi
+  # The new process may open its log only after the first check, which would then find the previous start.
+  : >node.log
   "$launcher" start --without-cassandra --data ledger --port "$port" \
     --peers "1=127.0.0.1:$((port + 1))" >node.log 2>&1 &
   node=$!
