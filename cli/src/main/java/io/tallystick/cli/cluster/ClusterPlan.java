@@ -41,8 +41,9 @@ public record ClusterPlan(
    */
   public static final String HEAP_DEFAULT = "1g";
 
-  private static final String HEAP_AT_START = "-Xms256m";
-  private static final Pattern JVM = Pattern.compile(HEAP_AT_START + " -Xmx(\\S+) ?(.*)");
+  /** The stored options. 0.8 stored an initial size too, which now follows the machine. */
+  private static final Pattern JVM = Pattern.compile("(?:-Xms256m )?-Xmx(\\d+[kKmMgG]) ?(.*)");
+
   private static final String LOOPBACK = "127.0.0.1";
 
   /** The file of a new cluster whose processes have not started. */
@@ -94,7 +95,9 @@ public record ClusterPlan(
   static Launcher forNodes(Launcher launcher, String stored) {
     Matcher parts = JVM.matcher(stored);
     return parts.matches()
-        ? launcher.withClusterHeap(jvm(parts.group(1), "")).withJavaOptions(List.of(parts.group(2)))
+        ? launcher
+            .withClusterHeap(String.join(" ", NodeHeap.options(parts.group(1))))
+            .withJavaOptions(List.of(parts.group(2)))
         : launcher.withJavaOptions(List.of(stored));
   }
 
@@ -109,7 +112,7 @@ public record ClusterPlan(
   }
 
   private static String jvm(String largest, String more) {
-    return (HEAP_AT_START + " -Xmx" + largest + " " + more).strip();
+    return ("-Xmx" + largest + " " + more).strip();
   }
 
   private static TallystickException differs(

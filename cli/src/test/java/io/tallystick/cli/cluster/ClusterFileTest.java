@@ -17,6 +17,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ClusterFileTest {
@@ -34,22 +35,37 @@ final class ClusterFileTest {
     assertThat(file.peers().toString())
         .isEqualTo("1=127.0.0.1:9010,2=127.0.0.1:9011,3=127.0.0.1:9012");
     assertThat(file.cassandra().address()).isEqualTo(CassandraChoice.external("127.0.0.1", 9_020));
-    assertThat(file.javaOptions()).isEqualTo("-Xms256m -Xmx800m -Da=b");
+    assertThat(file.javaOptions()).isEqualTo("-Xmx800m -Da=b");
   }
 
   @Test
   void aSecondStartKeepsHeapAndOptionsThatItDoesNotName() {
     ClusterFile file = PLAN.newFile();
-    assertThat(again(file, Optional.empty(), "")).isEqualTo("-Xms256m -Xmx800m -Da=b");
-    assertThat(again(file, Optional.of("2g"), "")).isEqualTo("-Xms256m -Xmx2g -Da=b");
-    assertThat(again(file, Optional.empty(), "-Dc=d -De")).isEqualTo("-Xms256m -Xmx800m -Dc=d -De");
+    assertThat(again(file, Optional.empty(), "")).isEqualTo("-Xmx800m -Da=b");
+    assertThat(again(file, Optional.of("2g"), "")).isEqualTo("-Xmx2g -Da=b");
+    assertThat(again(file, Optional.empty(), "-Dc=d -De")).isEqualTo("-Xmx800m -Dc=d -De");
   }
 
-  @Test
-  void nodesGetTheClustersHeapApartFromTheUsersOptions() {
-    assertThat(ClusterPlan.forNodes(Launcher.in(root), PLAN.newFile().javaOptions()).environment())
-        .containsEntry("TALLYSTICK_CLUSTER_HEAP", "-Xms256m -Xmx800m")
+  @ParameterizedTest
+  @ValueSource(strings = {"-Xmx800m -Da=b", "-Xms256m -Xmx800m -Da=b"})
+  void nodesGetTheClustersHeapApartFromTheUsersOptions(String stored) {
+    assertThat(ClusterPlan.forNodes(Launcher.in(root), stored).environment())
+        .containsEntry("TALLYSTICK_CLUSTER_HEAP", String.join(" ", NodeHeap.options("800m")))
         .containsEntry("TALLYSTICK_JAVA_OPTS", "-Da=b");
+  }
+
+  @ParameterizedTest(name = "{1} of {0} GiB")
+  @CsvSource({
+    "2, 1g, 256m",
+    "8, 1g, 682m",
+    "24, 1g, 1g",
+    "24, 800M, 800M",
+    "64, 6g, 1024m",
+    "2, 200m, 200m"
+  })
+  void theInitialHeapFollowsTheMachine(long memoryGib, String largest, String initial) {
+    assertThat(NodeHeap.options(largest, memoryGib << 30))
+        .containsExactly("-Xms" + initial, "-Xmx" + largest);
   }
 
   private String again(ClusterFile file, Optional<String> heap, String javaOptions) {

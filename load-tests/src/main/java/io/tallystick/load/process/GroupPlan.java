@@ -5,6 +5,7 @@ import io.tallystick.base.process.Ports;
 import io.tallystick.cli.cluster.ClusterFolder;
 import io.tallystick.cli.cluster.ClusterPlan;
 import io.tallystick.cli.cluster.ClusterPorts;
+import io.tallystick.cli.cluster.NodeHeap;
 import io.tallystick.protocol.key.SigningKey;
 import io.tallystick.protocol.signature.RequestSigner;
 import java.net.URI;
@@ -34,7 +35,7 @@ public record GroupPlan(
     Optional<Path> tls) {
   /** JVM options that {@code ./tallystick cluster start} gives its nodes. */
   public static final List<String> CLUSTER_JAVA_OPTIONS =
-      List.of("-Xms256m", "-Xmx" + ClusterPlan.HEAP_DEFAULT);
+      NodeHeap.options(ClusterPlan.HEAP_DEFAULT);
 
   /** JVM options that prevent elections on a busy machine while the leader is alive. */
   public static final List<String> PATIENT_ELECTIONS =

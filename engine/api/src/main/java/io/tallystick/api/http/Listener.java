@@ -25,9 +25,6 @@ public final class Listener {
 
   private static final int BACKLOG = 1_024;
 
-  /** Maximum number of I/O threads; long tasks run on other threads. */
-  private static final int THREADS_MAX = 4;
-
   private static final long THREADS_END_MS = 1_000;
   private static final long POLL_MS = 5;
 
@@ -55,8 +52,7 @@ public final class Listener {
    * processors from the stages that each request waits for, and wake up for fewer responses each.
    */
   public static EventLoopGroup newThreads() {
-    int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-    return newThreads(Math.min(threads, THREADS_MAX), "http");
+    return newThreads(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), "http");
   }
 
   /** Creates a single thread, for a port with few connections. */
