@@ -34,7 +34,7 @@ class GroupSmokeTest {
   private static void assertDistinct(ThreadNames threads) {
     assertThat(threads.kinds())
         .contains("akka-default", "akka-internal", "akka-cluster", "akka-selector", "http")
-        .contains("ring-ingress", "ring-apply", "ring-seal", "raft-actor", "raft-log")
+        .contains("ring-ingress", "ring-apply", "ring-seal", "raft-log")
         .contains("journal-writer", "journal-cql", "cassandra-io");
     assertThat(threads.names())
         .filteredOn(name -> name.matches("(tallystick|pool|Thread)-.*"))

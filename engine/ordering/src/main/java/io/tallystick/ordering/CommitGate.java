@@ -11,6 +11,7 @@ final class CommitGate {
   private volatile long taken;
   private volatile boolean stopped;
   private volatile Thread waiter;
+  private volatile Runnable onAdvance = () -> {};
 
   long committed() {
     return committed;
@@ -25,9 +26,14 @@ final class CommitGate {
     taken = index;
   }
 
+  void onAdvance(Runnable listener) {
+    onAdvance = listener;
+  }
+
   void advance(long index) {
     committed = index;
     wake();
+    onAdvance.run();
   }
 
   void stop() {

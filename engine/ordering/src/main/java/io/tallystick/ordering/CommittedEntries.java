@@ -12,6 +12,17 @@ public interface CommittedEntries extends AutoCloseable {
    */
   CommittedEntry take(long timeoutNanos) throws InterruptedException;
 
+  /** The next entry; null unless it is settled and still in memory. Never blocks. */
+  default CommittedEntry takeFromMemory() {
+    return null;
+  }
+
+  /**
+   * Sets the only listener for settled entries. It runs within the ordering actor, and must not
+   * block.
+   */
+  default void onSettled(Runnable listener) {}
+
   /**
    * When an entry that was just taken reached this replica's own disk, as {@link
    * System#nanoTime()}. Only for metrics, and only meaningful for this replica's own proposals.

@@ -22,7 +22,21 @@ final class CommittedStream implements CommittedEntries {
     if (closed || !state.gate.await(next, timeoutNanos)) {
       return null;
     }
-    LogEntry entry = reader.read(next, state.gate.committed());
+    return taken(reader.read(next, state.gate.committed()));
+  }
+
+  @Override
+  public CommittedEntry takeFromMemory() {
+    LogEntry entry = hasNext() ? state.store.recent(next) : null;
+    return entry == null ? null : taken(entry);
+  }
+
+  @Override
+  public void onSettled(Runnable listener) {
+    state.gate.onAdvance(listener);
+  }
+
+  private CommittedEntry taken(LogEntry entry) {
     state.gate.take(next);
     next++;
     return new CommittedEntry(
@@ -53,6 +67,7 @@ final class CommittedStream implements CommittedEntries {
   public void close() {
     if (!closed) {
       closed = true;
+      state.gate.onAdvance(() -> {});
       state.consumerOpen.set(false);
     }
   }

@@ -17,7 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs a replica. It only routes: the core makes the decisions, the log store handles files. It
- * never blocks, so ticks continue during a slow fsync.
+ * runs on its senders' threads, so it must never block or read a file, and neither must its
+ * listeners.
  */
 final class OrderingActor extends AbstractBehavior<OrderingCommand> {
   private static final Logger LOG = LoggerFactory.getLogger(OrderingActor.class);

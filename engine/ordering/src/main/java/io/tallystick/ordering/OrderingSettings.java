@@ -29,8 +29,6 @@ public record OrderingSettings(
     long inFlightBytesMax,
     int closeTimeoutMs,
     int barrierTimeoutMs) {
-  /** Path of the dispatcher in the actor system's configuration; it has a single thread. */
-  public static final String DISPATCHER = "tallystick.ordering.dispatcher";
 
   /** A single-member group with default limits. */
   public static OrderingSettings single(String group) {

@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -46,6 +47,8 @@ import java.util.function.Supplier;
  * threads), after a read barrier.
  */
 public final class EngineQueries implements Queries, AutoCloseable {
+  private static final long SEAL_WAIT_MS = 100;
+
   private final UUID groupId;
   private final Pipelines pipelines;
   private final ReadThreads threads;
@@ -125,6 +128,15 @@ public final class EngineQueries implements Queries, AutoCloseable {
     return consistency == Consistency.LOCAL
         ? CompletableFuture.completedFuture(here())
         : pipelines.appliedBarrier().thenApply(index -> here());
+  }
+
+  @Override
+  public CompletionStage<?> sealSettled() {
+    return pipelines
+        .sealedThroughSettled()
+        .exceptionally(failed -> null)
+        .toCompletableFuture()
+        .completeOnTimeout(null, SEAL_WAIT_MS, TimeUnit.MILLISECONDS);
   }
 
   /** Read the sealed height first, since it must not exceed the reported applied height. */

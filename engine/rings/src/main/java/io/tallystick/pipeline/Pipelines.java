@@ -1,11 +1,13 @@
 package io.tallystick.pipeline;
 
+import com.lmax.disruptor.BlockingWaitStrategy;
 import com.lmax.disruptor.WaitStrategy;
 import com.lmax.disruptor.YieldingWaitStrategy;
 import io.tallystick.base.DaemonThreads;
 import io.tallystick.base.TallystickException;
 import io.tallystick.batch.BatchHeader;
 import io.tallystick.ledger.LedgerReads;
+import io.tallystick.ordering.CommittedEntries;
 import io.tallystick.participant.MemberDirectory;
 import io.tallystick.pipeline.clock.StampClock;
 import io.tallystick.pipeline.commit.ApplyThreadRead;
@@ -23,7 +25,6 @@ import io.tallystick.pipeline.leader.Duty;
 import io.tallystick.pipeline.leader.DutySwitch;
 import io.tallystick.pipeline.leader.Leadership;
 import io.tallystick.pipeline.thread.FatalFailure;
-import io.tallystick.pipeline.thread.ParkingWaitStrategy;
 import io.tallystick.pipeline.thread.RingThreads;
 import io.tallystick.settlement.HoldShares;
 import io.tallystick.settlement.SettlementError;
@@ -58,7 +59,7 @@ public final class Pipelines implements AutoCloseable {
   private final CommitRing commitRing;
   private final IngressRing ingress;
   private final CommitFeeder feeder;
-  private final Thread feederThread;
+
   private final ScheduledExecutorService background;
   private final CompletableFuture<Void> leading = new CompletableFuture<>();
   private final DutySwitch duties = new DutySwitch();
@@ -109,13 +110,21 @@ public final class Pipelines implements AutoCloseable {
             threads,
             stages.batcher,
             failures);
-    feeder = new CommitFeeder(parts.ordering().committed(logIndex), commitRing, failures);
-    feederThread = new DaemonThreads("commit-feeder").newThread(feeder);
-    feederThread.start();
+    feeder = startFeeder(logIndex);
     failures.failed().exceptionally(this::stopTaking);
     parts.ordering().failure().whenComplete((ignored, problem) -> reportIfAny(problem));
     stages.leadWith(parts.admission(), duties, new TakingOver());
     background.scheduleWithFixedDelay(this::tick, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
+  }
+
+  private CommitFeeder startFeeder(long logIndex) {
+    CommittedEntries entries = parts.ordering().committed(logIndex);
+    CommitFeeder started =
+        new CommitFeeder(entries, commitRing, failures, stages::leads, stages::isAwaited);
+    stages.appliedIndex.onAwaited(started::offer);
+    stages.sealedIndex.onAwaited(started::offer);
+    started.start();
+    return started;
   }
 
   private void sealed(BatchHeader header, byte[] headerBytes, byte[] hash) {
@@ -126,7 +135,7 @@ public final class Pipelines implements AutoCloseable {
   }
 
   private static WaitStrategy wait(PipelineSettings settings) {
-    return settings.spinning() ? new YieldingWaitStrategy() : new ParkingWaitStrategy();
+    return settings.spinning() ? new YieldingWaitStrategy() : new BlockingWaitStrategy();
   }
 
   private void reportIfAny(Throwable problem) {
@@ -296,6 +305,11 @@ public final class Pipelines implements AutoCloseable {
     return read(stages.sealedIndex, stages.appliedIndex.index());
   }
 
+  /** Completes when everything that this node knows to be settled is in the local files. */
+  public CompletionStage<Long> sealedThroughSettled() {
+    return read(stages.sealedIndex, parts.ordering().status().commitIndex());
+  }
+
   private CompletionStage<Long> read(Milestone passed, long index) {
     return passed.reached(index, parts.settings().stages().readsWaitingMax());
   }
@@ -316,7 +330,7 @@ public final class Pipelines implements AutoCloseable {
     background.shutdown();
     // Responses are sent before their batch is in the index and the files, which are closed next.
     boolean idle =
-        await(() -> !feederThread.isAlive() && commitRing.isEmpty() && background.isTerminated());
+        await(() -> feeder.hasStopped() && commitRing.isEmpty() && background.isTerminated());
     commitRing.close();
     if (idle) {
       stages.checkpoints.giveUp();

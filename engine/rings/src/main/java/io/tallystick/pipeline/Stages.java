@@ -4,6 +4,7 @@ import io.tallystick.batch.Sealer;
 import io.tallystick.ledger.LedgerView;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.members.GroupFormat;
+import io.tallystick.ordering.raft.Role;
 import io.tallystick.participant.MemberDirectory;
 import io.tallystick.persistence.segment.SealedBatchStore;
 import io.tallystick.pipeline.checkpoint.CheckpointScheduler;
@@ -167,6 +168,15 @@ final class Stages {
         room,
         parts.format(),
         parts.salts());
+  }
+
+  /** Whether a caller waits for an entry to be applied or sealed. */
+  boolean isAwaited() {
+    return appliedIndex.isAwaited() || sealedIndex.isAwaited();
+  }
+
+  boolean leads() {
+    return parts.ordering().status().role() == Role.LEADER;
   }
 
   /** Whether an empty batch is due, because a journal unit is open or a hold has expired. */

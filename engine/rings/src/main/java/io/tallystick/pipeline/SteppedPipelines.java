@@ -5,8 +5,10 @@ import io.tallystick.base.CommonError;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.ordering.CommittedEntries;
+import io.tallystick.ordering.CommittedEntry;
 import io.tallystick.participant.MemberDirectory;
 import io.tallystick.pipeline.commit.CommitSlot;
+import io.tallystick.pipeline.commit.Lumps;
 import io.tallystick.pipeline.error.RingError;
 import io.tallystick.pipeline.ingress.Admission;
 import io.tallystick.pipeline.ingress.IngressSlot;
@@ -34,8 +36,14 @@ public final class SteppedPipelines {
   private final Deque<IngressSlot> waiting = new ArrayDeque<>();
   private final Stages stages;
   private final CommittedEntries entries;
+  private final Lumps lumps;
+
+  // Numbers of entries that have passed each step.
+  private long published;
+  private long inEndedLumps;
   private long applied;
   private long sealed;
+
   private boolean tickDue;
 
   /** Builds both pipelines. They lead when this replica becomes leader. */
@@ -62,9 +70,32 @@ public final class SteppedPipelines {
                 (header, headerBytes, hash) -> parts.watcher().sealed(header, hash)),
             failures);
     entries = parts.ordering().committed(parts.recovered().logIndex());
+    lumps =
+        new Lumps(
+            parts.slots().count(), new Slots(), stages::leads, stages::isAwaited, parts.nanoTime());
     admission.set(
         Admission.Watcher.LEADERSHIP, RingError.STARTING.retry("the node is starting", 1_000));
     stages.leadWith(admission, new DutySwitch(), new TakingOver());
+  }
+
+  private final class Slots implements Lumps.Ring {
+    @Override
+    public boolean tryPublish(CommittedEntry entry) {
+      boolean hasRoom = hasFreeSlot();
+      if (hasRoom) {
+        parts.slots().slot(published++).set(entry);
+      }
+      return hasRoom;
+    }
+
+    @Override
+    public void endLump() {
+      inEndedLumps = published;
+    }
+  }
+
+  private boolean hasFreeSlot() {
+    return published - sealed < parts.slots().count();
   }
 
   private final class TakingOver implements Leadership.Result {
@@ -127,33 +158,44 @@ public final class SteppedPipelines {
     }
   }
 
-  /** Whether a settled entry is waiting and has a slot, or a checkpoint has pages to copy. */
-  public boolean canApply() {
-    return (entries.hasNext() && applied - sealed < parts.slots().count())
-        || stages.checkpoints.isCopying();
+  /** Whether {@link #feed} has work and would not wait. */
+  public boolean canFeed() {
+    return (entries.hasNext() || lumps.isDue()) && hasFreeSlot();
   }
 
-  /** Applies the next settled entry, or copies some pages of a checkpoint. */
-  public void apply() {
-    boolean next = entries.hasNext() && applied - sealed < parts.slots().count();
-    CommitSlot slot = parts.slots().slot(applied);
-    if (!next) {
-      stages.checkpoints.copySlice();
-      return;
-    }
+  /** Passes settled entries on to the slots, as far as they are due. */
+  public void feed() {
+    lumps.advance(this::nextSettled);
+  }
+
+  private CommittedEntry nextSettled() {
     try {
-      slot.set(entries.take(0));
+      return entries.hasNext() ? entries.take(0) : null;
     } catch (InterruptedException e) {
       throw CommonError.INTERRUPTED.as(ErrorKind.INTERNAL).error("a step never waits", e);
     }
+  }
+
+  /** Whether an entry waits in its slot, or a checkpoint has pages to copy. */
+  public boolean canApply() {
+    return applied < published || stages.checkpoints.isCopying();
+  }
+
+  /** Applies the next entry, or copies some pages of a checkpoint. */
+  public void apply() {
+    if (applied == published) {
+      stages.checkpoints.copySlice();
+      return;
+    }
+    CommitSlot slot = parts.slots().slot(applied);
     stages.apply.onEvent(slot, applied, true);
     applied++;
     parts.watcher().applied(slot.entry, slot.height, slot.output);
   }
 
-  /** Whether an applied entry is waiting to be sealed. */
+  /** Whether an applied entry is waiting to be sealed, and its lump has ended. */
   public boolean canSeal() {
-    return sealed < applied;
+    return sealed < Math.min(applied, inEndedLumps);
   }
 
   /** Seals the oldest applied entry. */

@@ -27,6 +27,9 @@ final class Faults {
 
   private static final long[] WRONG_NANOS = {15_000 * MS, 8 * HOUR_NANOS, 365 * 24 * HOUR_NANOS};
 
+  /** Until both sides have left a silent link: twice the longest election timeout, and a round. */
+  private static final long LINK_SILENT_NANOS_MAX = 1_250 * MS;
+
   /** One in this many crashes only kills the process; the others are power losses. */
   private static final int KILLED_SHARE = 4;
 
@@ -145,6 +148,7 @@ final class Faults {
       case PARTITION -> network.partition(false);
       case ONE_SIDED_PARTITION -> network.partition(true);
       case ISOLATED_NODE -> network.isolate(leaderOr(at));
+      case SILENT_DIRECT_LINK -> network.silenceDirectLinks(leaderOr(at), LINK_SILENT_NANOS_MAX);
       case CRASH -> crash(random.nextBoolean() ? leaderOr(at) : at);
       case CRASH_OF_ALL -> crashAll();
       case POWER_LOSS_IN_THE_MIDDLE -> losePowerSoon(node);

@@ -1,10 +1,10 @@
 package io.tallystick.load.micro;
 
+import com.lmax.disruptor.BlockingWaitStrategy;
 import com.lmax.disruptor.RingBuffer;
 import com.lmax.disruptor.dsl.Disruptor;
 import com.lmax.disruptor.dsl.ProducerType;
 import com.lmax.disruptor.util.DaemonThreadFactory;
-import io.tallystick.pipeline.thread.ParkingWaitStrategy;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -16,10 +16,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/**
- * Two consecutive handlers, like apply and seal, on a ring with the project's own wait strategy.
- * Times are per slot, which holds a body or a batch.
- */
+/** The handler of a ring that waits as the ingress ring does. Times are per slot. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -43,14 +40,12 @@ public class RingBenchmark {
             SLOTS,
             DaemonThreadFactory.INSTANCE,
             ProducerType.MULTI,
-            new ParkingWaitStrategy());
-    disruptor
-        .handleEventsWith((slot, sequence, endOfBatch) -> slot.value++)
-        .then((slot, sequence, endOfBatch) -> handled.setRelease(slot.value));
+            new BlockingWaitStrategy());
+    disruptor.handleEventsWith((slot, sequence, endOfBatch) -> handled.setRelease(slot.value + 1));
     ring = disruptor.start();
   }
 
-  /** Time per slot of a full ring: handlers process many slots at once. */
+  /** Time per slot of a full ring: the handler processes many slots at once. */
   @Benchmark
   public void keepFull() {
     long sequence = ring.next();
@@ -58,7 +53,7 @@ public class RingBenchmark {
     ring.publish(sequence);
   }
 
-  /** Latency from the publisher through both handlers, each of which was asleep. */
+  /** Latency from the publisher to the handler, which was asleep. */
   @Benchmark
   public void wakeAndPassOn() {
     long sequence = ring.next();

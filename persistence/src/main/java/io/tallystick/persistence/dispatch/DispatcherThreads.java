@@ -64,7 +64,7 @@ final class DispatcherThreads implements ThreadFactory, ForkJoinPool.ForkJoinWor
       case "akka.persistence.cassandra.default-dispatcher",
           "settlement-journal.default-dispatcher" ->
           prefix + "cql";
-      case "tallystick.ordering.dispatcher" -> "raft-actor";
+
       case "tallystick.security.dispatcher" -> "signatures";
       default -> prefix + id.replaceFirst("[-.]dispatcher$", "").replaceFirst(".*\\.", "");
     };

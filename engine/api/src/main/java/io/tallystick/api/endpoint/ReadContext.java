@@ -122,9 +122,8 @@ public final class ReadContext {
       ApiRequest request,
       Function<Queries, CompletionStage<T>> ask,
       Function<T, Json.Document> document) {
-    return ask(
+    return askSealed(
         request,
-        Consistency.LOCAL,
         ask,
         (value, point) ->
             Answers.json(
@@ -134,14 +133,21 @@ public final class ReadContext {
   /** Reads a batch in binary form. */
   public CompletionStage<Answer> batchBytes(
       ApiRequest request, String type, Function<Queries, CompletionStage<byte[]>> ask) {
-    return ask(
+    return askSealed(
         request,
-        Consistency.LOCAL,
         ask,
         (bytes, point) ->
             () ->
                 Response.of(OK, type, bytes)
                     .withField(Writes.HEIGHT_HEADER, Long.toString(point.sealedHeight())));
+  }
+
+  /** A caller may ask for the batch that a response has just named. */
+  private <T> CompletionStage<Answer> askSealed(
+      ApiRequest request,
+      Function<Queries, CompletionStage<T>> ask,
+      BiFunction<T, ReadPoint, Answer> answer) {
+    return queries.sealSettled().thenCompose(done -> ask(request, Consistency.LOCAL, ask, answer));
   }
 
   private <T> CompletionStage<Answer> ask(

@@ -380,7 +380,7 @@ public final class LogStore implements AutoCloseable {
   }
 
   /** The entry if it is in memory, otherwise null. */
-  LogEntry recent(long index) {
+  public LogEntry recent(long index) {
     synchronized (lock) {
       return recent.get(index);
     }

@@ -15,9 +15,9 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs an actor on its sender's thread, or on the thread already running it. For actors that only
- * forward messages: waking another thread would cost more than all their work, which senders must
- * be able to afford. Akka instantiates this class by name.
+ * Runs an actor on its sender's thread, or on the thread already running it. For actors that do
+ * little and never block: waking another thread would cost more than all their work, which senders
+ * must be able to afford. Akka instantiates this class by name.
  *
  * <p>An actor that still has messages after its turn is scheduled again from within that turn. So
  * beyond {@link #NESTED_MAX} turns a spare thread takes over, which frees the sender and its stack.
@@ -26,7 +26,7 @@ public final class SendersThread extends ExecutorServiceConfigurator {
   private static final int NESTED_MAX = 32;
   private static final long SPARE_IDLE_S = 10;
 
-  /** For an actor that receives messages from other nodes, or sends them there. */
+  /** For the ordering actor, and for those that exchange messages with other nodes. */
   public static Props dispatcher() {
     return DispatcherSelector.fromConfig("tallystick.ordering.receivers-dispatcher");
   }
@@ -68,6 +68,13 @@ public final class SendersThread extends ExecutorServiceConfigurator {
       turns[0]++;
       try {
         work.run();
+      } catch (Exception problem) {
+        // Akka's mailbox clears an interrupt of its thread and throws this, undeclared. It has
+        // scheduled the remaining messages by then, and the interrupt belongs to the sender.
+        if (!(problem instanceof InterruptedException)) {
+          throw problem;
+        }
+        Thread.currentThread().interrupt();
       } finally {
         turns[0]--;
       }

@@ -1,7 +1,6 @@
 package io.tallystick.pipeline.commit;
 
 import com.lmax.disruptor.EventHandler;
-import com.lmax.disruptor.EventTranslator;
 import com.lmax.disruptor.RingBuffer;
 import com.lmax.disruptor.Sequence;
 import com.lmax.disruptor.WaitStrategy;
@@ -9,20 +8,23 @@ import com.lmax.disruptor.dsl.Disruptor;
 import com.lmax.disruptor.dsl.ProducerType;
 import io.tallystick.ordering.CommittedEntry;
 import io.tallystick.pipeline.thread.FatalFailure;
-import io.tallystick.pipeline.thread.ParkingBackoff;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 
 /** The ring that passes settled entries through apply and seal, in order. */
 public final class CommitRing implements AutoCloseable {
   private final Disruptor<CommitSlot> disruptor;
   private final RingBuffer<CommitSlot> ring;
+  private final LumpWait wait;
   private final AtomicBoolean poked = new AtomicBoolean();
   private final AtomicBoolean pokeMissed = new AtomicBoolean();
   private volatile BatchMeter meter = (ownRows, sealNanos) -> {};
 
-  public CommitRing(int slots, WaitStrategy wait, ThreadFactory threads, FatalFailure failures) {
+  /**
+   * @param ofApply how the apply stage waits
+   */
+  public CommitRing(int slots, WaitStrategy ofApply, ThreadFactory threads, FatalFailure failures) {
+    wait = new LumpWait(ofApply);
     disruptor = new Disruptor<>(CommitSlot::new, slots, threads, ProducerType.MULTI, wait);
     disruptor.setDefaultExceptionHandler(failures);
     ring = disruptor.getRingBuffer();
@@ -41,6 +43,9 @@ public final class CommitRing implements AutoCloseable {
                 poked.set(false);
               }
               apply.onEvent(slot, sequence, endOfBatch);
+              if (endOfBatch) {
+                wait.applied(sequence);
+              }
             })
         .then(new LastStage(seal));
     disruptor.start();
@@ -77,25 +82,28 @@ public final class CommitRing implements AutoCloseable {
     }
   }
 
+  int slots() {
+    return ring.getBufferSize();
+  }
+
   /**
-   * Publishes a settled entry; waits while the ring is full. Disruptor's own method would wake up
-   * every 50 µs meanwhile, which costs a replica that is behind a tenth of its CPU time.
+   * Publishes a settled entry, unless the ring is full.
    *
    * @param durableNanos when the entry reached this node's disk
    * @param settledNanos when it was settled here
-   * @param isOver whether the ring has stopped, in which case the entry is dropped
    */
-  void publish(CommittedEntry entry, long durableNanos, long settledNanos, BooleanSupplier isOver) {
-    EventTranslator<CommitSlot> fill =
+  boolean tryPublish(CommittedEntry entry, long durableNanos, long settledNanos) {
+    return ring.tryPublishEvent(
         (slot, sequence) -> {
           slot.set(entry);
           slot.durableNanos = durableNanos;
           slot.settledNanos = settledNanos;
-        };
-    long nanos = ParkingBackoff.FIRST_NANOS;
-    while (!ring.tryPublishEvent(fill) && !isOver.getAsBoolean()) {
-      nanos = ParkingBackoff.park(nanos);
-    }
+        });
+  }
+
+  /** See {@link Lumps.Ring#endLump}. */
+  void endLump() {
+    wait.lumpEnded(ring.getCursor());
   }
 
   /**
@@ -103,14 +111,19 @@ public final class CommitRing implements AutoCloseable {
    * idle, because slots are released by the last stage; that stage then wakes it.
    */
   public void poke() {
-    while (poked.compareAndSet(false, true)
-        && !ring.tryPublishEvent((slot, sequence) -> slot.set(null))) {
+    while (poked.compareAndSet(false, true) && !ring.tryPublishEvent(this::fillWithPoke)) {
       poked.set(false);
       pokeMissed.set(true);
       if (!ring.hasAvailableCapacity(1) || !pokeMissed.compareAndSet(true, false)) {
         return;
       }
     }
+  }
+
+  /** A poke ends the lump, since only the seal frees its slot. */
+  private void fillWithPoke(CommitSlot slot, long sequence) {
+    slot.set(null);
+    wait.lumpEnded(sequence);
   }
 
   /** Whether everything published has been applied and sealed. */
@@ -122,5 +135,6 @@ public final class CommitRing implements AutoCloseable {
   @Override
   public void close() {
     disruptor.halt();
+    wait.wakeSealer();
   }
 }

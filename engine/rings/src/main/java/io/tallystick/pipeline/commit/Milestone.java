@@ -17,6 +17,7 @@ public final class Milestone {
       new PriorityQueue<>((a, b) -> Long.compare(a.index, b.index));
   private volatile long index;
   private volatile boolean awaited;
+  private volatile Runnable onAwaited = () -> {};
 
   public Milestone(long index) {
     this.index = index;
@@ -24,6 +25,15 @@ public final class Milestone {
 
   public long index() {
     return index;
+  }
+
+  public boolean isAwaited() {
+    return awaited;
+  }
+
+  /** Sets the only listener for callers that begin to wait, called on their threads. */
+  public void onAwaited(Runnable listener) {
+    onAwaited = listener;
   }
 
   /** Called by a single thread. */
@@ -48,6 +58,7 @@ public final class Milestone {
     }
     // The index may have advanced between the check and the registration.
     release();
+    onAwaited.run();
     return future;
   }
 

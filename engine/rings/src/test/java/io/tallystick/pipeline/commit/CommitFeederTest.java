@@ -7,6 +7,7 @@ import io.tallystick.ordering.CommittedEntries;
 import io.tallystick.ordering.CommittedEntry;
 import io.tallystick.pipeline.thread.FatalFailure;
 import java.util.concurrent.Executors;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 class CommitFeederTest {
@@ -38,7 +39,10 @@ class CommitFeederTest {
   void whateverEndsItStopsTheNode() {
     CommitRing ring =
         new CommitRing(4, new BlockingWaitStrategy(), Executors.defaultThreadFactory(), failures);
-    new CommitFeeder(new Unreadable(), ring, failures).run();
+    CommitFeeder feeder =
+        new CommitFeeder(new Unreadable(), ring, failures, () -> true, () -> false);
+    feeder.start();
+    Awaitility.await().until(feeder::hasStopped);
     assertThat(failures.isFailed()).isTrue();
   }
 }

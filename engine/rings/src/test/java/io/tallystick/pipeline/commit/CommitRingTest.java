@@ -3,7 +3,11 @@ package io.tallystick.pipeline.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.lmax.disruptor.BlockingWaitStrategy;
+import io.tallystick.ordering.CommittedEntry;
+import io.tallystick.ordering.raft.EntryKind;
 import io.tallystick.pipeline.thread.FatalFailure;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -11,7 +15,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Waking the apply thread while the last stage blocks the ring. */
+/** When the ring's stages wake. */
 class CommitRingTest {
   private static final int SLOTS = 4;
 
@@ -40,6 +44,24 @@ class CommitRingTest {
     assertThat(looks).hasValue(SLOTS);
     seals.release();
     awaitLooks(SLOTS + 1);
+  }
+
+  @Test
+  void theSealTakesALumpOnceItHasEnded() {
+    List<String> sealed = new CopyOnWriteArrayList<>();
+    ring.start(
+        (slot, sequence, endOfBatch) -> looks.incrementAndGet(),
+        (slot, sequence, endOfBatch) -> sealed.add(sequence + (endOfBatch ? " last" : "")));
+    for (int index = 1; index <= 3; index++) {
+      ring.tryPublish(new CommittedEntry(index, 1, EntryKind.PAYLOAD, new byte[0], 0, 0), 0, 0);
+      awaitLooks(index);
+    }
+    assertThat(sealed).isEmpty();
+
+    ring.endLump();
+
+    Awaitility.await().until(ring::isEmpty);
+    assertThat(sealed).containsExactly("0", "1", "2 last");
   }
 
   private void awaitLooks(int count) {

@@ -3,8 +3,8 @@ package io.tallystick.pipeline.ingress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.lmax.disruptor.BlockingWaitStrategy;
 import io.tallystick.pipeline.thread.FatalFailure;
-import io.tallystick.pipeline.thread.ParkingWaitStrategy;
 import io.tallystick.pipeline.thread.RingThreads;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.BodyKind;
@@ -25,7 +25,7 @@ class IngressRingTest {
           1L << 30,
           new Admission(),
           flight,
-          new ParkingWaitStrategy(),
+          new BlockingWaitStrategy(),
           new RingThreads("ring-ingress"),
           (slot, sequence, endOfBatch) -> seen.add(slot.body.rows() + (endOfBatch ? " end" : "")),
           failures);

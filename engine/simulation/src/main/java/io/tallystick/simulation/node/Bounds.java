@@ -25,8 +25,8 @@ public final class Bounds {
    */
   public static final LedgerLimits LEDGER = new LedgerLimits(60, 1, 4);
 
-  /** Number of batches between apply and seal. */
-  public static final int COMMIT_SLOTS = 3;
+  /** Number of batches between the log and the seal; a lump takes half of them. */
+  public static final int COMMIT_SLOTS = 6;
 
   static final int TICK_MS = 20;
 

@@ -219,6 +219,7 @@ final class NodeLife {
     turns =
         List.of(
             new Turn(pipelines::canBatch, pipelines::batch),
+            new Turn(pipelines::canFeed, pipelines::feed),
             new Turn(pipelines::canApply, pipelines::apply),
             new Turn(pipelines::canSeal, pipelines::seal));
     Set<Integer> listed = new TreeSet<>(Set.of(self.node()));

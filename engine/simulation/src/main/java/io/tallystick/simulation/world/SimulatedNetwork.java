@@ -14,6 +14,10 @@ public final class SimulatedNetwork {
   private final Schedule schedule;
   private final RandomGenerator random;
   private final boolean[][] cut;
+
+  /** Until then, the direct link in that direction loses everything. */
+  private final long[][] linkSilentUntil;
+
   private double lossShare;
   private double repeatShare;
   private long delayMaxNanos = DELAY_MAX_NANOS;
@@ -24,6 +28,7 @@ public final class SimulatedNetwork {
     this.schedule = schedule;
     this.random = random;
     this.cut = new boolean[nodes][nodes];
+    this.linkSilentUntil = new long[nodes][nodes];
   }
 
   /** Sets the receivers, in order of the nodes. */
@@ -39,7 +44,31 @@ public final class SimulatedNetwork {
   /** Sends a message, without reporting whether it arrives. */
   public void send(RaftMessage message) {
     int to = message.to().node() - 1;
-    carry(message.from().node() - 1, to, () -> receivers.get(to).accept(message));
+    int from = message.from().node() - 1;
+    if (!takesDirectLink(message) || schedule.now() >= linkSilentUntil[from][to]) {
+      carry(from, to, () -> receivers.get(to).accept(message));
+    }
+  }
+
+  private static boolean takesDirectLink(RaftMessage message) {
+    return message instanceof RaftMessage.AppendRequest
+        || message instanceof RaftMessage.AppendAccepted
+        || message instanceof RaftMessage.AppendRejected;
+  }
+
+  /**
+   * Some directions of a node's links lose entries and acknowledgements, while votes and heartbeats
+   * pass. After a random time, the sender notices and takes the other way.
+   */
+  public void silenceDirectLinks(int node, long nanosMax) {
+    for (int other = 0; other < cut.length; other++) {
+      linkSilentUntil[node][other] = silentUntil(nanosMax);
+      linkSilentUntil[other][node] = silentUntil(nanosMax);
+    }
+  }
+
+  private long silentUntil(long nanosMax) {
+    return random.nextInt(3) == 0 ? 0 : schedule.now() + random.nextLong(nanosMax);
   }
 
   /** The same for anything else sent between nodes, which are numbered from 0. */
@@ -102,6 +131,9 @@ public final class SimulatedNetwork {
   /** Ends all faults of the network. */
   public void heal() {
     joinAll();
+    for (long[] row : linkSilentUntil) {
+      Arrays.fill(row, 0);
+    }
     lossShare = 0;
     repeatShare = 0;
     delayMaxNanos = DELAY_MAX_NANOS;

@@ -74,9 +74,13 @@ public final class NodeReads {
   /** The status without a check of the caller's key. */
   public CompletionStage<Answer> statusForAll(ApiRequest request) {
     request.parameters();
+    return node.sealSettled().thenApply(done -> () -> statusNow(request).toResponse());
+  }
+
+  private Answer statusNow(ApiRequest request) {
     StatusRow row = node.status();
     Optional<String> because = node.notReadyBecause();
-    return Answers.jsonNow(
+    return Answers.json(
         json ->
             StatusMapper.write(
                 json, StatusReport.of(row, because, log.status(), request::submitter)));
