@@ -1,4 +1,4 @@
-# Only nodes may use remoting; HTTPS is open to everything that the cluster admits.
+# Only nodes may use remoting and the direct link; HTTPS is open to everything that the cluster admits.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -19,6 +19,7 @@ spec:
               app: tallystick
       ports:
         - port: remoting
+        - port: link
     # Metrics over plain HTTP: only for Prometheus, wherever it runs. The kubelet's probes come from the pod's own
     # machine, which network plugins allow.
     - from:

@@ -14,6 +14,8 @@ spec:
   ports:
     - name: remoting
       port: 25520
+    - name: link
+      port: 25620
 ---
 # For clients: any ready pod accepts any request.
 apiVersion: v1

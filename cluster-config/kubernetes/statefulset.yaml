@@ -98,6 +98,8 @@ spec:
               containerPort: 8443
             - name: remoting
               containerPort: 25520
+            - name: link
+              containerPort: 25620
             - name: health
               containerPort: 8081
           # Requests keep arriving for a few moments after a pod is told to stop, so its port stays open until then.

@@ -91,6 +91,14 @@ groups:
         annotations:
           summary: The peer does not respond on this lane. Check that node, and the firewalls between the two.
           runbook_url: docs/operate/troubleshooting.md#the-network-between-nodes-is-faulty
+      # Nodes of 0.8 have no link, so this waits longer than a rolling upgrade usually takes.
+      - alert: TallystickNoDirectLink
+        expr: tallystick_cluster_link_up == 0 and ignoring (lane) tallystick_cluster_lane_up{lane="ordinary"} == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: Entries for this peer take remoting, which is slower. Open the port of the direct link between the two.
+          runbook_url: docs/operate/troubleshooting.md#the-network-between-nodes-is-faulty
       # In both half-hours: one outage replaces several connections at once.
       - alert: TallystickLanesKeepDying
         expr: |

@@ -233,6 +233,25 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'tallystick_cluster_link_up{job="t",instance="a",peer="2"}', values: 0x40}
+      - {series: 'tallystick_cluster_lane_up{job="t",instance="a",peer="2",lane="ordinary"}', values: 1x40}
+    alert_rule_test:
+      - alertname: TallystickNoDirectLink
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: t, instance: a, peer: "2", severity: warning}
+            exp_annotations:
+              summary: Entries for this peer take remoting, which is slower. Open the port of the direct link between the two.
+              runbook_url: docs/operate/troubleshooting.md#the-network-between-nodes-is-faulty
+  - interval: 1m
+    input_series:
+      - {series: 'tallystick_cluster_link_up{job="t",instance="a",peer="2"}', values: 0x40}
+      - {series: 'tallystick_cluster_lane_up{job="t",instance="a",peer="2",lane="ordinary"}', values: 0x40}
+    alert_rule_test:
+      - {alertname: TallystickNoDirectLink, eval_time: 30m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
       - {series: 'tallystick_cluster_lane_reconnects_total{job="t",instance="a"}', values: 0+1x80}
     alert_rule_test:
       - alertname: TallystickLanesKeepDying

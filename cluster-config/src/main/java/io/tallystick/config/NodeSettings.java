@@ -157,7 +157,8 @@ public record NodeSettings(
       int readBarrierTimeoutMs,
       long frameBytesMax,
       long largeFrameBytesMax,
-      int largeFramesPooled) {}
+      int largeFramesPooled,
+      OptionalInt linkPort) {}
 
   /**
    * Limits of the actors of accounts.

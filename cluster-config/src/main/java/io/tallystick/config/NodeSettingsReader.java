@@ -150,7 +150,8 @@ final class NodeSettingsReader {
         (int) read.durationMs("cluster.read-barrier-timeout", 100, 600_000),
         read.bytes("cluster.frame-bytes-max", 192 << 10, 16 << 20),
         read.bytes("cluster.large-frame-bytes-max", 1 << 20, 256 << 20),
-        (int) read.number("cluster.large-frames-pooled", 1, 256));
+        (int) read.number("cluster.large-frames-pooled", 1, 256),
+        read.numberOrAuto("cluster.link-port", 1, 65_535));
   }
 
   private static Store store(SettingsReader read) {

@@ -40,7 +40,7 @@ public final class AccountActorStats {
     return passed.sum();
   }
 
-  /** Single transfers that this node submitted itself, because their actor was unavailable. */
+  /** Single transfers that the leader submitted itself, because their actor was unavailable. */
   public long bypassed() {
     return bypassed.sum();
   }

@@ -3,6 +3,7 @@ package io.tallystick.account;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.policy.Policy;
 import io.tallystick.settlement.Body;
+import io.tallystick.settlement.Intake;
 
 /** Commands and notices to an account's actor. */
 public interface AccountCommand {
@@ -33,9 +34,9 @@ public interface AccountCommand {
    */
   record Submit(Body body, long deadlineNanos, AccountReply reply) implements Request {
     /** Submits the transfer without any actor. */
-    public void sendTo(AccountEngine engine) {
+    public void sendTo(Intake intake) {
       try {
-        engine.submit(body, deadlineNanos).whenComplete(reply::ended);
+        intake.submit(body, deadlineNanos).whenComplete(reply::ended);
       } catch (RuntimeException problem) {
         reply.ended(null, problem);
       }

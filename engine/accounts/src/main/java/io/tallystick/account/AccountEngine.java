@@ -5,9 +5,7 @@ import io.tallystick.ledger.guard.GuardView;
 import io.tallystick.participant.MemberDirectory;
 import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.Id;
-import io.tallystick.settlement.Body;
-import io.tallystick.settlement.Outcome;
-import io.tallystick.settlement.ReturnPath;
+import io.tallystick.settlement.Intake;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -15,18 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** The engine operations that account actors use. None of them blocks. */
-public interface AccountEngine {
-  /** Orders and applies a body; fails as {@link io.tallystick.settlement.Intake} does. */
-  CompletionStage<Outcome> submit(Body body, long deadlineNanos);
-
-  /**
-   * The same for a transfer whose caller may wait on another node.
-   *
-   * @param path the way to that caller, which need not be taken; null for none
-   */
-  default CompletionStage<Outcome> submit(Body body, long deadlineNanos, ReturnPath path) {
-    return submit(body, deadlineNanos);
-  }
+public interface AccountEngine extends Intake {
 
   /** Whether all nodes of the group can read a format. */
   default boolean allows(int format) {

@@ -3,7 +3,6 @@ package io.tallystick.account;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.wire.WireErrors;
 import io.tallystick.settlement.Outcome;
-import io.tallystick.settlement.ReturnPath;
 
 /** Receives the response to a command. Called once, by any thread. */
 public interface AccountReply {
@@ -23,11 +22,6 @@ public interface AccountReply {
 
   /** The command failed; the error's kind shows whether a body may have entered. */
   void failed(TallystickException problem);
-
-  /** The way to a caller on another node that the leader may take; null if there is none. */
-  default ReturnPath returnPath() {
-    return null;
-  }
 
   /** Passes on the engine's outcome, or its failure if that is not null. */
   default void ended(Outcome outcome, Throwable failure) {

@@ -3,8 +3,8 @@ package io.tallystick.account;
 import io.tallystick.protocol.Id;
 
 /**
- * The actors of the accounts that are not guarded: {@code ShardedTransfers} reaches them in a
- * cluster, and {@code LocalAccounts} on a single node.
+ * The actors of the accounts that are not guarded: {@code LeaderShards} reaches them in a cluster,
+ * and {@code LocalAccounts} on a single node.
  */
 @FunctionalInterface
 public interface OrdinaryActors {

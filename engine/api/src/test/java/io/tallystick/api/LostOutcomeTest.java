@@ -90,21 +90,6 @@ final class LostOutcomeTest {
   }
 
   @Test
-  void a_single_that_was_sent_to_a_sharded_actor_is_never_sent_again() throws Exception {
-    AtomicInteger sent = new AtomicInteger();
-    server.engine.intake =
-        body -> {
-          sent.incrementAndGet();
-          return CompletableFuture.failedFuture(
-              TallystickException.of(ErrorKind.OUTCOME_UNKNOWN, "sent_to_actor", "lost"));
-        };
-    HttpResponse<String> response = server.post("/v1/transfers", row("with-actor"));
-    assertThat(response.statusCode()).isEqualTo(504);
-    assertThat(json(response).get("code").asText()).isEqualTo("outcome_unknown");
-    assertThat(sent).hasValue(1);
-  }
-
-  @Test
   void a_single_that_got_lost_on_its_way_is_sent_once_more() throws Exception {
     AtomicInteger sent = new AtomicInteger();
     server.engine.intake =

@@ -105,6 +105,11 @@ public record Body(
     return new Body(kind, rows, records, names, balances, all, submitter);
   }
 
+  /** A copy with another submitter. */
+  public Body by(Submitter other) {
+    return new Body(kind, rows, records, names, balances, values, other);
+  }
+
   /** Size of its items in a batch's side section. */
   public int sideBytes() {
     return sideBytes(names, values, submitter);

@@ -16,13 +16,4 @@ public interface Intake {
    *     (never entered) or OUTCOME_UNKNOWN
    */
   CompletionStage<Outcome> submit(Body body, long deadlineNanos);
-
-  /**
-   * The same for a transfer whose caller may wait on another node.
-   *
-   * @param path the way to that caller, which need not be taken; null for none
-   */
-  default CompletionStage<Outcome> submit(Body body, long deadlineNanos, ReturnPath path) {
-    return submit(body, deadlineNanos);
-  }
 }

@@ -37,14 +37,15 @@ public final class SerializerIdentifiers {
   /** Commands to account actors; the class is the engine's {@code AccountSerializer}. */
   public static final int ACCOUNT = 1_861_014;
 
-  /** Transfers of ordinary accounts; the class is the engine's {@code BundleSerializer}. */
+  /** 0.8's transfers of ordinary accounts; the class is the engine's {@code BundleSerializer}. */
   public static final int TRANSFER_BUNDLE = 1_861_015;
 
   /** A node's view of the Akka cluster; the class is the engine's {@code ClusterViewSerializer}. */
   public static final int CLUSTER_VIEW = 1_861_016;
 
   /**
-   * A round of other messages between nodes; the class is the engine's {@code PacketSerializer}.
+   * 0.8's rounds of other messages between nodes; the class is the engine's {@code
+   * PacketSerializer}.
    */
   public static final int PACKET = 1_861_017;
 

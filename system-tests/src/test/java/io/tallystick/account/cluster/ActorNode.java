@@ -13,9 +13,9 @@ import io.tallystick.account.Debtor;
 import io.tallystick.account.MemoryJournal;
 import io.tallystick.account.TestLedger;
 import io.tallystick.account.actor.AccountSettings;
+import io.tallystick.cluster.forward.ForwardedRoute;
 import io.tallystick.cluster.forward.PeerLinks;
 import io.tallystick.cluster.lanes.Connectivity;
-import io.tallystick.cluster.outbox.Outboxes;
 import io.tallystick.cluster.wire.OwnAddress;
 import io.tallystick.cluster.wire.WireErrors;
 import io.tallystick.ledger.guard.GuardView;
@@ -24,8 +24,9 @@ import io.tallystick.participant.Submitter;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferResult;
 import io.tallystick.settlement.Body;
+import io.tallystick.settlement.ClockReading;
+import io.tallystick.settlement.Intake;
 import io.tallystick.settlement.Outcome;
-import io.tallystick.settlement.ReturnPath;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -34,10 +35,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 
-/** An actor system with real remoting and sharding, whose engine is a {@link TestLedger}. */
+/**
+ * An actor system with real remoting and sharding, whose engine is a {@link TestLedger}. It
+ * forwards bodies by a plain call.
+ */
 final class ActorNode implements AccountEngine, Connectivity {
   static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -71,27 +75,27 @@ final class ActorNode implements AccountEngine, Connectivity {
                   .withFallback(ConfigFactory.parseResources("tallystick-cluster.conf"))));
   final AccountActorStats stats = new AccountActorStats();
   final TestLedger.Node engine;
-  volatile boolean forwards = true;
-  volatile Set<Address> silent = Set.of();
-  final PeerLinks links = new PeerLinks(this, Outboxes.onReplica(system, peer -> true));
-
-  /** What becomes of the outcome of a transfer that has a return path. */
-  volatile BiFunction<ReturnPath, Outcome, CompletionStage<Outcome>> returns =
-      (path, outcome) -> CompletableFuture.completedStage(outcome);
-
+  private final Supplier<ActorNode> leader;
+  private final PeerLinks links;
   ShardedAccounts actors;
 
-  ActorNode(TestLedger ledger) {
-    engine = ledger.new Node();
+  ActorNode(TestLedger ledger, Supplier<ActorNode> leader) {
+    this.engine = ledger.new Node();
+    this.leader = leader;
+    this.links = links(this, engine);
+  }
+
+  static PeerLinks links(Connectivity connectivity, Intake ring) {
+    return new PeerLinks(connectivity, ClockReading.Converter.LOCAL_ONLY, new ForwardedRoute(ring));
   }
 
   Address address() {
     return OwnAddress.of(system);
   }
 
-  void startActors(AccountSettings settings, ShardingSettings sharding) {
+  void startActors(AccountSettings settings, boolean sharded) {
     actors =
-        new ShardedAccounts(system, this, new MemoryJournal(), settings, sharding, links, stats);
+        new ShardedAccounts(system, this, new MemoryJournal(), settings, sharded, links, stats);
   }
 
   void join(ActorNode oldest) {
@@ -126,28 +130,33 @@ final class ActorNode implements AccountEngine, Connectivity {
 
   @Override
   public boolean reaches(Address node) {
-    return !silent.contains(node);
+    return true;
+  }
+
+  @Override
+  public Optional<Address> leader() {
+    return Optional.of(leader.get().address());
   }
 
   @Override
   public boolean reachesLeader() {
-    return forwards;
+    return true;
   }
 
   @Override
   public boolean reachesAll() {
-    return silent.isEmpty();
+    return true;
   }
 
   @Override
   public CompletionStage<Outcome> submit(Body body, long deadlineNanos) {
-    return engine.submit(body, deadlineNanos);
-  }
-
-  @Override
-  public CompletionStage<Outcome> submit(Body body, long deadlineNanos, ReturnPath path) {
-    CompletionStage<Outcome> settled = submit(body, deadlineNanos);
-    return path == null ? settled : settled.thenCompose(outcome -> returns.apply(path, outcome));
+    ActorNode leading = leader.get();
+    return leading == this
+        ? engine.submit(body, deadlineNanos)
+        : leading
+            .links
+            .forwarded()
+            .submit(body.by(Submitter.ofKey(body.submitter().key())), deadlineNanos);
   }
 
   @Override

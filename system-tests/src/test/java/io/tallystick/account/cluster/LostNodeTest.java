@@ -16,9 +16,7 @@ import io.tallystick.account.TestLedger;
 import io.tallystick.account.actor.AccountSettings;
 import io.tallystick.account.actor.Accounts;
 import io.tallystick.base.TallystickException;
-import io.tallystick.cluster.forward.PeerLinks;
 import io.tallystick.cluster.lanes.Connectivity;
-import io.tallystick.cluster.outbox.Outboxes;
 import io.tallystick.cluster.wire.OwnAddress;
 import io.tallystick.protocol.Id;
 import io.tallystick.protocol.TransferResult;
@@ -90,8 +88,8 @@ class LostNodeTest {
                 engine,
                 journal,
                 AccountSettings.defaults(),
-                new ShardingSettings(true, 5_000),
-                new PeerLinks(Connectivity.UNBROKEN, Outboxes.onReplica(system, peer -> true)),
+                true,
+                ActorNode.links(Connectivity.UNBROKEN, engine),
                 new AccountActorStats())
             .accounts());
     Awaitility.await()

@@ -18,9 +18,7 @@ import io.tallystick.account.actor.AccountSettings;
 import io.tallystick.account.actor.Accounts;
 import io.tallystick.account.chain.Chain;
 import io.tallystick.base.TallystickException;
-import io.tallystick.cluster.forward.PeerLinks;
 import io.tallystick.cluster.lanes.Connectivity;
-import io.tallystick.cluster.outbox.Outboxes;
 import io.tallystick.cluster.wire.OwnAddress;
 import io.tallystick.ledger.member.ParticipantView;
 import io.tallystick.participant.SampleMembers;
@@ -73,15 +71,15 @@ class ShardedAccountsTest {
       stats.add(new AccountActorStats());
     }
     for (int i = 0; i < 2; i++) {
+      TestLedger.Node engine = ledger.new Node();
       nodes.add(
           new ShardedAccounts(
                   systems.get(i),
-                  ledger.new Node(),
+                  engine,
                   journal,
                   AccountSettings.defaults(),
-                  new ShardingSettings(true, 5_000),
-                  new PeerLinks(
-                      Connectivity.UNBROKEN, Outboxes.onReplica(systems.get(i), peer -> true)),
+                  true,
+                  ActorNode.links(Connectivity.UNBROKEN, engine),
                   stats.get(i))
               .accounts());
     }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The stage times on {@code /metrics} of three processes, checked from outside. Requests arrive at
- * every node, and their accounts' actors are on every node.
+ * every node, and their accounts' actors are on the leader.
  */
 @Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -65,26 +65,26 @@ class StagesOfThreeNodesTest {
     group = NodeGroup.start(plan, new Launcher(script, environment, folder), links, false);
     assertThat(group.awaitWhole(NodeGroup.START_MS_MAX)).as(group.describe()).isTrue();
     member = new TimedMember(new SignedClient(plan.url(1), operator), plan.urls());
-    Awaitility.await().atMost(Duration.ofMinutes(3)).until(this::actorsAreSpread);
+    Awaitility.await().atMost(Duration.ofMinutes(3)).until(this::takesTheShortPath);
     usual = member.measure(ROUND);
   }
 
-  /** The first node to start has all shards, and hands them off in steps. */
-  private boolean actorsAreSpread() throws Exception {
-    double bypassed = count("bypassed", 0);
+  /** Whether every transfer passes its actor on the leader, and every direct link is open. */
+  private boolean takesTheShortPath() throws Exception {
     int leader = group.awaitLeader();
-    double onFollowers = count("passed", leader);
+    double before = passed(leader);
     member.measure(ROUND);
-    return count("bypassed", 0) == bypassed && count("passed", leader) - onFollowers > 0.45 * ROUND;
+    return passed(leader) - before == ROUND
+        && group
+                .metrics(leader)
+                .lines()
+                .filter(line -> line.matches("tallystick_cluster_link_up.* 1.0"))
+                .count()
+            == 2;
   }
 
-  /** The transfers that "passed" or "bypassed" their actors, on all nodes but one; 0 for none. */
-  private double count(String way, int exceptNode) {
-    return group.plan().numbers().stream()
-        .filter(node -> node != exceptNode)
-        .mapToDouble(
-            node -> Gauges.value(group.metrics(node), "tallystick_accounts_" + way).orElseThrow())
-        .sum();
+  private double passed(int node) {
+    return Gauges.value(group.metrics(node), "tallystick_accounts_passed").orElseThrow();
   }
 
   @AfterEach
@@ -146,12 +146,10 @@ class StagesOfThreeNodesTest {
 
     slow.assertStagesAddUpToTheServersTime();
     slow.assertStagesAddUpToTheCallersTime();
-    // About two of three requests cross a link on each of the three ways. Every entry crosses two,
-    // partly during the leader's own fsync.
+    // About two of three requests cross a link on the way to the leader, and back. Every entry
+    // crosses two, partly during the leader's own fsync.
     double wayMs = LINK_MS / 3;
     slow.assertDelayShowsOnlyIn(
-        Map.of("to_actor", wayMs, "to_leader", wayMs, "log_majority", LINK_MS, "response", wayMs),
-        usual,
-        wayMs);
+        Map.of("to_leader", wayMs, "log_majority", LINK_MS, "response", wayMs), usual, wayMs);
   }
 }

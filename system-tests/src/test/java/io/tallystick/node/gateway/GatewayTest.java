@@ -19,8 +19,6 @@ import io.tallystick.api.http.Listener;
 import io.tallystick.cluster.forward.ForwardSettings;
 import io.tallystick.cluster.forward.ForwardedIntake;
 import io.tallystick.cluster.forward.OrderingLeader;
-import io.tallystick.cluster.forward.PeerLinks;
-import io.tallystick.cluster.lanes.Connectivity;
 import io.tallystick.cluster.lookup.LookupServer;
 import io.tallystick.cluster.outbox.Outboxes;
 import io.tallystick.cluster.wire.TestSystems;
@@ -89,7 +87,8 @@ class GatewayTest {
             HISTORY,
             losing,
             new OrderingLeader(replica.ordering(), HISTORY, node -> true),
-            new PeerLinks(Connectivity.UNBROKEN, Outboxes.onReplica(replicaSystem, peer -> false)));
+            new Outboxes(replicaSystem),
+            ClockReading.Converter.LOCAL_ONLY);
     lookups = LookupServer.start(replicaSystem, "main", HISTORY, replica.queries());
     replicaServer =
         join(

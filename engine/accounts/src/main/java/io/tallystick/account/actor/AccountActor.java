@@ -10,9 +10,9 @@ import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import io.tallystick.account.AccountActorStats;
 import io.tallystick.account.AccountCommand;
-import io.tallystick.account.AccountEngine;
 import io.tallystick.account.error.AccountError;
 import io.tallystick.base.TallystickException;
+import io.tallystick.settlement.Intake;
 import io.tallystick.settlement.SettlementError;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -28,17 +28,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class AccountActor extends ExtensibleBehavior<AccountCommand> {
   private static final long RETRY_AFTER_MS = 200;
 
-  /**
-   * A caller to whom the leader responds directly can send its next transfer up to 10 ms before
-   * this actor has the outcome. With less room than this, responses therefore pass the actor, so
-   * that a transfer that has settled never causes a refusal. No account gets as many in that time.
-   */
-  static final int DIRECT_ROOM_MIN = 1_024;
-
   /** Interval at which a stopping actor checks for transfers in flight. */
   private static final Duration DRAIN_CHECK = Duration.ofMillis(10);
 
-  private final AccountEngine engine;
+  private final Intake intake;
   private final int inFlightMax;
   private final AccountActorStats stats;
 
@@ -48,8 +41,8 @@ public final class AccountActor extends ExtensibleBehavior<AccountCommand> {
   /** The latest deadline of a submitted transfer; no caller waits beyond it. */
   private long busyUntilNanos = System.nanoTime();
 
-  private AccountActor(AccountEngine engine, int inFlightMax, AccountActorStats stats) {
-    this.engine = engine;
+  private AccountActor(Intake intake, int inFlightMax, AccountActorStats stats) {
+    this.intake = intake;
     this.inFlightMax = inFlightMax;
     this.stats = stats;
   }
@@ -58,11 +51,11 @@ public final class AccountActor extends ExtensibleBehavior<AccountCommand> {
    * @param inFlightMax maximum number of transfers in flight; further ones get 429
    */
   public static Behavior<AccountCommand> create(
-      AccountEngine engine, int inFlightMax, AccountActorStats stats) {
+      Intake intake, int inFlightMax, AccountActorStats stats) {
     return Behaviors.setup(
         context -> {
           stats.started();
-          return new AccountActor(engine, inFlightMax, stats);
+          return new AccountActor(intake, inFlightMax, stats);
         });
   }
 
@@ -105,15 +98,12 @@ public final class AccountActor extends ExtensibleBehavior<AccountCommand> {
       submit.reply().failed(busy());
     } else {
       stats.pass();
-      boolean isFarFromLimit = inFlightMax - inFlight.incrementAndGet() >= DIRECT_ROOM_MIN;
+      inFlight.incrementAndGet();
       if (submit.deadlineNanos() - busyUntilNanos > 0) {
         busyUntilNanos = submit.deadlineNanos();
       }
-      engine
-          .submit(
-              submit.body(),
-              submit.deadlineNanos(),
-              isFarFromLimit ? submit.reply().returnPath() : null)
+      intake
+          .submit(submit.body(), submit.deadlineNanos())
           .whenComplete(
               (outcome, problem) -> {
                 // Before the response, so that the caller's next transfer finds room.

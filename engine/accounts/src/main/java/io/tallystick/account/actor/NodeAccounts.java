@@ -25,6 +25,7 @@ import io.tallystick.protocol.Id;
 import io.tallystick.protocol.member.KeyLimit;
 import io.tallystick.protocol.policy.Policy;
 import io.tallystick.settlement.Body;
+import io.tallystick.settlement.Intake;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +39,7 @@ import java.util.stream.IntStream;
  * account that it debits. This node also collects the grants of chains that it receives.
  */
 public final class NodeAccounts implements Accounts {
-  /** A node receives transfers for the actors of all nodes, and a cached account is small. */
+  /** A cached account is far smaller than an actor. */
   private static final int CACHED_ACCOUNTS_PER_ACTOR = 4;
 
   private final AccountEngine engine;
@@ -138,7 +139,7 @@ public final class NodeAccounts implements Accounts {
     if (!engine.allows(body.rowsFormat())) {
       return CompletableFuture.failedFuture(body.rowsUnreadable());
     }
-    if (body.submitter().isLimited() && !isWithinLimits(body)) {
+    if (!isWithinLimits(body)) {
       // The ledger refuses it, so it must not wait for approvals or use a policy's window.
       return engine.submit(body, deadlineNanos).thenApply(AccountAnswer::settled);
     }
@@ -154,18 +155,29 @@ public final class NodeAccounts implements Accounts {
     return reply.answer();
   }
 
-  private static boolean isWithinLimits(Body body) {
+  /**
+   * The leader's intake for forwarded bodies.
+   *
+   * @param actors must submit to the ring, and never to another node
+   */
+  public Intake forwarded(OrdinaryActors actors, Intake ring) {
+    return new ForwardedTransfers(transfers, engine.members(), actors, ring);
+  }
+
+  /** Whether the submitter's key has no limits, or they cover every row. */
+  static boolean isWithinLimits(Body body) {
     List<KeyLimit> limits = body.submitter().limits();
-    return IntStream.range(0, body.rows())
-        .allMatch(
-            row ->
-                limits.stream()
-                    .anyMatch(limit -> limit.covers(body.records(), row * Body.RECORD_BYTES)));
+    return limits.isEmpty()
+        || IntStream.range(0, body.rows())
+            .allMatch(
+                row ->
+                    limits.stream()
+                        .anyMatch(limit -> limit.covers(body.records(), row * Body.RECORD_BYTES)));
   }
 
   @Override
   public CompletionStage<RequestState> inquire(Body body) {
-    if (!Accounts.concern(body) || (body.submitter().isLimited() && !isWithinLimits(body))) {
+    if (!Accounts.concern(body) || !isWithinLimits(body)) {
       return CompletableFuture.completedStage(RequestState.NONE);
     }
     return engine

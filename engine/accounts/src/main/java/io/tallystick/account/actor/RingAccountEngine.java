@@ -16,7 +16,6 @@ import io.tallystick.settlement.Body;
 import io.tallystick.settlement.Intake;
 import io.tallystick.settlement.Outcome;
 import io.tallystick.settlement.Queries;
-import io.tallystick.settlement.ReturnPath;
 import io.tallystick.settlement.Views.DebitRecords;
 import io.tallystick.settlement.Views.TransferRow;
 import java.util.ArrayList;
@@ -55,11 +54,6 @@ public final class RingAccountEngine implements AccountEngine {
   @Override
   public CompletionStage<Outcome> submit(Body body, long deadlineNanos) {
     return intake.submit(body, deadlineNanos);
-  }
-
-  @Override
-  public CompletionStage<Outcome> submit(Body body, long deadlineNanos, ReturnPath path) {
-    return intake.submit(body, deadlineNanos, path);
   }
 
   @Override

@@ -29,6 +29,22 @@ final class TransferIntake {
 
   private static final long RETRY_AFTER_MS = 1_000;
 
+  /** Sends a transfer on, once the properties of its account are known. Must not block. */
+  @FunctionalInterface
+  interface Route {
+    /**
+     * @param debtor null if the account is unknown here, or the submitter may not debit it
+     */
+    void send(Id account, Debtor debtor, Submit transfer);
+  }
+
+  private record Waiting(Submit transfer, Route route) {
+    void send(Id account, Debtor debtor) {
+      boolean may = debtor != null && debtor.isDebitedBy(transfer.body().submitter());
+      route.send(account, may ? debtor : null, transfer);
+    }
+  }
+
   private final AccountEngine engine;
   private final AccountActors actors;
   private final AccountActorStats stats;
@@ -40,7 +56,7 @@ final class TransferIntake {
 
   // Guarded by this object's lock, as are all changes of known.
   private final Queue<Id> knownOldestFirst = new ArrayDeque<>();
-  private final Map<Id, List<Submit>> waiting = new HashMap<>();
+  private final Map<Id, List<Waiting>> waiting = new HashMap<>();
   private int waitingCount;
 
   /**
@@ -60,10 +76,16 @@ final class TransferIntake {
     this.knownMax = knownMax;
   }
 
+  /** For a transfer that this node has received from its caller. */
   void submit(Id account, Submit transfer) {
+    submit(account, transfer, this::route);
+  }
+
+  void submit(Id account, Submit submit, Route route) {
+    Waiting transfer = new Waiting(submit, route);
     Debtor debtor = known.get(account);
     if (debtor != null) {
-      route(account, debtor, transfer);
+      transfer.send(account, debtor);
     } else if (enqueue(account, transfer)) {
       engine
           .debtor(account)
@@ -74,9 +96,10 @@ final class TransferIntake {
   }
 
   /** Returns whether the caller must look the account up. */
-  private synchronized boolean enqueue(Id account, Submit transfer) {
+  private synchronized boolean enqueue(Id account, Waiting transfer) {
     if (waitingCount >= WAITING_MAX) {
       transfer
+          .transfer
           .reply()
           .failed(
               AccountError.ACCOUNTS_BUSY.retry(
@@ -96,15 +119,15 @@ final class TransferIntake {
 
   /** Routes the waiting transfers outside the lock, and then those that arrived meanwhile. */
   private void release(Id account, Debtor debtor) {
-    List<Submit> next;
+    List<Waiting> next;
     do {
       next = take(account, debtor);
-      next.forEach(transfer -> route(account, debtor, transfer));
+      next.forEach(transfer -> transfer.send(account, debtor));
     } while (debtor != null && !next.isEmpty());
   }
 
-  private synchronized List<Submit> take(Id account, Debtor debtor) {
-    List<Submit> taken = waiting.remove(account);
+  private synchronized List<Waiting> take(Id account, Debtor debtor) {
+    List<Waiting> taken = waiting.remove(account);
     waitingCount -= taken.size();
     if (debtor != null && taken.isEmpty()) {
       known.put(account, debtor);
@@ -118,12 +141,9 @@ final class TransferIntake {
     return taken;
   }
 
-  /**
-   * @param debtor null if the account is unknown here. Should it be guarded, the ledger refuses the
-   *     transfer
-   */
+  /** Should an account that is unknown here be guarded, the ledger refuses the transfer. */
   private void route(Id account, Debtor debtor, Submit transfer) {
-    if (debtor == null || !debtor.isDebitedBy(transfer.body().submitter())) {
+    if (debtor == null) {
       transfer.sendTo(engine);
     } else if (debtor.guarded()) {
       stats.guard();

@@ -23,6 +23,7 @@ import io.tallystick.protocol.policy.PolicyBytes;
 import io.tallystick.settlement.Body;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /**
  * Bytes of commands and answers (little-endian, behind the head that {@code cluster.wire}
@@ -55,6 +56,7 @@ import java.util.concurrent.TimeUnit;
  * kinds 19 and 22, told and not answered:
  *  19 conclude:   chain (two i64), u8 how, i32 timestamps, i64 each
  *  22 end wait:   what (two i64), u8 whether a policy forbade it, i32 result
+ * kind 29, shards of ordinary accounts are moving: i32 shards, i32 each
  * </pre>
  */
 final class AccountCodec implements WireCodec<AccountMessage> {
@@ -80,6 +82,7 @@ final class AccountCodec implements WireCodec<AccountMessage> {
   private static final int INQUIRE = 26;
   private static final int DECLINE_WITH_REASON = 27;
   private static final int SHOW_PAST = 28;
+  private static final int MOVING = 29;
   private static final int FIXED_BYTES = WireWriter.HEADER_BYTES + 8 * Long.BYTES;
   private static final int BYTES_MAX = 1 << 20;
   private static final int SHARDS_MAX = 1 << 16;
@@ -123,6 +126,9 @@ final class AccountCodec implements WireCodec<AccountMessage> {
     }
     if (message instanceof AccountCommand.EndWait) {
       return FIXED_BYTES;
+    }
+    if (message instanceof ShardsMoving moving) {
+      return FIXED_BYTES + moving.shards().size() * Integer.BYTES;
     }
     RemoteAnswer answer = (RemoteAnswer) message;
     if (answer.problem() != null) {
@@ -171,6 +177,10 @@ final class AccountCodec implements WireCodec<AccountMessage> {
     } else if (message instanceof AccountCommand.EndWait end) {
       WireWriter out = WireWriter.begin(target, VERSION, END_WAIT);
       id(out, end.what()).u8(end.refused() ? 1 : 0).i32(end.result()).finish();
+    } else if (message instanceof ShardsMoving moving) {
+      WireWriter out = WireWriter.begin(target, VERSION, MOVING).i32(moving.shards().size());
+      moving.shards().forEach(out::i32);
+      out.finish();
     } else {
       answer((RemoteAnswer) message, target);
     }
@@ -308,12 +318,20 @@ final class AccountCodec implements WireCodec<AccountMessage> {
         switch (kind) {
           case CONCLUDE -> readConclude(in);
           case END_WAIT -> new AccountCommand.EndWait(id(in), in.u8() == 1, in.i32());
+          case MOVING -> readMoving(in);
           case WHERE, HERE -> readShard(in, kind, in.i64());
           case SETTLED, DOCUMENT, PROBLEM, GRANTED -> readAnswer(in, kind, in.i64());
           default -> readCommand(in, kind, in.i64());
         };
     in.end();
     return message;
+  }
+
+  private static AccountMessage readMoving(WireReader in) {
+    return new ShardsMoving(
+        IntStream.range(0, in.count(0, SHARDS_MAX, "moving shards"))
+            .mapToObj(each -> in.count(0, SHARDS_MAX - 1, "shards"))
+            .toList());
   }
 
   private static AccountMessage readConclude(WireReader in) {

@@ -30,7 +30,11 @@ final class AccountShards
   }
 
   int of(Id account) {
-    return Math.floorMod(entity(account).hashCode(), count);
+    return of(entity(account));
+  }
+
+  int of(String entity) {
+    return Math.floorMod(entity.hashCode(), count);
   }
 
   static String entity(Id account) {
@@ -60,7 +64,7 @@ final class AccountShards
   public String shardId(String entity) {
     return entity.startsWith(WITNESS)
         ? entity.substring(WITNESS.length())
-        : Integer.toString(Math.floorMod(entity.hashCode(), count));
+        : Integer.toString(of(entity));
   }
 
   @Override

@@ -18,8 +18,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** This node's commands that are waiting for responses from account actors on any node. */
-final class PendingReplies {
+/** This node's commands that are waiting for responses from guarded accounts' actors. */
+final class PendingReplies implements ShardWatch.Losses {
   /** Longer than the timeout of any request; later responses are dropped. */
   private static final long WAIT_MS_MAX = 60_000;
 
@@ -115,8 +115,8 @@ final class PendingReplies {
     return true;
   }
 
-  /** A shard has moved: its former node responds soon or never. */
-  void moved(int shard, Address home) {
+  @Override
+  public void moved(int shard, Address home) {
     long untilNanos = inMs(MOVED_MS);
     for (Waiting reply : waiting.values()) {
       boolean elsewhere =
@@ -131,8 +131,9 @@ final class PendingReplies {
     return System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
   }
 
-  /** A node is unreachable: its callers get an error, so that they can retry instead of waiting. */
-  void lost(Address node) {
+  /** Its callers get an error, so that they can retry instead of waiting. */
+  @Override
+  public void lost(Address node) {
     for (Waiting reply : waiting.values()) {
       if (node.equals(reply.sentTo)) {
         reply.failed(

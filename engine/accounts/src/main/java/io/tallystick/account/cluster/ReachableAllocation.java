@@ -6,17 +6,13 @@ import akka.actor.Address;
 import akka.cluster.Cluster;
 import akka.cluster.Member;
 import akka.cluster.sharding.ShardCoordinator;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import scala.collection.immutable.IndexedSeq;
 import scala.collection.immutable.Map;
 import scala.collection.immutable.Set;
 import scala.collection.immutable.Set$;
-import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 import scala.concurrent.Future$;
 import scala.jdk.javaapi.CollectionConverters;
-import scala.jdk.javaapi.FutureConverters;
 
 /**
  * Assigns shards to the node with the fewest, like Akka, but never to an unreachable one, where
@@ -33,18 +29,7 @@ final class ReachableAllocation implements ShardCoordinator.ActorSystemDependent
       ShardCoordinator.ShardAllocationStrategy$.MODULE$.leastShardAllocationStrategy(
           MOVED_MAX, MOVED_SHARE_MAX);
 
-  private final Function<java.util.Set<String>, CompletableFuture<?>> announce;
   private volatile Cluster cluster;
-
-  /** Akka does not count shards as moving during their announcement, and would move them twice. */
-  private volatile boolean announcing;
-
-  /**
-   * @param announce receives the shards that are about to move; they move once it has completed
-   */
-  ReachableAllocation(Function<java.util.Set<String>, CompletableFuture<?>> announce) {
-    this.announce = announce;
-  }
 
   @Override
   public void start(ActorSystem system) {
@@ -78,23 +63,13 @@ final class ReachableAllocation implements ShardCoordinator.ActorSystemDependent
   @Override
   public Future<Set<String>> rebalance(
       Map<ActorRef, IndexedSeq<String>> regions, Set<String> inProgress) {
-    // Every node must confirm a move, so an unreachable one would delay it.
-    return cluster.state().getUnreachable().isEmpty() && !announcing
-        ? least
-            .rebalance(regions, inProgress)
-            .flatMap(this::announced, ExecutionContext.parasitic$.MODULE$)
+    return reachesAll()
+        ? least.rebalance(regions, inProgress)
         : Future$.MODULE$.successful(Set$.MODULE$.empty());
   }
 
-  private Future<Set<String>> announced(Set<String> moving) {
-    if (moving.isEmpty()) {
-      return Future$.MODULE$.successful(moving);
-    }
-    announcing = true;
-    return FutureConverters.asScala(
-        announce
-            .apply(CollectionConverters.asJava(moving))
-            .whenComplete((done, problem) -> announcing = false)
-            .thenApply(done -> moving));
+  /** Every node must confirm a move, so an unreachable one would delay it. */
+  boolean reachesAll() {
+    return cluster.state().getUnreachable().isEmpty();
   }
 }

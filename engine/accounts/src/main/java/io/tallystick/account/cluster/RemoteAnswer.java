@@ -12,4 +12,4 @@ import io.tallystick.base.TallystickException;
  * @param problem null if there is a response
  */
 record RemoteAnswer(long sequence, AccountAnswer answer, TallystickException problem)
-    implements AccountMessage, TransferBundle.Item {}
+    implements AccountMessage {}

@@ -21,10 +21,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Keeps the {@link ShardLocations} of one entity type up to date, and ends the wait for replies
- * that cannot arrive any more. Confined to the actor that sends commands to those shards, which
- * passes on its {@link Changed} and {@link ShardReport} messages and calls {@link #askAll} at every
- * {@link #TICK}.
+ * Keeps the {@link ShardLocations} of one entity type up to date. Confined to the actor that sends
+ * commands to those shards, which passes on its {@link Changed} and {@link ShardReport} messages
+ * and calls {@link #askAll} at every {@link #TICK}.
  */
 final class ShardWatch {
   static final Duration TICK = Duration.ofMillis(100);
@@ -32,13 +31,24 @@ final class ShardWatch {
   /** Messages to an actor that watches shards. */
   interface Message {}
 
+  /** Hears of responses that cannot arrive any more. */
+  interface Losses {
+    Losses IGNORED = new Losses() {};
+
+    /** A shard has moved: its former node responds soon or never. */
+    default void moved(int shard, Address home) {}
+
+    /** A node is unreachable, or was removed. */
+    default void lost(Address node) {}
+  }
+
   record Changed(ClusterDomainEvent event) implements Message {}
 
   private final Cluster cluster;
   private final ActorRef<ShardReport> self;
   private final AccountShards shards;
   private final ActorRef<ShardingEnvelope<AccountCommand>> region;
-  private final PendingReplies replies;
+  private final Losses losses;
   private final ShardLocations locations;
   private final Connectivity connectivity;
   private final FailureDetectorRegistry<Address> heartbeats;
@@ -49,7 +59,7 @@ final class ShardWatch {
       ActorContext<Message> context,
       AccountShards shards,
       ActorRef<ShardingEnvelope<AccountCommand>> region,
-      PendingReplies replies,
+      Losses losses,
       Connectivity connectivity) {
     this.connectivity = connectivity;
     this.heartbeats = akka.cluster.Cluster.get(context.getSystem()).failureDetector();
@@ -57,7 +67,7 @@ final class ShardWatch {
     this.self = context.getSelf().narrow();
     this.shards = shards;
     this.region = region;
-    this.replies = replies;
+    this.losses = losses;
     this.locations = new ShardLocations(shards.count(), System.nanoTime());
     cluster
         .subscriptions()
@@ -90,7 +100,7 @@ final class ShardWatch {
     boolean moved = locations.moves(here);
     boolean open = locations.answered(here, System.nanoTime());
     if (open && moved) {
-      replies.moved(here.shard(), here.home());
+      losses.moved(here.shard(), here.home());
     }
     return open;
   }
@@ -104,7 +114,7 @@ final class ShardWatch {
     } else if (changed.event instanceof MemberRemoved removed) {
       locations.removed(removed.member().address(), now);
       if (removed.previousStatus().equals(MemberStatus.down())) {
-        replies.lost(removed.member().address());
+        losses.lost(removed.member().address());
       }
     } else if (changed.event instanceof MemberUp up
         && up.member().address().equals(cluster.selfMember().address())) {
@@ -131,7 +141,7 @@ final class ShardWatch {
       if (connectivity.reaches(node) && !missesHeartbeats) {
         locations.reachable(node, nowNanos);
       } else if (locations.unreachable(node, nowNanos)) {
-        replies.lost(node);
+        losses.lost(node);
       }
     }
     // The state can still list a member just after the event of its removal.

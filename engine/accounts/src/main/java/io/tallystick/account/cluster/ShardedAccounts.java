@@ -23,45 +23,47 @@ import io.tallystick.account.actor.NodeAccounts;
 import io.tallystick.account.guard.ApprovedChains;
 import io.tallystick.account.guard.GuardedAccount;
 import io.tallystick.account.journal.EntityJournal;
+import io.tallystick.cluster.forward.ForwardedRoute;
 import io.tallystick.cluster.forward.PeerLinks;
-import io.tallystick.ordering.transport.SendersThread;
 import io.tallystick.protocol.Id;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
 /**
- * The actors of accounts, distributed over the ledger nodes by Akka Cluster Sharding. Guarded and
- * ordinary accounts are separate entity types, so the limit on ordinary actors never evicts a
- * guarded one.
+ * The actors of accounts in Akka Cluster Sharding. Those of guarded accounts are spread over the
+ * ledger nodes; those of ordinary accounts follow the leader. They are separate entity types, so
+ * the limit on ordinary actors never evicts a guarded one.
  */
 public final class ShardedAccounts implements AutoCloseable {
   /** Role of the nodes that can host them. */
   public static final String ROLE = "ledger";
 
   private static final String GUARDED = "guarded-account";
-  private static final String ORDINARY = "account";
 
-  private static final long LEAVE_MS_MAX = 1_000;
+  /** Not the type of 0.8, whose coordinator would spread the shards. */
+  private static final String ORDINARY = "ordinary-account";
 
   private final ActorSystem<?> system;
   private final AccountShards shards;
   private final PeerLinks links;
-  private final CompletableFuture<ActorRef<ShardWatch.Message>> transfers =
-      new CompletableFuture<>();
+  private final LeaderShards ordinary;
   private final NodeAccounts accounts;
 
-  /** Starts the account actors of a node; its actor system must join the Akka cluster. */
+  /**
+   * Starts the account actors of a node; its actor system must join the Akka cluster.
+   *
+   * @param sharded whether an ordinary account has one actor in the cluster, rather than one on
+   *     each node that receives its transfers
+   */
   public ShardedAccounts(
       ActorSystem<?> system,
       AccountEngine engine,
       EntityJournal journal,
       AccountSettings settings,
-      ShardingSettings sharding,
+      boolean sharded,
       PeerLinks links,
       AccountActorStats stats) {
     this.links = links;
@@ -71,17 +73,19 @@ public final class ShardedAccounts implements AutoCloseable {
     PendingReplies replies = new PendingReplies(system, "account-replies");
     ActorRef<ShardWatch.Message> guarded =
         startGuarded(engine, journal, ApprovedChains.later(approved), settings, replies);
-    ActorRef<ShardWatch.Message> ordinary = startOrdinary(engine, settings, sharding, stats);
-    transfers.complete(ordinary);
+    ordinary = ordinary(engine, settings, stats);
     AccountActors actors =
         new AccountActors(
-            sharding.sharded()
-                ? (account, submit) -> ordinary.tell(new ShardedTransfers.Deliver(account, submit))
-                : NodeAccounts.localActors(system, engine, settings, stats),
+            sharded ? ordinary::deliver : NodeAccounts.localActors(system, engine, settings, stats),
             (account, command) -> guarded.tell(new GuardedRouter.Deliver(account, command)),
             replies::next);
     accounts = NodeAccounts.start(system, engine, journal, actors, settings, stats);
     approved.complete(accounts::submitApproved);
+    if (sharded) {
+      ordinary.start(system);
+      ForwardedRoute forwarded = links.forwarded();
+      forwarded.passThrough(accounts.forwarded(ordinary::deliverHere, forwarded.ring()));
+    }
   }
 
   public Accounts accounts() {
@@ -110,22 +114,22 @@ public final class ShardedAccounts implements AutoCloseable {
                     settings.guard(),
                     self -> context.getShard().tell(new ClusterSharding.Passivate<>(self))));
     var region =
-        ClusterSharding.get(system)
-            .init(
-                entity.withAllocationStrategy(
-                    new ReachableAllocation(CompletableFuture::completedFuture)));
+        ClusterSharding.get(system).init(entity.withAllocationStrategy(new ReachableAllocation()));
     return system.systemActorOf(
         GuardedRouter.create(shards, region, replies, links.connectivity()),
         "guarded-door",
         Props.empty());
   }
 
-  private ActorRef<ShardWatch.Message> startOrdinary(
-      AccountEngine engine,
-      AccountSettings settings,
-      ShardingSettings sharding,
-      AccountActorStats stats) {
-    Behavior<AccountCommand> actor = AccountActor.create(engine, settings.inFlightMax(), stats);
+  /** Starts the region on every node, since any of them may have to run the coordinator. */
+  private LeaderShards ordinary(
+      AccountEngine engine, AccountSettings settings, AccountActorStats stats) {
+    Behavior<AccountCommand> actor =
+        AccountActor.create(links.forwarded().ring(), settings.inFlightMax(), stats);
+    LeaderAllocation allocation =
+        new LeaderAllocation(
+            links.connectivity()::leader,
+            (nodes, moving) -> LeaderShards.announce(system, nodes, moving));
     // Akka divides the limit evenly among the shards on this node.
     Config evicting =
         ConfigFactory.parseMap(
@@ -145,13 +149,8 @@ public final class ShardedAccounts implements AutoCloseable {
                     .withSettings(
                         ClusterShardingSettings.fromConfig(evicting.withFallback(shardingConfig())))
                     .withEntityProps(AccountActor.dispatcher())
-                    .withAllocationStrategy(new ReachableAllocation(this::announce)));
-    PendingReplies replies = new PendingReplies(system, ShardedTransfers.REPLIES);
-    return system.systemActorOf(
-        ShardedTransfers.create(
-            new ShardedTransfers.Parts(engine, shards, region, replies, sharding, links, stats)),
-        ShardedTransfers.NAME,
-        SendersThread.dispatcher());
+                    .withAllocationStrategy(allocation));
+    return new LeaderShards(system, new LeaderShards.Parts(engine, shards, region, links, stats));
   }
 
   private Entity<AccountCommand, ShardingEnvelope<AccountCommand>> entity(
@@ -169,22 +168,9 @@ public final class ShardedAccounts implements AutoCloseable {
         .withRole(ROLE);
   }
 
-  /** Akka drops what reaches a shard during its handoff, so all nodes stop sending first. */
-  private CompletableFuture<?> announce(Set<String> moving) {
-    CompletableFuture<Void> done = new CompletableFuture<>();
-    transfers.thenAccept(actor -> actor.tell(new ShardedTransfers.Announce(moving, done)));
-    return done;
-  }
-
-  /**
-   * Makes the other nodes bypass this node's ordinary actors, and waits briefly for that. Call it
-   * while the engine still accepts transfers.
-   */
+  /** Bypasses this node's ordinary actors from now on. */
   @Override
   public void close() {
-    CompletableFuture<Void> done = new CompletableFuture<>();
-    transfers.join().tell(new ShardedTransfers.Leave(done));
-    system.getWhenTerminated().thenRun(() -> done.complete(null));
-    done.completeOnTimeout(null, LEAVE_MS_MAX, TimeUnit.MILLISECONDS).join();
+    ordinary.stop();
   }
 }

@@ -3,7 +3,6 @@ package io.tallystick.account.error;
 import static io.tallystick.base.ErrorKind.CONFLICT;
 import static io.tallystick.base.ErrorKind.FORBIDDEN;
 import static io.tallystick.base.ErrorKind.NOT_FOUND;
-import static io.tallystick.base.ErrorKind.OUTCOME_UNKNOWN;
 import static io.tallystick.base.ErrorKind.TOO_MANY;
 import static io.tallystick.base.ErrorKind.UNAVAILABLE;
 import static io.tallystick.base.ErrorKind.UNPROCESSABLE;
@@ -75,10 +74,7 @@ public enum AccountError implements ErrorCode {
       "An approver declined the request: see [guarded accounts](../operate/security/approvals.md). A"
           + " new one requires new ids or a different proposed policy; for a reversal, abandon this"
           + " attempt."),
-  SENT_TO_ACTOR(
-      OUTCOME_UNKNOWN,
-      "A transfer was passed to its account's actor, and the outcome is unknown. Send the"
-          + " same request again."),
+
   SUBMITTER_NOT_AUTHORISED(
       FORBIDDEN,
       "The key is missing, no longer valid, or lacks permission, so nothing took effect. If"

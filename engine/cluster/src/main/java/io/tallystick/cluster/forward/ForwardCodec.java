@@ -4,16 +4,14 @@ import io.tallystick.cluster.forward.ForwardMessage.Answer;
 import io.tallystick.cluster.forward.ForwardMessage.Bundle;
 import io.tallystick.cluster.forward.ForwardMessage.Forward;
 import io.tallystick.cluster.forward.ForwardMessage.Refusal;
-import io.tallystick.cluster.forward.ForwardMessage.Trace;
 import io.tallystick.cluster.forward.ForwardMessage.Unreadable;
-import io.tallystick.cluster.outbox.Bundler;
+import io.tallystick.cluster.outbox.Outbox;
 import io.tallystick.cluster.wire.WireCodec;
 import io.tallystick.cluster.wire.WireErrors;
 import io.tallystick.cluster.wire.WireReader;
 import io.tallystick.cluster.wire.WireWriter;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.ClockReading;
-import io.tallystick.settlement.ReturnPath;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,12 +23,11 @@ import java.util.List;
  *
  * <pre>
  * kind 1, body:     address text; then, by version: history i64, remaining ms i32, body;
- *                   version 2 adds i64 clock, i64 submitted at, i64 run and i64 sequence of the
- *                   return path (0 and 0 for none)
+ *                   version 2 adds i64 clock, i64 submitted at, and 16 bytes that are ignored:
+ *                   0.8's return path, or zeros
  * kind 2, answer:   outcome
  * kind 3, refusal:  error
  * kind 4, bundle:   i32 messages; each: i32 length, a whole message of another kind
- * kind 5, an answer that was also sent along the body's return path: outcome
  * </pre>
  *
  * Sender, sequence and address of a body stand in every version: one that is not known here can
@@ -39,14 +36,14 @@ import java.util.List;
 final class ForwardCodec implements WireCodec<ForwardMessage> {
   static final int VERSION = 1;
 
-  /** The layout of a body with a trace. */
+  /** The layout of a body with the time of its submission. */
   static final int TRACED = 2;
 
   private static final int BODY = 1;
   private static final int ANSWER = 2;
   private static final int REFUSAL = 3;
   private static final int BUNDLE = 4;
-  private static final int PASSED_ON = 5;
+
   private static final int TRACE_BYTES = 4 * Long.BYTES;
   private static final int HEAD_BYTES = WireWriter.HEADER_BYTES + 2 * Long.BYTES;
 
@@ -63,7 +60,7 @@ final class ForwardCodec implements WireCodec<ForwardMessage> {
               + ((Bundle) message)
                   .messages().stream().mapToInt(one -> Integer.BYTES + bytesMax(one)).sum();
       case BODY -> bodyBytes((Forward) message);
-      case ANSWER, PASSED_ON -> HEAD_BYTES + OutcomeCodec.bytesMax(((Answer) message).outcome());
+      case ANSWER -> HEAD_BYTES + OutcomeCodec.bytesMax(((Answer) message).outcome());
       default -> HEAD_BYTES + WireErrors.bytes(((Refusal) message).reason());
     };
   }
@@ -74,15 +71,15 @@ final class ForwardCodec implements WireCodec<ForwardMessage> {
         + Long.BYTES
         + Integer.BYTES
         + BodyCodec.bytes(forward.body())
-        + (forward.trace() == null ? 0 : TRACE_BYTES);
+        + (forward.submitted() == null ? 0 : TRACE_BYTES);
   }
 
   private static int kind(ForwardMessage message) {
     if (message instanceof Forward) {
       return BODY;
     }
-    if (message instanceof Answer answer) {
-      return answer.passedOn() ? PASSED_ON : ANSWER;
+    if (message instanceof Answer) {
+      return ANSWER;
     }
     if (message instanceof Refusal) {
       return REFUSAL;
@@ -95,14 +92,14 @@ final class ForwardCodec implements WireCodec<ForwardMessage> {
 
   @Override
   public void write(ForwardMessage message, ByteBuffer target) {
-    boolean traced = message instanceof Forward forward && forward.trace() != null;
+    boolean traced = message instanceof Forward forward && forward.submitted() != null;
     WireWriter out = WireWriter.begin(target, traced ? TRACED : VERSION, kind(message));
     out.i64(message.sender()).i64(message.sequence());
     if (message instanceof Forward forward) {
       out.text(forward.address()).i64(forward.history()).i32(forward.remainingMs());
       BodyCodec.write(out, forward.body());
       if (traced) {
-        write(out, forward.trace());
+        out.i64(forward.submitted().clock()).i64(forward.submitted().nanos()).i64(0).i64(0);
       }
     } else if (message instanceof Answer answer) {
       OutcomeCodec.write(out, answer.outcome());
@@ -115,16 +112,10 @@ final class ForwardCodec implements WireCodec<ForwardMessage> {
     out.finish();
   }
 
-  private static void write(WireWriter out, Trace trace) {
-    ReturnPath path = trace.returnPath();
-    out.i64(trace.submitted().clock()).i64(trace.submitted().nanos());
-    out.i64(path == null ? 0 : path.run()).i64(path == null ? 0 : path.sequence());
-  }
-
-  private static Trace trace(WireReader in) {
+  private static ClockReading submitted(WireReader in) {
     ClockReading submitted = new ClockReading(in.i64(), in.i64());
-    ReturnPath path = new ReturnPath(in.i64(), in.i64());
-    return new Trace(submitted, path.run() == 0 ? null : path);
+    in.bytes(2 * Long.BYTES);
+    return submitted;
   }
 
   @Override
@@ -137,7 +128,9 @@ final class ForwardCodec implements WireCodec<ForwardMessage> {
     // The first message repeats sender and sequence.
     in.bytes(2 * Long.BYTES);
     List<ForwardMessage> messages = new ArrayList<>();
-    for (int left = in.count(1, Bundler.BYTES_MAX, "messages of a bundle"); left > 0; left--) {
+    for (int left = in.count(1, Outbox.BUNDLE_BYTES_MAX, "messages of a bundle");
+        left > 0;
+        left--) {
       messages.add(single(in.nested()));
     }
     in.end();
@@ -155,8 +148,7 @@ final class ForwardCodec implements WireCodec<ForwardMessage> {
     }
     ForwardMessage message =
         switch (in.kind()) {
-          case ANSWER, PASSED_ON ->
-              new Answer(sender, sequence, OutcomeCodec.read(in), in.kind() == PASSED_ON);
+          case ANSWER -> new Answer(sender, sequence, OutcomeCodec.read(in));
           case REFUSAL -> new Refusal(sender, sequence, WireErrors.read(in));
           default -> throw WireReader.damaged("a message of the unknown kind " + in.kind());
         };
@@ -174,9 +166,9 @@ final class ForwardCodec implements WireCodec<ForwardMessage> {
     int remainingMs = in.i32();
     try {
       Body body = BodyCodec.read(in);
-      Trace trace = in.version() == TRACED ? trace(in) : null;
+      ClockReading submitted = in.version() == TRACED ? submitted(in) : null;
       in.end();
-      return new Forward(sender, sequence, address, history, remainingMs, body, trace);
+      return new Forward(sender, sequence, address, history, remainingMs, body, submitted);
     } catch (BodyCodec.Unknown unknown) {
       return new Unreadable(sender, sequence, address, unknown.getMessage());
     }

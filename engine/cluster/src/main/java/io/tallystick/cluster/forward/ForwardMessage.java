@@ -4,7 +4,6 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.ClockReading;
 import io.tallystick.settlement.Outcome;
-import io.tallystick.settlement.ReturnPath;
 import java.util.List;
 
 /** Messages between a node that received a body and the leader. */
@@ -21,7 +20,7 @@ sealed interface ForwardMessage extends ForwarderCommand {
    * @param address the sender's Akka address, for the response
    * @param history the history of the intended group
    * @param remainingMs time until its deadline
-   * @param trace null in the plain layout, which gateways use
+   * @param submitted when, on the sending node; null from a gateway of 0.8
    */
   record Forward(
       long sender,
@@ -30,35 +29,19 @@ sealed interface ForwardMessage extends ForwarderCommand {
       long history,
       int remainingMs,
       Body body,
-      Trace trace)
+      ClockReading submitted)
       implements ForwardMessage {
-    /** In the plain layout. */
+    /** As a gateway of 0.8 sends it. */
     Forward(long sender, long sequence, String address, long history, int remainingMs, Body body) {
       this(sender, sequence, address, history, remainingMs, body, null);
     }
   }
 
-  /**
-   * Where a body comes from. Its response then has the times of its stages.
-   *
-   * @param submitted when it was submitted on the sending node
-   * @param returnPath null if the response must go to the sending node alone
-   */
-  record Trace(ClockReading submitted, ReturnPath returnPath) {}
-
   /** An intact body in a layout unknown to this node, which must be refused. */
   record Unreadable(long sender, long sequence, String address, String why)
       implements ForwardMessage {}
 
-  /**
-   * @param passedOn whether the outcome was also sent along the body's return path
-   */
-  record Answer(long sender, long sequence, Outcome outcome, boolean passedOn)
-      implements ForwardMessage {
-    Answer(long sender, long sequence, Outcome outcome) {
-      this(sender, sequence, outcome, false);
-    }
-  }
+  record Answer(long sender, long sequence, Outcome outcome) implements ForwardMessage {}
 
   /** The error; its kind shows whether the body may have entered. */
   record Refusal(long sender, long sequence, TallystickException reason)

@@ -10,19 +10,18 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.forward.ForwardMessage.Answer;
 import io.tallystick.cluster.forward.ForwardMessage.Bundle;
 import io.tallystick.cluster.forward.ForwardMessage.Forward;
-import io.tallystick.cluster.forward.ForwardMessage.Trace;
 import io.tallystick.cluster.forward.ForwardMessage.Unreadable;
 import io.tallystick.cluster.forward.LeaderView.Leader;
-import io.tallystick.cluster.lanes.Lane;
-import io.tallystick.cluster.outbox.Bundler;
+import io.tallystick.cluster.outbox.Outbox;
 import io.tallystick.cluster.outbox.Outboxes;
 import io.tallystick.cluster.outbox.Wait;
 import io.tallystick.cluster.wire.WireErrors;
 import io.tallystick.ordering.transport.SendersThread;
+import io.tallystick.settlement.ClockReading;
 import io.tallystick.settlement.Intake;
 import io.tallystick.settlement.Outcome;
+import io.tallystick.settlement.StageTimes;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
@@ -50,7 +49,8 @@ public final class ForwardedIntake implements AutoCloseable {
    * Starts the actor {@code intake-GROUP}.
    *
    * @param history this replica's; bodies for another one are refused
-   * @param local this node's ring
+   * @param local leads to this node's ring
+   * @param clocks those of the senders, as far as they are known
    */
   public static ForwardedIntake start(
       ActorSystem<?> system,
@@ -58,9 +58,10 @@ public final class ForwardedIntake implements AutoCloseable {
       long history,
       Intake local,
       LeaderView leaders,
-      PeerLinks links) {
+      Outboxes outboxes,
+      ClockReading.Converter clocks) {
     // These numbers survive a restart of the actor; otherwise a duplicate could be accepted.
-    Receiver receiver = new Receiver(system, settings, history, local, leaders, links);
+    Receiver receiver = new Receiver(system, settings, history, local, leaders, outboxes, clocks);
     Behavior<ForwarderCommand> behavior =
         Behaviors.receiveMessage(
             message ->
@@ -88,7 +89,7 @@ public final class ForwardedIntake implements AutoCloseable {
     private final LeaderView leaders;
     private final SeenSequences seen = new SeenSequences(SENDERS_MAX);
     private final Answerers answerers;
-    private final PeerLinks links;
+    private final ClockReading.Converter clocks;
 
     Receiver(
         ActorSystem<?> system,
@@ -96,13 +97,14 @@ public final class ForwardedIntake implements AutoCloseable {
         long history,
         Intake local,
         LeaderView leaders,
-        PeerLinks links) {
-      this.links = links;
+        Outboxes outboxes,
+        ClockReading.Converter clocks) {
+      this.clocks = clocks;
       this.settings = settings;
       this.history = history;
       this.local = local;
       this.leaders = leaders;
-      this.answerers = new Answerers(system, settings, links.outboxes());
+      this.answerers = new Answerers(system, settings, outboxes);
     }
 
     Behavior<ForwarderCommand> receive(ForwarderCommand message) {
@@ -164,21 +166,14 @@ public final class ForwardedIntake implements AutoCloseable {
           });
     }
 
-    /** The response for the sender, after that for the caller's node if there is a path to it. */
     private Answer answer(Forward forward, long arrivedNanos, Outcome settled) {
-      Trace trace = forward.trace();
-      if (trace == null) {
-        return new Answer(forward.sender(), forward.sequence(), settled.withTimes(null));
-      }
-      OptionalLong submitted = links.outboxes().clocks().toLocal(trace.submitted());
-      Outcome outcome =
-          settled.withTimes(
-              submitted.isEmpty() || settled.times() == null
-                  ? null
-                  : settled.times().forwardedIn(arrivedNanos - submitted.getAsLong()));
-      boolean passedOn =
-          trace.returnPath() != null && links.directAnswers().send(trace.returnPath(), outcome);
-      return new Answer(forward.sender(), forward.sequence(), outcome, passedOn);
+      OptionalLong submitted =
+          forward.submitted() == null ? OptionalLong.empty() : clocks.toLocal(forward.submitted());
+      StageTimes times =
+          submitted.isEmpty() || settled.times() == null
+              ? null
+              : settled.times().forwardedIn(arrivedNanos - submitted.getAsLong());
+      return new Answer(forward.sender(), forward.sequence(), settled.withTimes(times));
     }
 
     /** Only the product's own errors show whether the body entered. */
@@ -227,16 +222,11 @@ public final class ForwardedIntake implements AutoCloseable {
       ActorRef<ForwardMessage> large =
           resolver.resolveActorRef(system + settings.largeAnswersName());
       if (!key.bundled) {
-        // Gateways come and go, and an outbox is kept for good.
-        return new Answerer((response, wait) -> ordinary.tell(response), large);
+        return new Answerer(ordinary::tell, large);
       }
-      Bundler<ForwardMessage> bundler =
-          new Bundler<>(
-              outboxes.to(ordinary, Lane.ORDINARY),
-              ordinary,
-              ForwardCodec::bytesMax,
-              all -> List.of(new Bundle(all)));
-      return new Answerer(bundler::add, large);
+      Outbox<ForwardMessage> outbox =
+          outboxes.create(ForwardCodec::bytesMax, all -> ordinary.tell(new Bundle(all)));
+      return new Answerer(response -> outbox.add(response, Wait.NONE), large);
     }
   }
 
@@ -247,23 +237,21 @@ public final class ForwardedIntake implements AutoCloseable {
      * Called at most once for a forwarded body: on the apply thread if the body settled, and
      * otherwise on the thread that refused it. Must not block. A lost response is not sent again.
      */
-    void send(ForwardMessage response, Wait wait);
+    void send(ForwardMessage response);
   }
 
   /** Sends responses to one node. */
   private record Answerer(ResponseSender ordinary, ActorRef<ForwardMessage> large) {
     void answer(Answer answer) {
       if (OutcomeCodec.bytesMax(answer.outcome()) <= ForwardSettings.ORDINARY_BYTES_MAX) {
-        // No caller waits for an answer that was passed on: it only ends the sender's wait.
-        ordinary.send(answer, answer.passedOn() ? Wait.NEXT_MESSAGE : Wait.NONE);
+        ordinary.send(answer);
       } else {
         large.tell(answer);
       }
     }
 
     void refuse(ForwardMessage forward, TallystickException reason) {
-      ordinary.send(
-          new ForwardMessage.Refusal(forward.sender(), forward.sequence(), reason), Wait.NONE);
+      ordinary.send(new ForwardMessage.Refusal(forward.sender(), forward.sequence(), reason));
     }
   }
 }

@@ -13,12 +13,11 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.tallystick.cluster.forward.ForwarderCommand.Send;
 import io.tallystick.cluster.forward.ForwarderCommand.Signal;
-import io.tallystick.cluster.lanes.Lane;
-import io.tallystick.cluster.outbox.Bundler;
+import io.tallystick.cluster.outbox.Outbox;
 import io.tallystick.cluster.outbox.Outboxes;
 import io.tallystick.cluster.outbox.Wait;
 import io.tallystick.cluster.wire.OwnAddress;
-import io.tallystick.settlement.ReturnPath;
+import io.tallystick.settlement.ClockReading;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +38,7 @@ final class Forwarder extends AbstractBehavior<ForwarderCommand> {
   private final long sender = new SecureRandom().nextLong();
   private final Outstanding outstanding;
   private akka.actor.Address target;
-  private Bundler<ForwardMessage> toIntake;
+  private Outbox<ForwardMessage> toIntake;
   private long sequence;
 
   private Forwarder(
@@ -91,11 +90,7 @@ final class Forwarder extends AbstractBehavior<ForwarderCommand> {
       timers.startTimerWithFixedDelay(Signal.LOOK, LOOK_EVERY);
     }
     // Recorded first: if anything fails after this, the body may have been sent.
-    ReturnPath returnPath = send.trace().returnPath();
-    outstanding.add(
-        sequence, send.body(), send.deadlineNanos(), send.leader(), returnPath, send.reply());
-    // A transfer from another node has already waited for a round there.
-    boolean waits = send.body().rows() == 1 && returnPath == null;
+    outstanding.add(sequence, send.body(), send.deadlineNanos(), send.leader(), send.reply());
     intakeAt(send.address())
         .add(
             new ForwardMessage.Forward(
@@ -105,21 +100,18 @@ final class Forwarder extends AbstractBehavior<ForwarderCommand> {
                 send.leader().history(),
                 (int) Math.min(leftMs, Integer.MAX_VALUE),
                 send.body(),
-                outboxes.isCurrent(send.address()) ? send.trace() : null),
-            waits ? Wait.ROUND : Wait.NONE);
+                ClockReading.local(send.submittedNanos())),
+            send.body().rows() == 1 ? Wait.ROUND : Wait.NONE);
     return this;
   }
 
-  private Bundler<ForwardMessage> intakeAt(akka.actor.Address address) {
+  private Outbox<ForwardMessage> intakeAt(akka.actor.Address address) {
     if (!address.equals(target)) {
       ActorRef<ForwardMessage> intake =
           resolver.resolveActorRef(address + "/system/" + settings.intakeName());
       toIntake =
-          new Bundler<>(
-              outboxes.to(intake, Lane.LARGE),
-              intake,
-              ForwardCodec::bytesMax,
-              bodies -> List.of(new ForwardMessage.Bundle(bodies)));
+          outboxes.toLeader(
+              ForwardCodec::bytesMax, bodies -> intake.tell(new ForwardMessage.Bundle(bodies)));
       target = address;
     }
     return toIntake;
@@ -139,7 +131,7 @@ final class Forwarder extends AbstractBehavior<ForwarderCommand> {
       return;
     }
     if (response instanceof ForwardMessage.Answer answer) {
-      outstanding.answered(answer.sequence(), answer.outcome(), answer.passedOn());
+      outstanding.answered(answer.sequence(), answer.outcome());
     } else if (response instanceof ForwardMessage.Refusal refusal) {
       outstanding.refused(refusal.sequence(), refusal.reason());
     }

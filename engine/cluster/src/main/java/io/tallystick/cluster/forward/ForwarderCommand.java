@@ -12,7 +12,7 @@ sealed interface ForwarderCommand permits ForwardMessage, ForwarderCommand.Own {
 
   record Send(
       Body body,
-      ForwardMessage.Trace trace,
+      long submittedNanos,
       long deadlineNanos,
       Leader leader,
       akka.actor.Address address,

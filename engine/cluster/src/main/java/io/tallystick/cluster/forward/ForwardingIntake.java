@@ -14,10 +14,8 @@ import io.tallystick.ordering.members.GroupFormat;
 import io.tallystick.ordering.transport.PeerAddresses;
 import io.tallystick.ordering.transport.SendersThread;
 import io.tallystick.settlement.Body;
-import io.tallystick.settlement.ClockReading;
 import io.tallystick.settlement.Intake;
 import io.tallystick.settlement.Outcome;
-import io.tallystick.settlement.ReturnPath;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -50,12 +48,8 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
 
   private volatile boolean closed;
 
-  /**
-   * Where a body goes, and by when.
-   *
-   * @param returnPath null for none
-   */
-  private record Route(Leader leader, Address address, long deadlineNanos, ReturnPath returnPath) {}
+  /** Where a body goes, and by when. */
+  private record Route(Leader leader, Address address, long deadlineNanos) {}
 
   private ForwardingIntake(
       ActorSystem<?> system,
@@ -113,7 +107,7 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
 
   /**
    * Starts forwarding on a node without a ring, which never leads. It does not know the group's
-   * format, and sends no packets.
+   * format.
    */
   public static ForwardingIntake onGateway(
       ActorSystem<?> system,
@@ -124,22 +118,12 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
         (body, deadlineNanos) ->
             CompletableFuture.failedFuture(ForwardErrors.notLeader(settings.electionMs()));
     return new ForwardingIntake(
-        system,
-        settings,
-        none,
-        leaders,
-        addresses,
-        (node, format) -> false,
-        Outboxes.onGateway(system));
+        system, settings, none, leaders, addresses, (node, format) -> false, new Outboxes(system));
   }
 
   @Override
   public CompletionStage<Outcome> submit(Body body, long deadlineNanos) {
-    return submit(body, deadlineNanos, null);
-  }
 
-  @Override
-  public CompletionStage<Outcome> submit(Body body, long deadlineNanos, ReturnPath path) {
     Leader leader = leaders.leader();
     if (leader != null && leader.here()) {
       return local.submit(body, deadlineNanos);
@@ -152,7 +136,7 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
     if (refusal != null) {
       return CompletableFuture.failedFuture(refusal);
     }
-    Route route = new Route(leader, address, deadlineNanos, path);
+    Route route = new Route(leader, address, deadlineNanos);
     int format = body.rowsFormat();
     if (format <= GroupFormat.OLDEST) {
       return send(body, route);
@@ -199,11 +183,10 @@ public final class ForwardingIntake implements Intake, AutoCloseable {
               }
             });
     sent.incrementAndGet();
-    ForwardMessage.Trace trace =
-        new ForwardMessage.Trace(ClockReading.local(submittedNanos), route.returnPath);
+
     forwarder.tell(
         new ForwarderCommand.Send(
-            body, trace, route.deadlineNanos, route.leader, route.address, reply));
+            body, submittedNanos, route.deadlineNanos, route.leader, route.address, reply));
     if (closed) {
       // The actor may have stopped before it received the message.
       reply.completeExceptionally(ForwardErrors.unknown("the node stopped"));

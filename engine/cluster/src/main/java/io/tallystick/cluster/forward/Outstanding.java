@@ -4,7 +4,6 @@ import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.forward.LeaderView.Leader;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.Outcome;
-import io.tallystick.settlement.ReturnPath;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -37,17 +36,12 @@ final class Outstanding {
     private final Body body;
     private final long deadlineNanos;
     private final Leader sentTo;
-    private final ReturnPath returnPath;
+
     private final CompletableFuture<Outcome> reply;
     private long lostSinceNanos = NOT_LOST;
 
     private Waiting(
-        Body body,
-        long deadlineNanos,
-        Leader sentTo,
-        ReturnPath returnPath,
-        CompletableFuture<Outcome> reply) {
-      this.returnPath = returnPath;
+        Body body, long deadlineNanos, Leader sentTo, CompletableFuture<Outcome> reply) {
       this.body = body;
       this.deadlineNanos = deadlineNanos;
       this.sentTo = sentTo;
@@ -61,21 +55,17 @@ final class Outstanding {
     return waiting.isEmpty();
   }
 
-  /**
-   * @param returnPath null for none
-   */
   void add(
       long sequence,
       Body body,
       long deadlineNanos,
       Leader sentTo,
-      ReturnPath returnPath,
       CompletableFuture<Outcome> reply) {
-    waiting.put(sequence, new Waiting(body, deadlineNanos, sentTo, returnPath, reply));
+    waiting.put(sequence, new Waiting(body, deadlineNanos, sentTo, reply));
   }
 
   /** Handles a response; ignored if its body is no longer waiting. */
-  void answered(long sequence, Outcome outcome, boolean passedOn) {
+  void answered(long sequence, Outcome outcome) {
     Waiting asked = waiting.remove(sequence);
     if (asked == null) {
       return;
@@ -84,9 +74,7 @@ final class Outstanding {
         outcome.results().length == asked.body.rows()
             && (outcome.balances() != null) == asked.body.balances();
     if (fits) {
-      if (passedOn && asked.returnPath != null) {
-        asked.returnPath.markTaken();
-      }
+
       asked.reply.complete(outcome);
     } else {
       asked.reply.completeExceptionally(

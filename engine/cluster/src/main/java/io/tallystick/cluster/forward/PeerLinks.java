@@ -1,11 +1,12 @@
 package io.tallystick.cluster.forward;
 
 import io.tallystick.cluster.lanes.Connectivity;
-import io.tallystick.cluster.outbox.Outboxes;
+import io.tallystick.settlement.ClockReading;
 
-/** What a replica's parts share to exchange transfers with the other nodes. */
-public record PeerLinks(Connectivity connectivity, Outboxes outboxes, DirectAnswers directAnswers) {
-  public PeerLinks(Connectivity connectivity, Outboxes outboxes) {
-    this(connectivity, outboxes, new DirectAnswers());
-  }
-}
+/**
+ * What a replica's other parts know of its peers.
+ *
+ * @param clocks converts readings of this node's clock, and of those of peers with a direct link
+ */
+public record PeerLinks(
+    Connectivity connectivity, ClockReading.Converter clocks, ForwardedRoute forwarded) {}

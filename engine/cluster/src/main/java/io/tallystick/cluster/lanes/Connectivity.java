@@ -1,6 +1,7 @@
 package io.tallystick.cluster.lanes;
 
 import akka.actor.Address;
+import java.util.Optional;
 
 /** Which other nodes this one can use. Thread-safe, and never blocks. */
 public interface Connectivity {
@@ -10,6 +11,11 @@ public interface Connectivity {
         @Override
         public boolean reaches(Address node) {
           return true;
+        }
+
+        @Override
+        public Optional<Address> leader() {
+          return Optional.empty();
         }
 
         @Override
@@ -25,6 +31,9 @@ public interface Connectivity {
 
   /** Whether short messages reach a node, and its responses come back. */
   boolean reaches(Address node);
+
+  /** The Raft leader's node, which may be this one; empty while it is unknown here. */
+  Optional<Address> leader();
 
   /** Whether this node leads, or can forward bodies to the leader. */
   boolean reachesLeader();

@@ -9,7 +9,7 @@ public enum Lane {
   CONTROL,
   /** Votes, Raft's heartbeats, responses, and messages to account actors. */
   ORDINARY,
-  /** Log entries, forwarded bodies and batches. */
+  /** Forwarded bodies, batches, and log entries that have no direct link. */
   LARGE;
 
   /** Its name in metrics and logs. */

@@ -1,13 +1,21 @@
 package io.tallystick.cluster.outbox;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToIntFunction;
 
 /**
- * What waits for one lane to one peer. Once an item is due, all of them leave, in order. An idle
- * node therefore sends each item at once, and a busy one sends many together. Thread-safe.
+ * What waits for one receiver on another node. Once an item is due, all of them leave, in order. An
+ * idle node therefore sends each item at once, and a busy one sends many together. Thread-safe;
+ * callers limit the number of items.
+ *
+ * @param <T> the items
  */
-public final class Outbox {
+public final class Outbox<T> {
+  /** Maximum size of a bundle, well within the smallest frame. A larger item travels alone. */
+  public static final int BUNDLE_BYTES_MAX = 32 << 10;
+
   /** Longer than two batches are apart under load; see {@link FollowerTurns}. */
   static final long NEXT_MESSAGE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -21,19 +29,20 @@ public final class Outbox {
     void schedule(Runnable task, long delayNanos);
   }
 
-  /** Hands messages to Akka's remoting. */
+  /** Hands items to the network. */
   @FunctionalInterface
-  interface Sender {
+  public interface Sender<T> {
     /**
-     * Called once for each group of messages that fits one frame, in their order, on a thread of
-     * the {@link Scheduler}. Must not block. Lost messages are not sent again.
+     * Called once for each bundle, which is never empty, in their order, on a thread of the {@link
+     * Scheduler}. Must not block. Lost messages are not sent again.
      */
-    void send(List<Parcel> parcels);
+    void send(List<T> bundle);
   }
 
   private final Scheduler scheduler;
   private final RoundPace pace;
-  private final Sender sender;
+  private final ToIntFunction<T> bytes;
+  private final Sender<T> sender;
 
   /** Held while sending, so that rounds do not overtake each other. */
   private final Object sending = new Object();
@@ -41,7 +50,7 @@ public final class Outbox {
   private volatile boolean waitsForRound;
 
   // Guarded by this object's lock.
-  private Round waiting = new Round();
+  private List<T> waiting = new ArrayList<>();
   private long dueNanos;
   private long sentNanos;
   private boolean isSendDue;
@@ -51,14 +60,18 @@ public final class Outbox {
 
   private long timerNanos;
 
-  Outbox(Scheduler scheduler, RoundPace pace, Sender sender) {
+  /**
+   * @param bytes the maximum size of an item
+   */
+  Outbox(Scheduler scheduler, RoundPace pace, ToIntFunction<T> bytes, Sender<T> sender) {
+    this.bytes = bytes;
     this.scheduler = scheduler;
     this.pace = pace;
     this.sender = sender;
     this.sentNanos = scheduler.nanoTime() - RoundPace.INTERVAL_NANOS_MAX;
   }
 
-  <T> void add(Bundler<T> bundler, T item, int bytes, Wait wait) {
+  public void add(T item, Wait wait) {
     long nowNanos = scheduler.nanoTime();
     Runnable next;
     synchronized (this) {
@@ -74,7 +87,7 @@ public final class Outbox {
       if (wait == Wait.ROUND) {
         waitsForRound = true;
       }
-      waiting.add(bundler, item, bytes);
+      waiting.add(item);
       next = plan(nowNanos);
     }
     next.run();
@@ -128,13 +141,26 @@ public final class Outbox {
 
   private void send() {
     synchronized (sending) {
-      take().packets().forEach(sender::send);
+      List<T> round = take();
+      int first = 0;
+      long bundled = 0;
+      for (int i = 0; i < round.size(); i++) {
+        int more = bytes.applyAsInt(round.get(i));
+        // Items without a size travel even with a large one.
+        if (bundled > 0 && bundled + more > BUNDLE_BYTES_MAX) {
+          sender.send(round.subList(first, i));
+          first = i;
+          bundled = 0;
+        }
+        bundled += more;
+      }
+      sender.send(round.subList(first, round.size()));
     }
   }
 
-  private synchronized Round take() {
-    Round taken = waiting;
-    waiting = new Round();
+  private synchronized List<T> take() {
+    List<T> taken = waiting;
+    waiting = new ArrayList<>();
     isSendDue = false;
     waitsForRound = false;
     sentNanos = scheduler.nanoTime();

@@ -1,62 +1,87 @@
 package io.tallystick.cluster.outbox;
 
 import akka.actor.typed.ActorRef;
-import io.tallystick.cluster.lanes.Lane;
+import io.tallystick.cluster.link.DirectLinks;
 import io.tallystick.ordering.raft.RaftMessage;
 import io.tallystick.ordering.raft.RaftMessage.AppendRequest;
 import io.tallystick.ordering.transport.ArteryTransport;
 import io.tallystick.ordering.transport.RaftEnvelope;
+import io.tallystick.settlement.Body;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
- * Sends Raft's entries and their acknowledgements through the outboxes, with whatever waits there.
- * Votes and heartbeats bypass them. Raft tolerates the delay of any message, so nothing here
- * affects what is settled.
+ * Sends Raft's entries and their acknowledgements through an outbox for each peer: over the direct
+ * link, or else over Artery. Votes and heartbeats bypass both the outbox and the link. Raft
+ * tolerates the delay and loss of any message, so nothing here affects what is settled.
  *
  * <p>A request without entries mostly reports a commit. Under load the next entry reports the same
  * a few milliseconds later, so the request waits for it. That halves the messages of a batch, and
  * {@link FollowerTurns} halves them again.
  *
- * <p>Batches also set the pace of the rounds. A node begins one when it has committed or
- * acknowledged a batch, so that transfers reach their actors and the leader in time for the next.
+ * <p>Batches also set the pace of forwarding. A follower begins a round when it has acknowledged a
+ * batch, so that its transfers reach the leader in time for the next.
  */
 public final class RaftOutboxes implements ArteryTransport.Sender {
+  /** Five transfers in a batch indicate load, so another batch will follow soon. */
+  private static final int DEFERRED_BYTES_MIN = 5 * Body.RECORD_BYTES;
+
   /** Two such requests fit into one bundle. */
-  private static final int DEFERRED_BYTES_MAX = Bundler.BYTES_MAX / 2;
+  private static final int DEFERRED_BYTES_MAX = Outbox.BUNDLE_BYTES_MAX / 2;
 
   private final Outboxes outboxes;
+  private final DirectLinks links;
   private final FollowerTurns turns = new FollowerTurns();
 
-  /** Confined to the ordering thread. */
-  private final Map<ActorRef<RaftEnvelope>, Bundler<RaftEnvelope>> bundlers = new HashMap<>();
+  /** By the actor that would receive the messages from Artery. Confined to the ordering actor. */
+  private final Map<ActorRef<RaftEnvelope>, Outbox<RaftEnvelope>> byReceiver = new HashMap<>();
 
-  public RaftOutboxes(Outboxes outboxes) {
+  private final Outbox.Scheduler linksThread =
+      new Outbox.Scheduler() {
+        @Override
+        public long nanoTime() {
+          return System.nanoTime();
+        }
+
+        @Override
+        public void schedule(Runnable task, long delayNanos) {
+          links.schedule(task, delayNanos);
+        }
+      };
+
+  public RaftOutboxes(Outboxes outboxes, DirectLinks links) {
     this.outboxes = outboxes;
+    this.links = links;
   }
 
   @Override
-  public void send(ActorRef<RaftEnvelope> receiver, RaftEnvelope envelope) {
+  public void start(Consumer<RaftEnvelope> receiver) {
+    links.deliverTo(receiver);
+  }
+
+  @Override
+  public void send(ArteryTransport.Peer peer, RaftEnvelope envelope) {
     RaftMessage message = envelope.message();
     if (lacksEntries(envelope)) {
-      bundler(receiver, Lane.LARGE).add(envelope, Wait.NEXT_MESSAGE);
-      outboxes.beginRound();
+      outbox(peer.append()).add(envelope, Wait.NEXT_MESSAGE);
     } else if (message instanceof AppendRequest request) {
-      boolean mayWait = outboxes.pace().isUnderLoad() && envelope.bytes() <= DEFERRED_BYTES_MAX;
-      bundler(receiver, Lane.LARGE)
+      int bytes = envelope.bytes();
+      boolean mayWait = bytes >= DEFERRED_BYTES_MIN && bytes <= DEFERRED_BYTES_MAX;
+      outbox(peer.append())
           .add(envelope, turns.defers(request, mayWait) ? Wait.NEXT_MESSAGE : Wait.NONE);
     } else if (message instanceof RaftMessage.AppendAccepted
         || message instanceof RaftMessage.AppendRejected) {
-      bundler(receiver, Lane.ORDINARY).add(envelope, Wait.NONE);
+      outbox(peer.control()).add(envelope, Wait.NONE);
       outboxes.beginRound();
     } else {
       if (message instanceof RaftMessage.BarrierReply) {
         // A read on that follower now waits for the entries and their commit.
-        outboxes.to(receiver, Lane.LARGE).hurry();
+        outbox(peer.append()).hurry();
       }
-      receiver.tell(envelope);
+      peer.control().tell(envelope);
     }
   }
 
@@ -67,15 +92,23 @@ public final class RaftOutboxes implements ArteryTransport.Sender {
     }
   }
 
-  private Bundler<RaftEnvelope> bundler(ActorRef<RaftEnvelope> receiver, Lane lane) {
-    return bundlers.computeIfAbsent(
+  private Outbox<RaftEnvelope> outbox(ActorRef<RaftEnvelope> receiver) {
+    return byReceiver.computeIfAbsent(
         receiver,
         first ->
-            new Bundler<>(
-                outboxes.to(receiver, lane),
-                receiver,
+            new Outbox<>(
+                linksThread,
+                outboxes.pace(),
                 RaftOutboxes::addedBytes,
-                RaftOutboxes::joined));
+                bundle -> sendJoined(bundle, receiver)));
+  }
+
+  private void sendJoined(List<RaftEnvelope> bundle, ActorRef<RaftEnvelope> overArtery) {
+    for (RaftEnvelope envelope : joined(bundle)) {
+      if (!links.send(envelope)) {
+        overArtery.tell(envelope);
+      }
+    }
   }
 
   private static boolean lacksEntries(RaftEnvelope envelope) {

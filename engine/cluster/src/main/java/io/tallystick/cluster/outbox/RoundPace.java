@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The longest interval between two rounds to one peer; {@link RaftOutboxes} usually begins one
+ * The longest interval between two rounds to the leader; {@link RaftOutboxes} usually begins one
  * sooner. It is a share of the time that this node's transfers take anyway, and 0 while few are in
  * flight: those would only wait for each other. Thread-safe; a race between two updates of the mean
  * loses one of them.
@@ -36,11 +36,7 @@ public final class RoundPace {
     meanNanos = mean + (Math.min(tookNanos, 2 * SHARE * INTERVAL_NANOS_MAX) - mean) / MEAN_OF;
   }
 
-  boolean isUnderLoad() {
-    return inFlight.get() >= UNDER_LOAD;
-  }
-
   long intervalNanos() {
-    return isUnderLoad() ? Math.min(meanNanos / SHARE, INTERVAL_NANOS_MAX) : 0;
+    return inFlight.get() >= UNDER_LOAD ? Math.min(meanNanos / SHARE, INTERVAL_NANOS_MAX) : 0;
   }
 }

@@ -10,8 +10,9 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Counts the messages that an actor system sends to other nodes, including Akka's own. Artery
- * instantiates this class by name, once for each lane. It adds nothing to the messages.
+ * Counts the messages that an actor system sends to other nodes, including Akka's own; direct links
+ * add theirs. Artery instantiates this class by name, once for each lane. It adds nothing to the
+ * messages.
  */
 public final class SentMessages extends RemoteInstrument {
   /** Must differ from that of any other instrument; Akka reserves 1 to 7. */

@@ -8,10 +8,15 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import io.tallystick.cluster.wire.TestSystems;
+import io.tallystick.cluster.wire.WireWriter;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.BodyKind;
+import io.tallystick.settlement.ClockReading;
+import io.tallystick.settlement.StageTimes;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +51,32 @@ class BundledForwardingTest extends ForwardingCase {
 
     assertThat(outcomes).map(outcome -> join(outcome).results().length).isEqualTo(rows);
     assertThat(ring1.submitted).map(Body::rows).isEqualTo(rows);
+  }
+
+  @Test
+  void aResponseHasItsTimesOnlyIfTheLeaderKnowsTheSendersClock() {
+    StageTimes times = new StageTimes(0, 2, 3, 4, 5, ClockReading.local(6));
+    ring1.answer = body -> CompletableFuture.completedFuture(Samples.created(1).withTimes(times));
+
+    StageTimes forwarded = join(node2.submit(body(1), inMs(20_000))).times();
+    clocks = reading -> OptionalLong.empty();
+
+    assertThat(forwarded.toLeaderNanos()).isPositive();
+    assertThat(forwarded.forwardedIn(0)).isEqualTo(times);
+    assertThat(join(node2.submit(body(1), inMs(20_000))).times()).isNull();
+  }
+
+  @Test
+  void aReturnPathOf08IsIgnored() {
+    ClockReading submitted = new ClockReading(3, 4);
+    ByteBuffer bytes = ByteBuffer.allocate(1_024);
+    WireWriter out = WireWriter.begin(bytes, 2, 1).i64(1).i64(2).text("a").i64(HISTORY).i32(500);
+    BodyCodec.write(out, body(1));
+    out.i64(submitted.clock()).i64(submitted.nanos()).i64(11).i64(12).finish();
+
+    assertThat(new ForwardCodec().read(bytes.flip()))
+        .usingRecursiveComparison()
+        .isEqualTo(new ForwardMessage.Forward(1, 2, "a", HISTORY, 500, body(1), submitted));
   }
 
   @Test

@@ -7,11 +7,11 @@ import akka.actor.typed.ActorSystem;
 import io.tallystick.base.ErrorKind;
 import io.tallystick.base.TallystickException;
 import io.tallystick.cluster.forward.LeaderView.Leader;
-import io.tallystick.cluster.lanes.Connectivity;
 import io.tallystick.cluster.outbox.Outboxes;
 import io.tallystick.cluster.wire.TestSystems;
 import io.tallystick.cluster.wire.WireErrors;
 import io.tallystick.ordering.members.GroupFormat;
+import io.tallystick.settlement.ClockReading;
 import io.tallystick.settlement.Outcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,11 +35,8 @@ abstract class ForwardingCase {
   private static ActorSystem<Void> system2;
   static ActorSystem<Void> system3;
 
-  static PeerLinks links1;
-  private static PeerLinks links2;
-
-  /** Whether the replicas send each other the messages of this release. */
-  static volatile boolean current;
+  /** How far the sender's clock is known to the leader. */
+  static volatile ClockReading.Converter clocks;
 
   static final long HISTORY = 77;
 
@@ -68,17 +65,6 @@ abstract class ForwardingCase {
     system1 = systems.start();
     system2 = systems.start();
     system3 = systems.start();
-    links1 = links(system1);
-    links2 = links(system2);
-  }
-
-  static PeerLinks links(ActorSystem<?> system) {
-    return new PeerLinks(
-        Connectivity.UNBROKEN, Outboxes.onReplica(system, peer -> current && isReplica(peer)));
-  }
-
-  private static boolean isReplica(Address node) {
-    return node.equals(TestSystems.address(system1)) || node.equals(TestSystems.address(system2));
   }
 
   @AfterAll
@@ -92,14 +78,24 @@ abstract class ForwardingCase {
 
   @BeforeEach
   void start() {
-    current = true;
+    clocks = ClockReading.Converter.LOCAL_ONLY;
     settings = settings(++groupsUsed);
     settings.check(systems.config());
     addresses.put(1, TestSystems.address(system1));
     addresses.put(2, TestSystems.address(system2));
     addresses.put(3, TestSystems.address(system3));
-    open.add(ForwardedIntake.start(system1, settings, HISTORY, ring1, view(1), links1));
-    open.add(ForwardedIntake.start(system2, settings, HISTORY, ring2, view(2), links2));
+    open.add(
+        ForwardedIntake.start(
+            system1,
+            settings,
+            HISTORY,
+            ring1,
+            view(1),
+            new Outboxes(system1),
+            reading -> clocks.toLocal(reading)));
+    open.add(
+        ForwardedIntake.start(
+            system2, settings, HISTORY, ring2, view(2), new Outboxes(system2), clocks));
     node1 =
         ForwardingIntake.onReplica(
             system1,
@@ -108,7 +104,7 @@ abstract class ForwardingCase {
             view(1),
             addresses::get,
             (node, format) -> false,
-            links1.outboxes());
+            new Outboxes(system1));
     node2 =
         ForwardingIntake.onReplica(
             system2,
@@ -117,7 +113,7 @@ abstract class ForwardingCase {
             view(2),
             addresses::get,
             formats2::isTooNewFor,
-            links2.outboxes());
+            new Outboxes(system2));
     gateway = ForwardingIntake.onGateway(system3, settings, view(3), addresses::get);
     open.addAll(List.of(node1, node2, gateway));
   }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import akka.actor.typed.ActorSystem;
 import io.tallystick.base.ErrorKind;
+import io.tallystick.cluster.outbox.Outboxes;
 import io.tallystick.cluster.wire.TestSystems;
 import io.tallystick.settlement.Body;
 import io.tallystick.settlement.Outcome;
@@ -19,7 +20,7 @@ class ForwardingLimitsTest extends ForwardingCase {
   @Test
   void whatWaitsForALostLeaderIsOpenAndNotSentToTheNext() {
     ActorSystem<Void> mortal = systems.start();
-    ForwardedIntake.start(mortal, settings, HISTORY, ring1, view(1), links(mortal));
+    ForwardedIntake.start(mortal, settings, HISTORY, ring1, view(1), new Outboxes(mortal), clocks);
     addresses.put(1, TestSystems.address(mortal));
     ring1.hold();
     CompletionStage<Outcome> first = node2.submit(Samples.transfers(5), inMs(60_000));

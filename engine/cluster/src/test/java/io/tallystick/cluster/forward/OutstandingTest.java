@@ -21,7 +21,7 @@ class OutstandingTest {
   private final CompletableFuture<Outcome> reply = new CompletableFuture<>();
 
   private void sent(long deadlineMs) {
-    outstanding.add(1, Samples.transfers(2), deadlineMs * MS, OLD, null, reply);
+    outstanding.add(1, Samples.transfers(2), deadlineMs * MS, OLD, reply);
   }
 
   private List<Outstanding.GivenUp> at(long ms, Leader leader) {
@@ -50,7 +50,7 @@ class OutstandingTest {
   void anAnswerEndsTheWait() {
     sent(1_000);
     Outcome outcome = Samples.created(2);
-    outstanding.answered(1, outcome, false);
+    outstanding.answered(1, outcome);
     assertThat(reply).isCompletedWithValue(outcome);
     assertThat(outstanding.isEmpty()).isTrue();
   }
@@ -66,7 +66,7 @@ class OutstandingTest {
   @Test
   void anAnswerToNothingIsDropped() {
     sent(1_000);
-    outstanding.answered(2, Samples.created(2), false);
+    outstanding.answered(2, Samples.created(2));
     outstanding.refused(3, ForwardErrors.full());
     assertThat(reply).isNotDone();
   }
@@ -74,12 +74,12 @@ class OutstandingTest {
   @Test
   void anAnswerThatDoesNotFitTheBodyIsNoAnswer() {
     sent(1_000);
-    outstanding.answered(1, Samples.created(3), false);
+    outstanding.answered(1, Samples.created(3));
     assertUnknown(reply.handle((ok, failure) -> failure).join());
     CompletableFuture<Outcome> second = new CompletableFuture<>();
     Body wanting = new Body(BodyKind.TRANSFERS, 1, Samples.records(1), List.of(), true);
-    outstanding.add(2, wanting, MS, OLD, null, second);
-    outstanding.answered(2, Samples.created(1), false);
+    outstanding.add(2, wanting, MS, OLD, second);
+    outstanding.answered(2, Samples.created(1));
     assertUnknown(second.handle((ok, failure) -> failure).join());
   }
 
@@ -130,7 +130,7 @@ class OutstandingTest {
   @Test
   void theEndGivesAllUp() {
     sent(60_000);
-    outstanding.add(2, Samples.transfers(1), MS, NEXT, null, new CompletableFuture<>());
+    outstanding.add(2, Samples.transfers(1), MS, NEXT, new CompletableFuture<>());
     List<Outstanding.GivenUp> lost = outstanding.giveUpAll("the node stopped");
     assertThat(lost).hasSize(2);
     lost.forEach(body -> assertUnknown(body.reason()));

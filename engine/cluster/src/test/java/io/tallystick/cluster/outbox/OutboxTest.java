@@ -2,14 +2,11 @@ package io.tallystick.cluster.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import akka.actor.typed.ActorRef;
-import io.tallystick.cluster.wire.TestSystems;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,8 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class OutboxTest {
   private static final long MS = 1_000_000;
-  private static final TestSystems SYSTEMS = new TestSystems("akka.actor.provider = local");
-  private static final ActorRef<String> RECEIVER = SYSTEMS.start().deadLetters();
 
   private record Task(long atNanos, Runnable run) {}
 
@@ -29,8 +24,8 @@ class OutboxTest {
   private final List<String> sent = new ArrayList<>();
   private long nowNanos = Long.MAX_VALUE - 3 * MS;
   private final RoundPace pace = new RoundPace();
-  private final Outbox outbox =
-      new Outbox(
+  private final Outbox<String> outbox =
+      new Outbox<>(
           new Outbox.Scheduler() {
             @Override
             public long nanoTime() {
@@ -43,22 +38,8 @@ class OutboxTest {
             }
           },
           pace,
-          packet -> sent.add(packet.stream().map(Parcel::message).toList().toString()));
-  private final Bundler<String> transfers = bundler();
-  private final Bundler<String> answers = bundler();
-
-  @AfterAll
-  static void stop() {
-    SYSTEMS.close();
-  }
-
-  private Bundler<String> bundler() {
-    return new Bundler<>(
-        outbox,
-        RECEIVER,
-        item -> item.matches("[0-9]+") ? Integer.parseInt(item) << 10 : 1,
-        items -> List.of(String.join(" ", items)));
-  }
+          item -> item.matches("[0-9]+") ? Integer.parseInt(item) << 10 : 1,
+          bundle -> sent.add("[" + String.join(" ", bundle) + "]"));
 
   private void pass(long nanos) {
     nowNanos += nanos;
@@ -79,7 +60,7 @@ class OutboxTest {
     for (int i = 0; i < RoundPace.UNDER_LOAD; i++) {
       pace.began();
     }
-    transfers.add("first", Wait.ROUND);
+    outbox.add("first", Wait.ROUND);
     pass(0);
     assertThat(sent).containsExactly("[first]");
     sent.clear();
@@ -92,24 +73,24 @@ class OutboxTest {
           """
           1            | [[1]]
           1 2 3        | [[1 2 3]]
-          16 16 1      | [[16 16, 1]]
-          30 30 30     | [[30, 30], [30]]
+          16 16 1      | [[16 16], [1]]
+          30 30 30     | [[30], [30], [30]]
           1 900 2 3    | [[1], [900], [2 3]]
           900 901      | [[900], [901]]
           0 900 0      | [[0 900], [0]]
           """)
-  void waitingItemsTravelTogetherInOrderAndAreSplitAtTheFrame(String items, String packets) {
-    Stream.of(items.split(" ")).forEach(item -> transfers.add(item, Wait.NONE));
+  void waitingItemsTravelTogetherInOrderAndAreSplitIntoBundles(String items, String bundles) {
+    Stream.of(items.split(" ")).forEach(item -> outbox.add(item, Wait.NONE));
     assertThat(tasks).hasSize(1);
     pass(0);
-    assertThat(sent).hasToString(packets);
+    assertThat(sent).hasToString(bundles);
   }
 
   @Test
   void aLoneTransferNeverWaitsHoweverSlowTheLastOnesWere() {
     for (int i = 1; i <= 100; i++) {
       pace.began();
-      transfers.add("lone", Wait.ROUND);
+      outbox.add("lone", Wait.ROUND);
       pass(0);
       assertThat(sent).hasSize(i);
       pace.ended(50 * MS);
@@ -120,9 +101,9 @@ class OutboxTest {
   @CsvSource({"1000, 500", "6000, 3000", "8000, 4000", "10000000, 4000"})
   void underLoadRoundsAreHalfATransferApartButAtMostFourMilliseconds(long took, long apart) {
     underLoad(1_000 * took);
-    transfers.add("a", Wait.ROUND);
+    outbox.add("a", Wait.ROUND);
     pass(1_000 * (apart - 1));
-    transfers.add("b", Wait.ROUND);
+    outbox.add("b", Wait.ROUND);
     pass(0);
     assertThat(sent).isEmpty();
     pass(1_000);
@@ -130,29 +111,29 @@ class OutboxTest {
   }
 
   @Test
-  void anItemThatIsDueTakesAlongWhatWaitsForAnyReceiverInOrder() {
+  void anItemThatIsDueTakesAlongWhatWaitsInOrder() {
     underLoad(8 * MS);
-    answers.add("notice", Wait.NEXT_MESSAGE);
-    transfers.add("a", Wait.ROUND);
-    transfers.add("b", Wait.ROUND);
-    answers.add("answer", Wait.NONE);
+    outbox.add("notice", Wait.NEXT_MESSAGE);
+    outbox.add("a", Wait.ROUND);
+    outbox.add("b", Wait.ROUND);
+    outbox.add("answer", Wait.NONE);
     pass(0);
     pass(100 * MS);
-    assertThat(sent).containsExactly("[notice, a b, answer]");
+    assertThat(sent).containsExactly("[notice a b answer]");
     assertThat(tasks).isEmpty();
   }
 
   @Test
   void aRoundThatBeginsEarlyIsNotForNoticesAlone() {
     underLoad(8 * MS);
-    answers.add("notice", Wait.NEXT_MESSAGE);
+    outbox.add("notice", Wait.NEXT_MESSAGE);
     outbox.beginRound();
     pass(0);
     assertThat(sent).isEmpty();
-    transfers.add("a", Wait.ROUND);
+    outbox.add("a", Wait.ROUND);
     outbox.beginRound();
     pass(0);
-    assertThat(sent).containsExactly("[notice, a]");
+    assertThat(sent).containsExactly("[notice a]");
   }
 
   @ParameterizedTest
@@ -166,7 +147,7 @@ class OutboxTest {
     for (int step = 0; step < 20_000; step++) {
       if (step < 19_000 && random.nextInt(12) == 0) {
         Wait wait = Wait.values()[random.nextInt(3)];
-        (random.nextBoolean() ? transfers : answers).add("n" + latestNanos.size(), wait);
+        outbox.add("n" + latestNanos.size(), wait);
         latestNanos.add(nowNanos + waitNanos[wait.ordinal()]);
       }
       pass(random.nextBoolean() ? 0 : MS / 4);

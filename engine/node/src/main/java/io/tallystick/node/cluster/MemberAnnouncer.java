@@ -135,6 +135,10 @@ final class MemberAnnouncer implements AutoCloseable {
         link.tell(node, new MemberMessage.Built(self.node(), BuildVersion.commit()));
         link.tell(node, new MemberMessage.Heap(self.node(), ledgerRoom.ownHeapBytes()));
         link.tell(node, service.standing());
+        if (service.releases().isCurrent(node)) {
+          link.tell(
+              node, new MemberMessage.LinkPort(self.node(), service.links().orElseThrow().port()));
+        }
         measureClock(node);
       }
     }

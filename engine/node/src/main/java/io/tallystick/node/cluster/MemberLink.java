@@ -121,6 +121,8 @@ public final class MemberLink {
       service.built(built);
     } else if (message instanceof MemberMessage.Heap heap) {
       service.heap(heap);
+    } else if (message instanceof MemberMessage.LinkPort link) {
+      service.linkPort(link);
     } else if (message instanceof MemberMessage.Standing standing) {
       service.standing(standing);
     } else if (message instanceof MemberMessage.Invited invited) {

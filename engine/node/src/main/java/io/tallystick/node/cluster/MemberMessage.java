@@ -192,6 +192,13 @@ public sealed interface MemberMessage {
    */
   record ReadsMessages(int from, int messages) implements MemberMessage {}
 
+  /**
+   * Where the sender accepts direct links; sent with each {@link Hello} to the nodes that read it.
+   *
+   * @param port 0 if it accepts none
+   */
+  record LinkPort(int from, int port) implements MemberMessage {}
+
   /** The sender's maximum heap, sent with each {@link Hello}. */
   record Heap(int from, long bytes) implements MemberMessage {}
 

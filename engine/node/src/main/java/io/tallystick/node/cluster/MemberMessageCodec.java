@@ -46,6 +46,7 @@ final class MemberMessageCodec {
   private static final int INVITED = 13;
   private static final int LOG_CHECKPOINT = 14;
   private static final int TIME = 15;
+  private static final int LINK_PORT = 16;
 
   /** A refusal with this request number is a {@link MemberMessage.Built}. */
   private static final long BUILT_REQUEST = -1;
@@ -146,6 +147,9 @@ final class MemberMessageCodec {
       out.writeLong(time.clocks().wallNanos());
       out.writeLong(time.clocks().steadyNanos());
       out.writeLong(time.clocks().agreedNanos().orElse(0));
+    } else if (message instanceof MemberMessage.LinkPort link) {
+      request(out, LINK_PORT, link.from(), 0);
+      out.writeShort(link.port());
     } else if (message instanceof MemberMessage.Heap heap) {
       report(out, heap.from(), HEAP_REQUEST, "heap", Long.toString(heap.bytes()));
     } else if (message instanceof MemberMessage.ReadsMessages reads) {
@@ -297,6 +301,7 @@ final class MemberMessageCodec {
       case REMOVED -> new MemberMessage.Removed(from, readReplica(in));
       case STANDING -> new MemberMessage.Standing(from, in.readLong(), in.readLong());
       case TIME -> new MemberMessage.Time(from, request, readClocks(in));
+      case LINK_PORT -> new MemberMessage.LinkPort(from, in.readUnsignedShort());
       case INVITED -> new MemberMessage.Invited(from, in.readInt(), in.readUTF());
       case LOG_CHECKPOINT -> new MemberMessage.LogCheckpoint(from, readBytes(in));
       default -> throw new IllegalArgumentException("type " + type);

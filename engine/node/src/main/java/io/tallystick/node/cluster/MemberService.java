@@ -43,6 +43,8 @@ public interface MemberService {
 
   void heap(MemberMessage.Heap heap);
 
+  void linkPort(MemberMessage.LinkPort link);
+
   /** Another node reports its clock and journal position. */
   void standing(MemberMessage.Standing standing);
 

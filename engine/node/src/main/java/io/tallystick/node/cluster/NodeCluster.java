@@ -9,15 +9,19 @@ import io.tallystick.cluster.agreement.AgreementSettings;
 import io.tallystick.cluster.agreement.StoredBatches;
 import io.tallystick.cluster.forward.ForwardSettings;
 import io.tallystick.cluster.forward.ForwardedIntake;
+import io.tallystick.cluster.forward.ForwardedRoute;
 import io.tallystick.cluster.forward.ForwardingIntake;
 import io.tallystick.cluster.forward.OrderingLeader;
 import io.tallystick.cluster.forward.PeerLinks;
+import io.tallystick.cluster.link.DirectLinks;
+import io.tallystick.cluster.link.PeerClocks;
 import io.tallystick.cluster.lookup.LookupServer;
 import io.tallystick.cluster.membership.ClusterMembers;
 import io.tallystick.cluster.membership.ClusterMembership;
 import io.tallystick.cluster.membership.RaftView;
 import io.tallystick.cluster.outbox.Outboxes;
 import io.tallystick.cluster.outbox.RaftOutboxes;
+import io.tallystick.cluster.previous.Packet;
 import io.tallystick.config.NodeOptions;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.node.directory.ClusterDirectory;
@@ -36,6 +40,7 @@ import io.tallystick.pipeline.Pipelines;
 import io.tallystick.pipeline.RecoveredLedger;
 import io.tallystick.pipeline.clock.StampClock;
 import io.tallystick.pipeline.clock.SteadyClock;
+import io.tallystick.settlement.ClockReading;
 import io.tallystick.settlement.Intake;
 import io.tallystick.settlement.Lookups;
 import io.tallystick.storage.folder.DeparturesFile;
@@ -79,9 +84,11 @@ public final class NodeCluster implements AutoCloseable {
   private final MemberLink link;
   private final MemberAnnouncer announcer;
   private final NodeLinks links;
-  private final PeerLinks peerLinks;
+  private final Outboxes outboxes;
+  private final PeerClocks clocks = new PeerClocks(ClockReading.LOCAL_CLOCK);
   private final CompletableFuture<Pipelines> started = new CompletableFuture<>();
   private Agreement agreement;
+  private ForwardedRoute forwarded;
   private volatile ForwardingIntake intake;
   private volatile ClusterMembers gateways = Set::of;
   private boolean belonged;
@@ -109,7 +116,7 @@ public final class NodeCluster implements AutoCloseable {
     place.peers().addresses().forEach((node, at) -> directory.put(node, at.toString()));
     this.format = new GroupFormat(place.node(), () -> order.membership());
     this.formats = new FormatsFile(folder, format);
-    PeerReleases releases = new PeerReleases(directory);
+    PeerReleases releases = new PeerReleases();
     StampClock clock = new StampClock(ownClock, place.node(), this::voters);
     this.service =
         new ReplicaService(replica, format, releases, clock, this::learnAddress, ends::removed);
@@ -123,7 +130,8 @@ public final class NodeCluster implements AutoCloseable {
             replica, place, link, service, directory, formats, DeparturesFile.open(folder));
     this.links = new NodeLinks(system, place.node(), settings, directory, linkSources());
     parts.add("links", links);
-    this.peerLinks = new PeerLinks(links, Outboxes.onReplica(system, releases::isCurrent));
+    this.outboxes = new Outboxes(system);
+    Packet.receiveIn(system);
     ClusterMembership.start(
         system,
         new ClusterMembership.Parts(
@@ -139,6 +147,7 @@ public final class NodeCluster implements AutoCloseable {
     return new NodeLinks.Sources(
         () -> Optional.ofNullable(order),
         () -> Optional.ofNullable(intake),
+        service::links,
         () -> gateways.others());
   }
 
@@ -163,8 +172,9 @@ public final class NodeCluster implements AutoCloseable {
     started.complete(pipelines);
   }
 
+  /** Available after {@link #open}. */
   public PeerLinks links() {
-    return peerLinks;
+    return new PeerLinks(links, clocks, forwarded);
   }
 
   /** Receives the reasons for which a replica must leave the group. */
@@ -263,6 +273,15 @@ public final class NodeCluster implements AutoCloseable {
   public Ordering order(NodeOrdering orderings, LocalStore store) {
     new LogFolders(folder)
         .requireLogOf(store.store().lastHeight(), group.identity().restoredHeight());
+    DirectLinks direct =
+        new DirectLinks(
+            orderings.system(),
+            orderings.linkSettings(place.node(), group.history()),
+            directory,
+            links::reaches,
+            clocks);
+    parts.add("direct links", direct);
+    service.linksBy(direct);
     Ordering ordering =
         orderings.replica(
             replica,
@@ -272,7 +291,7 @@ public final class NodeCluster implements AutoCloseable {
                 group.identity().name(),
                 group.history(),
                 directory,
-                new RaftOutboxes(peerLinks.outboxes())),
+                new RaftOutboxes(outboxes, direct)),
             store);
     order = ordering;
     ordering.listen(new ElectionLog(place.node(), System::nanoTime, LOG::warn, LOG::info));
@@ -336,19 +355,14 @@ public final class NodeCluster implements AutoCloseable {
     parts.add("agreement", agreement);
     ForwardSettings forward = NodeForwarding.of(system, settings);
     OrderingLeader leader = new OrderingLeader(ordering, group.history(), links::carriesBodiesTo);
+    forwarded = new ForwardedRoute(pipelines.intake());
     parts.add(
         "forwarded bodies",
         ForwardedIntake.start(
-            system, forward, group.history(), pipelines.intake(), leader, peerLinks));
+            system, forward, group.history(), forwarded, leader, outboxes, clocks));
     intake =
         ForwardingIntake.onReplica(
-            system,
-            forward,
-            pipelines.intake(),
-            leader,
-            directory,
-            format::isTooNewFor,
-            peerLinks.outboxes());
+            system, forward, pipelines.intake(), leader, directory, format::isTooNewFor, outboxes);
     parts.add("forwarding", intake);
     return intake;
   }

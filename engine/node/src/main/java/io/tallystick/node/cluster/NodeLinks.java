@@ -11,7 +11,9 @@ import io.tallystick.cluster.lanes.Connectivity;
 import io.tallystick.cluster.lanes.Lane;
 import io.tallystick.cluster.lanes.LaneWork;
 import io.tallystick.cluster.lanes.Lanes;
+import io.tallystick.cluster.link.DirectLinks;
 import io.tallystick.cluster.membership.ClusterMembers;
+import io.tallystick.cluster.wire.OwnAddress;
 import io.tallystick.cluster.wire.SentMessages;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.ordering.Ordering;
@@ -38,11 +40,13 @@ final class NodeLinks implements Connectivity, AutoCloseable {
   private final PeerDirectory directory;
   private final Sources sources;
   private final Lanes lanes;
+  private final Address ownAddress;
 
   /** Probing begins before the replica has opened, so each of these is empty at first. */
   record Sources(
       Supplier<Optional<Ordering>> ordering,
       Supplier<Optional<ForwardingIntake>> forwarding,
+      Supplier<Optional<DirectLinks>> direct,
       ClusterMembers gateways) {}
 
   NodeLinks(
@@ -55,6 +59,7 @@ final class NodeLinks implements Connectivity, AutoCloseable {
     this.self = self;
     this.directory = directory;
     this.sources = sources;
+    this.ownAddress = OwnAddress.of(system);
     this.lanes =
         new Lanes(
             system,
@@ -85,8 +90,12 @@ final class NodeLinks implements Connectivity, AutoCloseable {
         sources.ordering.get().map(Ordering::status).orElse(OrderingStatus.OPENING);
     for (FollowerStatus follower : order.followers()) {
       if (isAt(follower.replica(), node)) {
-        return follower.behind()
-            ? LaneWork.UNKNOWN
+        if (follower.behind()) {
+          return LaneWork.UNKNOWN;
+        }
+        // Entries on the direct link prove nothing about the lane.
+        return hasDirectLink(follower.replica().node())
+            ? LaneWork.NONE
             : new LaneWork(follower.matchIndex(), TransitTime.ms(follower.unconfirmedBytes()));
       }
     }
@@ -102,6 +111,10 @@ final class NodeLinks implements Connectivity, AutoCloseable {
         .orElse(LaneWork.NONE);
   }
 
+  private boolean hasDirectLink(int node) {
+    return sources.direct.get().filter(links -> links.carries(node)).isPresent();
+  }
+
   private boolean isAt(ReplicaId replica, Address node) {
     return node.equals(directory.addressOf(replica.node()));
   }
@@ -109,6 +122,15 @@ final class NodeLinks implements Connectivity, AutoCloseable {
   @Override
   public boolean reaches(Address node) {
     return !lanes.isSilent(node, Lane.ORDINARY);
+  }
+
+  @Override
+  public Optional<Address> leader() {
+    return sources
+        .ordering
+        .get()
+        .map(ordering -> ordering.status().leader())
+        .map(leader -> leader.node() == self ? ownAddress : directory.addressOf(leader.node()));
   }
 
   @Override
@@ -151,10 +173,23 @@ final class NodeLinks implements Connectivity, AutoCloseable {
         MultiGauge.builder("tallystick.cluster.lane.up")
             .description("1 if the peer responds to probes on this lane, otherwise 0")
             .register(registry);
+    MultiGauge direct =
+        MultiGauge.builder("tallystick.cluster.link.up")
+            .description("1 if entries take the direct link to the peer, otherwise 0")
+            .register(registry);
+    Runnable follow =
+        () -> {
+          up.register(rows());
+          direct.register(replicas().stream().map(this::linkRow).toList());
+        };
     system
         .scheduler()
-        .scheduleWithFixedDelay(
-            Duration.ZERO, METERS_INTERVAL, () -> up.register(rows()), system.executionContext());
+        .scheduleWithFixedDelay(Duration.ZERO, METERS_INTERVAL, follow, system.executionContext());
+  }
+
+  private MultiGauge.Row<?> linkRow(int node) {
+    return MultiGauge.Row.of(
+        Tags.of("peer", Integer.toString(node)), () -> hasDirectLink(node) ? 1 : 0);
   }
 
   private List<MultiGauge.Row<?>> rows() {

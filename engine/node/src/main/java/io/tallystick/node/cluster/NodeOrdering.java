@@ -2,6 +2,7 @@ package io.tallystick.node.cluster;
 
 import akka.actor.typed.ActorSystem;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cluster.link.LinkSettings;
 import io.tallystick.config.NodeSettings;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.OrderingNode;
@@ -37,6 +38,21 @@ public final class NodeOrdering {
 
   ActorSystem<?> system() {
     return system;
+  }
+
+  /**
+   * One side of a link may notice its silence only after the other has closed it. Twice the silence
+   * is still less than a leader waits for a commit, so the entries take Artery before it gives up.
+   */
+  LinkSettings linkSettings(int node, long history) {
+    NodeSettings.Cluster cluster = settings.cluster();
+    return new LinkSettings(
+        node,
+        history,
+        cluster.linkPort(),
+        settings.log().electionTimeoutMaxMs(),
+        (int) cluster.largeFrameBytesMax(),
+        (int) (cluster.followerWindowBytes() + cluster.largeFrameBytesMax()));
   }
 
   /**

@@ -3,6 +3,7 @@ package io.tallystick.node.cluster;
 import io.tallystick.base.BuildVersion;
 import io.tallystick.base.DaemonThreads;
 import io.tallystick.base.TallystickException;
+import io.tallystick.cluster.link.DirectLinks;
 import io.tallystick.node.error.NodeError;
 import io.tallystick.ordering.Ordering;
 import io.tallystick.ordering.OrderingStatus;
@@ -61,6 +62,7 @@ final class ReplicaService implements MemberService, AutoCloseable {
   private final ThreadPoolExecutor reads;
   private volatile Optional<Founding> founding = Optional.empty();
   private volatile Optional<DataCentreUse> dataCentre = Optional.empty();
+  private volatile Optional<DirectLinks> links = Optional.empty();
   private volatile long orderedMs;
   private volatile Ordering ordering;
   private volatile Opened opened;
@@ -280,7 +282,21 @@ final class ReplicaService implements MemberService, AutoCloseable {
 
   @Override
   public void readsMessages(MemberMessage.ReadsMessages reads) {
-    releases.reported(reads.from(), System.nanoTime());
+    releases.reported(reads.from(), reads.messages(), System.nanoTime());
+  }
+
+  @Override
+  public void linkPort(MemberMessage.LinkPort link) {
+    links.ifPresent(own -> own.announced(link.from(), link.port()));
+  }
+
+  void linksBy(DirectLinks own) {
+    links = Optional.of(own);
+  }
+
+  /** Empty until the log is open. */
+  Optional<DirectLinks> links() {
+    return links;
   }
 
   PeerReleases releases() {

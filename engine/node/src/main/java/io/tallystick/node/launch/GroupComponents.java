@@ -31,6 +31,6 @@ record GroupComponents(
   }
 
   ClockReading.Converter clocks() {
-    return links.map(peers -> peers.outboxes().clocks()).orElse(ClockReading.Converter.LOCAL_ONLY);
+    return links.map(PeerLinks::clocks).orElse(ClockReading.Converter.LOCAL_ONLY);
   }
 }

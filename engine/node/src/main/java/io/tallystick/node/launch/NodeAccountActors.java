@@ -9,7 +9,6 @@ import io.tallystick.account.actor.AccountSettings;
 import io.tallystick.account.actor.Accounts;
 import io.tallystick.account.actor.NodeAccounts;
 import io.tallystick.account.cluster.ShardedAccounts;
-import io.tallystick.account.cluster.ShardingSettings;
 import io.tallystick.account.guard.GuardSettings;
 import io.tallystick.account.journal.EntityJournal;
 import io.tallystick.cluster.forward.PeerLinks;
@@ -28,7 +27,7 @@ import java.util.function.Supplier;
 final class NodeAccountActors {
   private final ActorSystem<?> system;
   private final AccountSettings bounds;
-  private final ShardingSettings sharding;
+  private final boolean sharded;
   private final EntityJournal policies;
   private final MeterRegistry registry;
   private final AccountActorStats stats = new AccountActorStats();
@@ -40,9 +39,7 @@ final class NodeAccountActors {
       MeterRegistry registry) {
     this.system = system;
     this.bounds = bounds(settings.accounts());
-    // The actors of a lost leader are bypassed by the time that its successor is elected.
-    this.sharding =
-        new ShardingSettings(settings.accounts().sharding(), settings.log().electionTimeoutMaxMs());
+    this.sharded = settings.accounts().sharding();
     this.policies = policies;
     this.registry = registry;
     NodeMeters.bind(registry, stats);
@@ -65,10 +62,10 @@ final class NodeAccountActors {
     } else {
 
       NodeMeters.bind(registry, Cluster.get(system));
-      ShardedAccounts sharded =
-          new ShardedAccounts(system, engine, policies, bounds, sharding, links.get(), stats);
-      teardown.add("account actors", sharded);
-      accounts = sharded.accounts();
+      ShardedAccounts actors =
+          new ShardedAccounts(system, engine, policies, bounds, sharded, links.get(), stats);
+      teardown.add("account actors", actors);
+      accounts = actors.accounts();
     }
     WaitingWatch.begin(system, leads, anyClaimed, accounts, WaitingWatch.INTERVAL);
     return accounts;

@@ -84,6 +84,9 @@ class MemberLinkTest {
     public void readsMessages(MemberMessage.ReadsMessages reads) {}
 
     @Override
+    public void linkPort(MemberMessage.LinkPort link) {}
+
+    @Override
     public void built(MemberMessage.Built built) {}
 
     @Override

@@ -49,6 +49,7 @@ class MemberMessageCodecTest {
         new MemberMessage.Time(2, 7, new ClockReport(11, 12, OptionalLong.of(13))),
         new MemberMessage.Time(2, 7, new ClockReport(11, 12, OptionalLong.empty())),
         new MemberMessage.ReadsMessages(2, 1),
+        new MemberMessage.LinkPort(2, 65_535),
         new MemberMessage.Removed(1, REPLICA),
         new MemberMessage.Invited(2, 4, "10.0.0.4:25520"),
         new MemberMessage.Standing(2, 1_795_000_000_123_456_789L, -1),

@@ -2,7 +2,6 @@ package io.tallystick.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import akka.actor.Address;
 import io.tallystick.base.TallystickException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -11,15 +10,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PeerReleasesTest {
-  private final PeerReleases releases = new PeerReleases(PeerReleasesTest::address);
-
-  private static Address address(int node) {
-    return new Address("akka", "tallystick", "host", node);
-  }
+  private final PeerReleases releases = new PeerReleases();
 
   /**
-   * {@code new2} and {@code old2} announce node 2 with and without a report; {@code wait} lasts 4
-   * s.
+   * {@code new2} and {@code old2} announce node 2 with and without a report, and {@code last2} as
+   * 0.8; {@code wait} lasts 4 s.
    */
   @ParameterizedTest(name = "{0}")
   @CsvSource(
@@ -35,6 +30,7 @@ class PeerReleasesTest {
           and the other is silent | old3 old3 old3 old3                 | []     | peer_too_old
           it returns upgraded     | old3 old3 old3 old3 new2 new3       | [2, 3] | known
           a stranger runs 0.6     | new2 new3 old4 old4 old4 old4       | [2, 3] | known
+          one runs 0.8            | new2 last3                          | [2]    | known
           a report expires        | new2 new3 wait new2                 | [2]    | unknown
           """)
   void onlyAnnouncementsWithoutReportsProveAnOldRelease(
@@ -46,14 +42,13 @@ class PeerReleasesTest {
         nowNanos += TimeUnit.SECONDS.toNanos(4);
         releases.refresh(nowNanos);
       } else {
-        if (event.startsWith("new")) {
-          releases.reported(node, nowNanos);
+        if (!event.startsWith("old")) {
+          releases.reported(node, event.startsWith("new") ? PeerReleases.MESSAGES : 1, nowNanos);
         }
         releases.announced(node);
       }
     }
-    assertThat(Stream.of(2, 3).filter(node -> releases.isCurrent(address(node))).toList())
-        .hasToString(current);
+    assertThat(Stream.of(2, 3).filter(releases::isCurrent).toList()).hasToString(current);
     assertThat(verdict()).isEqualTo(verdict);
   }
 

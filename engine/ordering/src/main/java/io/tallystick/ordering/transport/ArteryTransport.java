@@ -16,14 +16,15 @@ import io.tallystick.ordering.raft.RaftSettings;
 import io.tallystick.ordering.raft.ReplicaId;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,18 +43,24 @@ public final class ArteryTransport implements RaftTransport {
   private static final long STOP_MS_MAX = 5_000;
 
   /** How to reach a node while it stays at this address. */
-  private record Peer(
+  public record Peer(
       Address address, ActorRef<RaftEnvelope> control, ActorRef<RaftEnvelope> append) {}
 
-  /** Passes messages to Artery. Called by the ordering thread. */
+  /** Passes messages to the network. Called by the ordering actor. */
   @FunctionalInterface
   public interface Sender {
-    /** Sends each message at once and by itself. */
-    Sender DIRECT = ActorRef::tell;
+    /** Sends each message at once and by itself, over Artery. */
+    Sender DIRECT =
+        (peer, envelope) -> (envelope.message().bulk() ? peer.append : peer.control).tell(envelope);
 
-    void send(ActorRef<RaftEnvelope> receiver, RaftEnvelope envelope);
+    void send(Peer peer, RaftEnvelope envelope);
 
-    /** Shows a message from another replica. Called by the thread of remoting. */
+    /**
+     * @param receiver takes the messages that do not arrive over Artery, on any thread
+     */
+    default void start(Consumer<RaftEnvelope> receiver) {}
+
+    /** Shows a message from another replica. Called by the thread that received it. */
     default void received(RaftMessage message) {}
   }
 
@@ -66,6 +73,7 @@ public final class ArteryTransport implements RaftTransport {
   private final PeerAddresses addresses;
   private final Sender sender;
   private final Map<Integer, Peer> peers = new HashMap<>();
+  private final Set<ReplicaId> strangers = ConcurrentHashMap.newKeySet();
   private final List<Receiver> receivers = new ArrayList<>();
 
   /**
@@ -104,6 +112,19 @@ public final class ArteryTransport implements RaftTransport {
   public void start(RaftReceiver receiver) {
     receivers.add(receive(receiver, controlActor(group)));
     receivers.add(receive(receiver, appendActor(group)));
+    sender.start(envelope -> deliver(envelope, receiver));
+  }
+
+  private void deliver(RaftEnvelope envelope, RaftReceiver receiver) {
+    if (envelope.history() == history) {
+      sender.received(envelope.message());
+      receiver.receive(envelope.message());
+    } else if (strangers.add(envelope.message().from())) {
+      LOG.warn(
+          "dropping messages from {}: they belong to another history of group {}",
+          envelope.message().from(),
+          group);
+    }
   }
 
   private Receiver receive(RaftReceiver receiver, String name) {
@@ -113,20 +134,12 @@ public final class ArteryTransport implements RaftTransport {
   }
 
   private Behavior<RaftEnvelope> behavior(RaftReceiver receiver, CompletableFuture<Void> ended) {
-    Set<ReplicaId> strangers = new HashSet<>();
+
     return Behaviors.receive(RaftEnvelope.class)
         .onMessage(
             RaftEnvelope.class,
             envelope -> {
-              if (envelope.history() == history) {
-                sender.received(envelope.message());
-                receiver.receive(envelope.message());
-              } else if (strangers.add(envelope.message().from())) {
-                LOG.warn(
-                    "dropping messages from {}: they belong to another history of group {}",
-                    envelope.message().from(),
-                    group);
-              }
+              deliver(envelope, receiver);
               return Behaviors.same();
             })
         .onSignal(
@@ -152,8 +165,7 @@ public final class ArteryTransport implements RaftTransport {
               address, resolve(address, controlActor(group)), resolve(address, appendActor(group)));
       peers.put(message.to().node(), peer);
     }
-    sender.send(
-        message.bulk() ? peer.append() : peer.control(), new RaftEnvelope(history, message));
+    sender.send(peer, new RaftEnvelope(history, message));
   }
 
   private ActorRef<RaftEnvelope> resolve(Address address, String actor) {

@@ -1,5 +1,7 @@
 package io.tallystick.campaign.bench;
 
+import io.tallystick.base.process.Ports;
+import io.tallystick.cli.cluster.ClusterPorts;
 import io.tallystick.load.process.GroupPlan;
 import io.tallystick.load.process.Network;
 import java.io.IOException;
@@ -12,7 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A {@link LinkProxy} for each directed link between nodes on this machine.
+ * {@link LinkProxy Proxies} for each directed link between nodes on this machine: one for remoting,
+ * and one for the direct link.
  *
  * <p>Remoting accepts a message only if it is addressed to the receiver's own canonical address, so
  * all nodes must use the same name for a node. Each node's JVM has its own hosts file ({@code
@@ -28,14 +31,24 @@ public final class LinkMesh implements Network, AutoCloseable {
   private final List<Link> links = new ArrayList<>();
   private final Path folder;
 
-  private LinkMesh(Path folder) {
+  /** Of node 1; the others follow. */
+  private final int directPort;
+
+  private LinkMesh(Path folder, int directPort) {
     this.folder = folder;
+    this.directPort = directPort;
   }
 
   /** Starts the proxies between the nodes of a group. */
   public static LinkMesh start(GroupPlan plan, long seed) throws IOException {
     Path folder = Files.createDirectories(plan.folder().root());
-    return start(folder, plan.numbers().stream().map(plan.ports()::remoting).toList(), seed);
+    // The plan's own ports may not be bound yet.
+    int direct = Ports.freeRange(0, plan.nodes());
+    while (Math.abs(direct - plan.ports().base()) < ClusterPorts.COUNT) {
+      direct = Ports.freeRange(0, plan.nodes());
+    }
+    return start(
+        folder, plan.numbers().stream().map(plan.ports()::remoting).toList(), direct, seed);
   }
 
   /**
@@ -44,13 +57,15 @@ public final class LinkMesh implements Network, AutoCloseable {
    * @param folder for the hosts files
    * @param remotingPorts of the nodes, node 1 first
    */
-  static LinkMesh start(Path folder, List<Integer> remotingPorts, long seed) throws IOException {
-    LinkMesh mesh = new LinkMesh(folder);
+  static LinkMesh start(Path folder, List<Integer> remotingPorts, int directPort, long seed)
+      throws IOException {
     int nodes = remotingPorts.size();
+    LinkMesh mesh = new LinkMesh(folder, directPort);
     for (int from = 1; from <= nodes; from++) {
       for (int to = 1; to <= nodes; to++) {
         if (to != from) {
           mesh.link(from, to, remotingPorts.get(to - 1), seed + from * nodes + to);
+          mesh.link(from, to, directPort + to - 1, seed - from * nodes - to);
         }
       }
       mesh.resolveNames(from, true);
@@ -83,7 +98,12 @@ public final class LinkMesh implements Network, AutoCloseable {
 
   @Override
   public List<String> javaOptions(int node) {
-    return List.of("-Djdk.net.hosts.file=" + hosts(node));
+    return List.of(hostsOption(node), "-Dtallystick.cluster.link-port=" + (directPort + node - 1));
+  }
+
+  /** Without the port of the direct link, which 0.8 does not know. */
+  public String hostsOption(int node) {
+    return "-Djdk.net.hosts.file=" + hosts(node);
   }
 
   /** Sets whether a node can resolve the other nodes' names. Its open connections stay. */
@@ -93,7 +113,9 @@ public final class LinkMesh implements Network, AutoCloseable {
     lines.add(LISTENING_HOST + " " + name(node));
     links.stream()
         .filter(link -> resolves && link.from == node)
-        .forEach(link -> lines.add(address(node, link.to) + " " + name(link.to)));
+        .map(link -> address(node, link.to) + " " + name(link.to))
+        .distinct()
+        .forEach(lines::add);
     // A running node must never read half of the file.
     Path next = Files.write(folder.resolve("hosts.next"), lines);
     Files.move(next, hosts(node), StandardCopyOption.ATOMIC_MOVE);

@@ -87,24 +87,52 @@ final class Faults {
             .formatted(drawn.from(), drawn.to(), rank + 1, candidates.size()));
   }
 
+  void refuseDirectLinks() throws IOException {
+    requireDirectLinks();
+    router.refuseDirect();
+    log.note("the direct links are refused");
+  }
+
+  void silenceDirectLinks() throws IOException {
+    requireDirectLinks();
+    router.silenceDirect();
+    log.note("the direct links are silent");
+  }
+
+  /** The open ones pass nothing more, but new ones do. */
+  void stallDirectLinks() throws IOException {
+    router.forget(requireDirectLinks());
+    log.note("the direct links have stalled");
+  }
+
+  private List<TcpConnection> requireDirectLinks() throws IOException {
+    List<TcpConnection> open = ofNodes(Router.DIRECT_PORT);
+    Required.that(
+        open.size() == RoutedCluster.NODES.size(),
+        CampaignError.NO_CONNECTION,
+        "not every pair of nodes has one direct link: " + open);
+    return open;
+  }
+
   void forgetAllOfNodes() throws IOException {
-    List<TcpConnection> open = ofNodes(Router.PEER_PORT);
+    List<TcpConnection> open = ofNodes(Router.PEER_PORT, Router.DIRECT_PORT);
     router.forget(open);
     log.note("forgot all " + open.size() + " connections between the nodes");
   }
 
   void forgetAll() throws IOException {
-    List<TcpConnection> open = ofNodes(Router.PEER_PORT);
-    open.addAll(ofNodes(Router.CQL_PORT));
+    List<TcpConnection> open = ofNodes(Router.PEER_PORT, Router.DIRECT_PORT, Router.CQL_PORT);
     open.addAll(router.connections(Router.CALLERS, Router.API_PORT));
     router.forget(open);
     log.note("forgot all " + open.size() + " connections of nodes, callers and Cassandra");
   }
 
-  private List<TcpConnection> ofNodes(int port) throws IOException {
+  private List<TcpConnection> ofNodes(int... ports) throws IOException {
     List<TcpConnection> open = new ArrayList<>();
     for (int node : RoutedCluster.NODES) {
-      open.addAll(router.connections(node, port));
+      for (int port : ports) {
+        open.addAll(router.connections(node, port));
+      }
     }
     return open;
   }

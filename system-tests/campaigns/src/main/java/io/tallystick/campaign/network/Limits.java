@@ -11,6 +11,11 @@ record Limits(long ordinaryMs, long guardedMs, boolean throughSomeNode, boolean 
   static final Limits SILENT_MACHINE = new Limits(5_000, 15_000, false, false);
   static final Limits BROKEN_LINK = new Limits(5_000, 15_000, true, false);
 
+  /** Less than a leader waits for a commit, so that no election hides a late fallback. */
+  static final Limits DIRECT_LINK_LOST = new Limits(3_000, 3_000, false, false);
+
+  static final Limits DIRECT_LINK_STALLED = new Limits(3_000, 3_000, false, true);
+
   /** No pause: a second allows for a new TLS connection, but not for a timeout. */
   static final Limits IDLE_CONNECTIONS = new Limits(1_000, 1_000, false, true);
 

@@ -33,6 +33,9 @@ final class NetworkCases {
               "link-leader-one-way",
               Set.of(LEADER, FOLLOWER),
               faults -> faults.cutOneWay(LEADER, FOLLOWER)),
+          direct("direct-refused", Limits.DIRECT_LINK_LOST, Faults::refuseDirectLinks),
+          direct("direct-silent", Limits.DIRECT_LINK_LOST, Faults::silenceDirectLinks),
+          direct("direct-stalled", Limits.DIRECT_LINK_STALLED, Faults::stallDirectLinks),
           struck("forget-idle", Limits.IDLE_CONNECTIONS, FOLLOWER, Set.of(), Faults::forgetIdle),
           forget("forget-one-of-leader", faults -> faults.forgetOne(LEADER, FOLLOWER)),
           forget(
@@ -141,6 +144,10 @@ final class NetworkCases {
 
   private static NetworkCase link(String name, Set<Role> removable, Strike strike) {
     return struck(name, Limits.BROKEN_LINK, FOLLOWER, removable, strike);
+  }
+
+  private static NetworkCase direct(String name, Limits limits, Strike strike) {
+    return struck(name, limits, LEADER, Set.of(), strike);
   }
 
   private static NetworkCase forget(String name, Strike strike) {

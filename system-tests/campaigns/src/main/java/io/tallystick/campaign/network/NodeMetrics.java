@@ -24,9 +24,13 @@ record NodeMetrics(String text) {
     return series("tallystick_restarts_total").mapToInt(NodeMetrics::valueOf).sum();
   }
 
-  /** Their labels; empty for a release that does not probe its lanes. */
+  /**
+   * The labels of those and of dead direct links; empty for a release that does not probe its
+   * lanes.
+   */
   List<String> deadLanes() {
-    return series("tallystick_cluster_lane_up{")
+    return Stream.concat(
+            series("tallystick_cluster_lane_up{"), series("tallystick_cluster_link_up{"))
         .filter(line -> valueOf(line) == 0)
         .map(line -> line.substring(line.indexOf('{'), line.lastIndexOf(' ')))
         .toList();

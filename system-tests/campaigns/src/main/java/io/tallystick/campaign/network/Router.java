@@ -21,6 +21,7 @@ final class Router implements AutoCloseable {
 
   static final int API_PORT = 8443;
   static final int PEER_PORT = 25520;
+  static final int DIRECT_PORT = PEER_PORT + 100;
   static final int CQL_PORT = 9042;
 
   /** No fault applies to this port, so the judge can watch a node that nothing else reaches. */
@@ -111,6 +112,19 @@ final class Router implements AutoCloseable {
    */
   void cutOneWay(int from, int to) throws IOException {
     drop(between(from, to) + " tcp dport " + PEER_PORT);
+  }
+
+  /** Resets all direct links, also the open ones. */
+  void refuseDirect() throws IOException {
+    run(
+        ROUTER,
+        "nft",
+        "add rule ip firewall faults tcp dport " + DIRECT_PORT + " reject with tcp reset");
+  }
+
+  void silenceDirect() throws IOException {
+    drop("tcp dport " + DIRECT_PORT);
+    drop("tcp sport " + DIRECT_PORT);
   }
 
   /** From now on, forgets each connection that has had no packet for {@link #IDLE_SECONDS}. */

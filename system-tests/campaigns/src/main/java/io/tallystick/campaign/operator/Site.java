@@ -73,7 +73,9 @@ final class Site implements AutoCloseable {
     int cql = plan.ports().cql();
     for (int node : plan.numbers()) {
       Launcher own =
-          launcher.withJavaOptions(plan.javaOptions()).withJavaOptions(links.javaOptions(node));
+          launcher
+              .withJavaOptions(plan.javaOptions())
+              .withJavaOptions(List.of(links.hostsOption(node)));
       Machine machine = new Machine(node, plan, own, plan.peers(links), seen);
       String host = "127.77." + node + ".100";
       Path archive = Files.createDirectories(plan.file("archive-" + node));

@@ -29,7 +29,11 @@ final class LinkMeshTest {
     try (ServerSocket one = new ServerSocket(Ports.free(0), 5, loopback);
         ServerSocket two = new ServerSocket(Ports.free(0), 5, loopback);
         LinkMesh mesh =
-            LinkMesh.start(folder, List.of(one.getLocalPort(), two.getLocalPort()), 1)) {
+            LinkMesh.start(
+                folder,
+                List.of(one.getLocalPort(), two.getLocalPort()),
+                Ports.freeRange(0, 2),
+                1)) {
       assertThat(Files.readString(folder.resolve("hosts-1")))
           .contains("127.0.0.1 tallystick-1\n", "127.77.1.2 tallystick-2\n");
       assertThat(Files.readString(folder.resolve("hosts-2")))

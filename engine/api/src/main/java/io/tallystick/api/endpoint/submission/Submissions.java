@@ -1,10 +1,8 @@
 package io.tallystick.api.endpoint.submission;
 
-import io.tallystick.account.error.AccountError;
 import io.tallystick.api.endpoint.EdgeContext;
 import io.tallystick.api.http.Answer;
 import io.tallystick.api.http.Problem;
-import io.tallystick.base.TallystickException;
 import io.tallystick.settlement.Body;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -55,17 +53,10 @@ public final class Submissions {
               if (!Problem.isOutcomeUnknown(failure)) {
                 return CompletableFuture.<Answer>completedStage(Problem.from(failure));
               }
-              CompletionStage<Answer> found = outcomes.lookUp(body, form.ids(), form.encoder());
-              return isWithActor(failure)
-                  ? found
-                  : found.thenCompose(
-                      answer -> resubmission.retry(answer, body, form, deadlineNanos));
+              return outcomes
+                  .lookUp(body, form.ids(), form.encoder())
+                  .thenCompose(found -> resubmission.retry(found, body, form, deadlineNanos));
             })
         .thenCompose(Function.identity());
-  }
-
-  private static boolean isWithActor(Throwable failure) {
-    return Problem.unwrap(failure) instanceof TallystickException unknown
-        && unknown.is(AccountError.SENT_TO_ACTOR);
   }
 }

@@ -1,4 +1,4 @@
-package io.tallystick.cluster.outbox;
+package io.tallystick.cluster.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,12 +13,12 @@ class PeerClocksTest {
   private long trueNanos;
 
   private final class Node {
-    final String address;
+    final int address;
     final long clock;
     long startNanos;
     final PeerClocks clocks;
 
-    Node(String address, long clock, long startNanos) {
+    Node(int address, long clock, long startNanos) {
       this.address = address;
       this.clock = clock;
       this.startNanos = startNanos;
@@ -30,7 +30,7 @@ class PeerClocksTest {
     }
 
     void send(Node to, long transitNanos) {
-      Packet.Stamp stamp = clocks.stamp(to.address, now());
+      PeerClocks.Stamp stamp = clocks.stamp(to.address, now());
       trueNanos += transitNanos;
       to.clocks.received(address, stamp, to.now());
     }
@@ -40,8 +40,8 @@ class PeerClocksTest {
     }
   }
 
-  private final Node a = new Node("a", 1, Long.MAX_VALUE - 5 * MS);
-  private final Node b = new Node("b", 2, -7_000_000 * MS);
+  private final Node a = new Node(1, 1, Long.MAX_VALUE - 5 * MS);
+  private final Node b = new Node(2, 2, -7_000_000 * MS);
 
   @Test
   void aReadingIsUnknownUntilARoundTrip() {
@@ -53,7 +53,7 @@ class PeerClocksTest {
   }
 
   @Test
-  void packetsThatWaitedInAQueueChangeNothing() {
+  void messagesThatWaitedInAQueueChangeNothing() {
     a.send(b, 25 * MS);
     b.send(a, 25 * MS);
     a.send(b, 400 * MS);
@@ -85,7 +85,7 @@ class PeerClocksTest {
   void aRestartedPeerHasANewClock() {
     a.send(b, MS);
     b.send(a, MS);
-    Node again = new Node("b", 3, 42);
+    Node again = new Node(2, 3, 42);
     again.send(a, MS);
     assertThat(a.read(b)).isEmpty();
     assertThat(a.read(again)).isEmpty();

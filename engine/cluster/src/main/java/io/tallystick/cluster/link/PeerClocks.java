@@ -1,4 +1,4 @@
-package io.tallystick.cluster.outbox;
+package io.tallystick.cluster.link;
 
 import io.tallystick.settlement.ClockReading;
 import java.util.Map;
@@ -8,17 +8,26 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Converts readings of the peers' monotonic clocks, without any wall clock. As in NTP, the fastest
- * recent packets in the two directions make a round trip, and each is taken to last half of it. So
+ * recent messages in the two directions make a round trip, and each is taken to last half of it. So
  * a link that is slower in one direction shows as slow in both. Thread-safe.
  */
-final class PeerClocks implements ClockReading.Converter {
+public final class PeerClocks implements ClockReading.Converter {
   /** Clocks that differ by 50 parts in a million drift 0.1 ms in it. */
   private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final long ownClock;
 
-  /** By the peer's address. */
-  private final Map<String, Peer> peers = new ConcurrentHashMap<>();
+  /**
+   * What each message on a link carries.
+   *
+   * @param sent when the message left
+   * @param receiverClock the receiver's clock as the sender knows it; 0 if it knows none
+   * @param differenceNanos the sender's {@link PeerClock#differenceNanos} for that clock
+   */
+  record Stamp(ClockReading sent, long receiverClock, long differenceNanos) {}
+
+  /** By node. */
+  private final Map<Integer, Peer> peers = new ConcurrentHashMap<>();
 
   private static final class Peer {
     private final long clock;
@@ -33,23 +42,23 @@ final class PeerClocks implements ClockReading.Converter {
     }
   }
 
-  PeerClocks(long ownClock) {
+  public PeerClocks(long ownClock) {
     this.ownClock = ownClock;
   }
 
-  /** For a packet that leaves now. */
-  Packet.Stamp stamp(String to, long nowNanos) {
+  /** For a message that leaves now. */
+  Stamp stamp(int to, long nowNanos) {
     ClockReading now = new ClockReading(ownClock, nowNanos);
     Peer peer = peers.get(to);
     if (peer == null) {
-      return new Packet.Stamp(now, 0, 0);
+      return new Stamp(now, 0, 0);
     }
     synchronized (peer) {
-      return new Packet.Stamp(now, peer.clock, peer.inbound.differenceNanos());
+      return new Stamp(now, peer.clock, peer.inbound.differenceNanos());
     }
   }
 
-  void received(String from, Packet.Stamp stamp, long nowNanos) {
+  void received(int from, Stamp stamp, long nowNanos) {
     ClockReading sent = stamp.sent();
     Peer peer =
         peers.compute(

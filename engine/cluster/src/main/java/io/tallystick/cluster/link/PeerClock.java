@@ -1,12 +1,10 @@
-package io.tallystick.cluster.outbox;
+package io.tallystick.cluster.link;
 
 /**
- * Converts another node's {@link System#nanoTime()} to this node's, so that a deadline counts the
- * time in transit without any wall clock. Each message shows the difference of the two clocks plus
- * its own transit time, so the smallest recent value is the best estimate. A converted time is late
- * by the transit time of the fastest recent message.
+ * The difference between another node's {@link System#nanoTime()} and this node's. Each message
+ * shows it plus its own transit time, so the smallest recent value is the best estimate.
  */
-public final class PeerClock {
+final class PeerClock {
   private final long periodNanos;
 
   private long periodBeganNanos;
@@ -18,7 +16,7 @@ public final class PeerClock {
    *
    * @param periodNanos a measurement counts for one to two such periods, because clocks drift
    */
-  public PeerClock(long periodNanos, long sentNanos, long nowNanos) {
+  PeerClock(long periodNanos, long sentNanos, long nowNanos) {
     this.periodNanos = periodNanos;
     periodBeganNanos = nowNanos;
     smallest = nowNanos - sentNanos;
@@ -29,7 +27,7 @@ public final class PeerClock {
    * Records a message. Only a message ends a period, so those that were stuck during a long pause
    * are compared with the ones before it.
    */
-  public void received(long sentNanos, long nowNanos) {
+  void received(long sentNanos, long nowNanos) {
     long difference = nowNanos - sentNanos;
     if (nowNanos - periodBeganNanos >= periodNanos) {
       periodBeganNanos = nowNanos;
@@ -38,10 +36,6 @@ public final class PeerClock {
     } else {
       smallest = Math.min(smallest, difference);
     }
-  }
-
-  public long toLocal(long peerNanos) {
-    return peerNanos + differenceNanos();
   }
 
   /** By how much this node's clock is ahead, plus the shortest recent transit time. */

@@ -1,4 +1,4 @@
-package io.tallystick.cluster.outbox;
+package io.tallystick.cluster.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,7 +38,7 @@ class PeerClockTest {
       clock = clock == null ? new PeerClock(PERIOD_NANOS, sent, now) : clock;
       clock.received(sent, now);
     }
-    assertThat(clock.toLocal(sent + nanos("10000")) - now)
+    assertThat(sent + nanos("10000") + clock.differenceNanos() - now)
         .as(situation)
         .isEqualTo(nanos(remainingMs));
   }
