@@ -80,7 +80,7 @@ public final class ExportJob {
     }
     long start = nanoTime.getAsLong();
     Ledgers ledgers = Ledgers.read(first);
-    // A search waits until all that was acknowledged is sealed; the status does not.
+    // A search waits until all that any node has acknowledged is sealed here; the status does not.
     first.get("/v1/transfers?limit=1");
     long height = Json.number(first.get("/v1/status"), "sealed_height");
     if (files.accounts().isPresent()) {

@@ -209,7 +209,9 @@ final class Link extends SimpleChannelInboundHandler<ByteBuf> {
     if (whyClosed == null) {
       whyClosed = why;
     }
-    channel.pipeline().firstContext().close();
+    if (channel.isOpen()) {
+      channel.pipeline().firstContext().close();
+    }
   }
 
   int peer() {

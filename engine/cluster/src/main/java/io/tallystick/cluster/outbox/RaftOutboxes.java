@@ -26,7 +26,7 @@ import java.util.function.Consumer;
  * batch, so that its transfers reach the leader in time for the next.
  */
 public final class RaftOutboxes implements ArteryTransport.Sender {
-  /** Five transfers in a batch indicate load, so another batch will follow soon. */
+  /** Five transfers; with fewer, the callers would only wait for each other. */
   private static final int DEFERRED_BYTES_MIN = 5 * Body.RECORD_BYTES;
 
   /** Two such requests fit into one bundle. */
@@ -52,6 +52,14 @@ public final class RaftOutboxes implements ArteryTransport.Sender {
         }
       };
 
+  // The newest entry that was sent. Confined to the ordering actor.
+  private long newestIndex;
+  private long newestNanos;
+  private boolean followedClosely;
+
+  /**
+   * @param links closed with the transport
+   */
   public RaftOutboxes(Outboxes outboxes, DirectLinks links) {
     this.outboxes = outboxes;
     this.links = links;
@@ -69,7 +77,8 @@ public final class RaftOutboxes implements ArteryTransport.Sender {
       outbox(peer.append()).add(envelope, Wait.NEXT_MESSAGE);
     } else if (message instanceof AppendRequest request) {
       int bytes = envelope.bytes();
-      boolean mayWait = bytes >= DEFERRED_BYTES_MIN && bytes <= DEFERRED_BYTES_MAX;
+      boolean mayWait =
+          isInSeries(request) && bytes >= DEFERRED_BYTES_MIN && bytes <= DEFERRED_BYTES_MAX;
       outbox(peer.append())
           .add(envelope, turns.defers(request, mayWait) ? Wait.NEXT_MESSAGE : Wait.NONE);
     } else if (message instanceof RaftMessage.AppendAccepted
@@ -83,6 +92,23 @@ public final class RaftOutboxes implements ArteryTransport.Sender {
       }
       peer.control().tell(envelope);
     }
+  }
+
+  /** Whether the entry follows its predecessor so closely that the next one is likely to, too. */
+  private boolean isInSeries(AppendRequest request) {
+    long index = request.previousIndex() + request.entries().size();
+    if (index != newestIndex) {
+      long nowNanos = System.nanoTime();
+      followedClosely = nowNanos - newestNanos < Outbox.NEXT_MESSAGE_NANOS;
+      newestIndex = index;
+      newestNanos = nowNanos;
+    }
+    return followedClosely;
+  }
+
+  @Override
+  public void close() {
+    links.close();
   }
 
   @Override

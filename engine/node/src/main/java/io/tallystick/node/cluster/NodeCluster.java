@@ -280,7 +280,7 @@ public final class NodeCluster implements AutoCloseable {
             directory,
             links::reaches,
             clocks);
-    parts.add("direct links", direct);
+
     service.linksBy(direct);
     Ordering ordering =
         orderings.replica(

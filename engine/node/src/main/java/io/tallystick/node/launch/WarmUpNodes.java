@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
  * time, since each waits for the others.
  */
 final class WarmUpNodes implements AutoCloseable {
-  /** With three, a transfer's caller, actor and leader can each be on another node. */
+  /** With three, the followers take turns, as they do under real load. */
   static final int OF_CLUSTER = 3;
 
   /**

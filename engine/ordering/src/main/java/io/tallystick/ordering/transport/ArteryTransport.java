@@ -60,6 +60,9 @@ public final class ArteryTransport implements RaftTransport {
      */
     default void start(Consumer<RaftEnvelope> receiver) {}
 
+    /** Called last, when the transport closes. */
+    default void close() {}
+
     /** Shows a message from another replica. Called by the thread that received it. */
     default void received(RaftMessage message) {}
   }
@@ -183,6 +186,7 @@ public final class ArteryTransport implements RaftTransport {
       await(receiver);
     }
     receivers.clear();
+    sender.close();
   }
 
   private static void await(Receiver receiver) {
