@@ -17,6 +17,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -145,9 +146,9 @@ class LifeCycleTest {
 
   /** Without the JDK's own. Before Java 21, those of an HttpClient end only after a collection. */
   private static List<String> threadsSince(Set<Thread> before) {
-    return Thread.getAllStackTraces().keySet().stream()
-        .filter(thread -> !before.contains(thread))
-        .map(Thread::getName)
+    return Thread.getAllStackTraces().entrySet().stream()
+        .filter(thread -> !before.contains(thread.getKey()))
+        .map(thread -> thread.getKey().getName() + " at " + Arrays.toString(thread.getValue()))
         .filter(name -> !name.matches("HttpClient-.*|ForkJoinPool.*|CompletableFuture.*"))
         .toList();
   }

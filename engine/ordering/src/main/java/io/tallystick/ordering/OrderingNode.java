@@ -2,13 +2,13 @@ package io.tallystick.ordering;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
 import io.tallystick.base.Checks;
 import io.tallystick.base.DaemonThreads;
 import io.tallystick.ordering.log.DiskLogFiles;
 import io.tallystick.ordering.log.LogFiles;
 import io.tallystick.ordering.log.LogStore;
 import io.tallystick.ordering.log.SettledElsewhere;
-import io.tallystick.ordering.transport.SendersThread;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -89,7 +89,7 @@ public final class OrderingNode {
             OrderingActor.create(settings, state, transport, background),
             // A unique name each time, since the previous actor may still be refusing late calls.
             "ordering-" + settings.owner().group() + "-" + UUID.randomUUID(),
-            SendersThread.dispatcher());
+            DispatcherSelector.fromConfig(OrderingSettings.DISPATCHER));
     background.execute(
         () -> {
           try {

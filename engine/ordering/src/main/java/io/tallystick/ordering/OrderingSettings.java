@@ -29,6 +29,8 @@ public record OrderingSettings(
     long inFlightBytesMax,
     int closeTimeoutMs,
     int barrierTimeoutMs) {
+  /** Path of the dispatcher that runs an actor on its sender's thread. */
+  public static final String DISPATCHER = "tallystick.ordering.receivers-dispatcher";
 
   /** A single-member group with default limits. */
   public static OrderingSettings single(String group) {

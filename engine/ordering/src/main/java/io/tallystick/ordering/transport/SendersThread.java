@@ -6,6 +6,7 @@ import akka.dispatch.DispatcherPrerequisites;
 import akka.dispatch.ExecutorServiceConfigurator;
 import akka.dispatch.ExecutorServiceFactory;
 import com.typesafe.config.Config;
+import io.tallystick.ordering.OrderingSettings;
 import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.ExecutorService;
@@ -28,7 +29,7 @@ public final class SendersThread extends ExecutorServiceConfigurator {
 
   /** For the ordering actor, and for those that exchange messages with other nodes. */
   public static Props dispatcher() {
-    return DispatcherSelector.fromConfig("tallystick.ordering.receivers-dispatcher");
+    return DispatcherSelector.fromConfig(OrderingSettings.DISPATCHER);
   }
 
   /** Called by Akka; the parameters are not used. */
