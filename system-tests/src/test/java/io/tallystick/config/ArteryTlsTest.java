@@ -7,27 +7,41 @@ import akka.actor.AbstractActor;
 import akka.actor.ActorSystem;
 import akka.actor.Address;
 import akka.actor.Props;
+import akka.actor.typed.javadsl.Adapter;
 import akka.cluster.Cluster;
 import akka.pattern.Patterns;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.tallystick.base.tls.KeyStores;
+import io.tallystick.cluster.link.DirectLinks;
+import io.tallystick.cluster.link.LinkSettings;
+import io.tallystick.cluster.link.PeerClocks;
+import io.tallystick.cluster.wire.WireWriter;
 import io.tallystick.config.tls.DevCertificates;
+import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Remoting over TLS as {@code tallystick-tls.conf} sets it, with certificates of {@code tls
- * create}.
+ * Remoting and direct links over TLS as {@code tallystick-tls.conf} sets it, with certificates of
+ * {@code tls create}.
  */
 @Tag("cluster")
 final class ArteryTlsTest {
@@ -111,6 +125,63 @@ final class ArteryTlsTest {
     assertThatThrownBy(asksWithoutTheName::get)
         .as("a certificate of this CA without the nodes' name")
         .isInstanceOf(ExecutionException.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "tls/node-1, tls/node-2,   true",
+    "tls/node-1, other/node-1, false",
+    "tls/node-1, tls/client,   false",
+  })
+  void onlyNodesOfOneCaGetADirectLink(String accepting, String dialling, boolean opens) {
+    DevCertificates.withShortKeys().make(folder.resolve("tls"), 2, List.of());
+    DevCertificates.withShortKeys().make(folder.resolve("other"), 1, List.of());
+    try (DirectLinks one = links(1, accepting);
+        DirectLinks two = links(2, dialling)) {
+      Callable<Boolean> isOpenOnEitherSide =
+          () -> {
+            two.announced(1, one.port());
+            return one.carries(2) || two.carries(1);
+          };
+      if (opens) {
+        Awaitility.await().atMost(ANSWERED).until(isOpenOnEitherSide);
+      } else {
+        Awaitility.await().during(NEVER).atMost(ANSWERED).until(isOpenOnEitherSide, open -> !open);
+      }
+    }
+  }
+
+  /** Unlike a node, this caller does not check the other side's name first. */
+  @ParameterizedTest
+  @CsvSource({"tls/node-2, true", "tls/client, false"})
+  void aDirectLinkGreetsOnlyACertificateWithTheNodesName(String certificates, boolean greets)
+      throws Exception {
+    DevCertificates.withShortKeys().make(folder.resolve("tls"), 2, List.of());
+    Path own = folder.resolve(certificates);
+    SSLContext tls = SSLContext.getInstance("TLSv1.3");
+    tls.init(
+        KeyStores.presenting(own.resolve("tls.crt"), own.resolve("tls.key")),
+        KeyStores.trusting(own.resolve("ca.crt")),
+        null);
+    ByteBuffer hello = ByteBuffer.allocate(28).putInt(24);
+    WireWriter.begin(hello, 1, 1).i32(2).i32(1).i64(7).finish();
+
+    try (DirectLinks one = links(1, "tls/node-1");
+        Socket socket = tls.getSocketFactory().createSocket("127.0.0.1", one.port())) {
+      socket.setSoTimeout((int) ANSWERED.toMillis());
+      socket.getOutputStream().write(hello.array());
+      assertThat(socket.getInputStream().read() >= 0).isEqualTo(greets);
+    }
+  }
+
+  private DirectLinks links(int node, String certificates) {
+    ActorSystem system = node(folder.resolve(certificates));
+    return new DirectLinks(
+        Adapter.toTyped(system),
+        new LinkSettings(node, 7, OptionalInt.empty(), 600_000, 1 << 20, 1 << 20),
+        peer -> Cluster.get(system).selfAddress(),
+        peer -> true,
+        new PeerClocks(node));
   }
 
   @Test

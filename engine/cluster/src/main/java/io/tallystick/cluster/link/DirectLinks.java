@@ -183,7 +183,8 @@ public final class DirectLinks implements AutoCloseable {
   }
 
   private void dialEnded(int node, InetSocketAddress at, String why) {
-    if (redials.get(node).ended(System.nanoTime()) == FAILURES_TO_WARN) {
+    if (redials.get(node).ended(System.nanoTime()) == FAILURES_TO_WARN
+        && !threads.isShuttingDown()) {
       LOG.warn(
           "no direct link to node {} at {} ({}). Entries take remoting, which is slower; check that"
               + " the firewall permits this port",
