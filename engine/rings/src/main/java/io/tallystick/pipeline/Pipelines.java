@@ -120,7 +120,7 @@ public final class Pipelines implements AutoCloseable {
   private CommitFeeder startFeeder(long logIndex) {
     CommittedEntries entries = parts.ordering().committed(logIndex);
     CommitFeeder started =
-        new CommitFeeder(entries, commitRing, failures, stages::leads, stages::isAwaited);
+        new CommitFeeder(entries, commitRing, failures, stages::leads, stages::mustNotWait);
     stages.appliedIndex.onAwaited(started::offer);
     stages.sealedIndex.onAwaited(started::offer);
     started.start();

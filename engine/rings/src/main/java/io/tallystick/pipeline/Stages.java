@@ -170,9 +170,15 @@ final class Stages {
         parts.salts());
   }
 
-  /** Whether a caller waits for an entry to be applied or sealed. */
-  boolean isAwaited() {
-    return appliedIndex.isAwaited() || sealedIndex.isAwaited();
+  /**
+   * Whether entries must be applied and sealed without delay: a caller waits for that, or no other
+   * node votes. On such a node, only the sealed batch distinguishes an acknowledged end of the log
+   * that was damaged from a torn one.
+   */
+  boolean mustNotWait() {
+    return appliedIndex.isAwaited()
+        || sealedIndex.isAwaited()
+        || parts.ordering().membership().voters().size() == 1;
   }
 
   boolean leads() {

@@ -72,7 +72,11 @@ public final class SteppedPipelines {
     entries = parts.ordering().committed(parts.recovered().logIndex());
     lumps =
         new Lumps(
-            parts.slots().count(), new Slots(), stages::leads, stages::isAwaited, parts.nanoTime());
+            parts.slots().count(),
+            new Slots(),
+            stages::leads,
+            stages::mustNotWait,
+            parts.nanoTime());
     admission.set(
         Admission.Watcher.LEADERSHIP, RingError.STARTING.retry("the node is starting", 1_000));
     stages.leadWith(admission, new DutySwitch(), new TakingOver());

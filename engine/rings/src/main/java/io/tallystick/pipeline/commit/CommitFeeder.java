@@ -36,7 +36,7 @@ public final class CommitFeeder {
       CommitRing ring,
       FatalFailure failures,
       BooleanSupplier leads,
-      BooleanSupplier isAwaited) {
+      BooleanSupplier mustNotWait) {
     this.entries = entries;
     this.failures = failures;
     Lumps.Ring timed =
@@ -52,7 +52,7 @@ public final class CommitFeeder {
             ring.endLump();
           }
         };
-    this.lumps = new Lumps(ring.slots(), timed, leads, isAwaited, System::nanoTime);
+    this.lumps = new Lumps(ring.slots(), timed, leads, mustNotWait, System::nanoTime);
   }
 
   public void start() {

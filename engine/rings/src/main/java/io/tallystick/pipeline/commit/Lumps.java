@@ -36,7 +36,7 @@ public final class Lumps {
   private final int entriesMax;
   private final Ring ring;
   private final BooleanSupplier leads;
-  private final BooleanSupplier isAwaited;
+  private final BooleanSupplier mustNotWait;
   private final LongSupplier nanoTime;
   private final EntryReader reader = new EntryReader();
 
@@ -49,18 +49,18 @@ public final class Lumps {
 
   /**
    * @param slots of the ring; a lump takes at most half, so that the next one finds room
-   * @param isAwaited whether a caller waits for an entry to be applied or sealed
+   * @param mustNotWait whether each entry must end its lump, for example since a caller waits
    */
   public Lumps(
       int slots,
       Ring ring,
       BooleanSupplier leads,
-      BooleanSupplier isAwaited,
+      BooleanSupplier mustNotWait,
       LongSupplier nanoTime) {
     this.entriesMax = Math.min(ENTRIES_MAX, slots / 2);
     this.ring = ring;
     this.leads = leads;
-    this.isAwaited = isAwaited;
+    this.mustNotWait = mustNotWait;
     this.nanoTime = nanoTime;
   }
 
@@ -121,7 +121,7 @@ public final class Lumps {
   /** Whether the next {@link #advance} ends a lump. */
   public boolean isDue() {
     return entries > 0
-        && (isUrgent || entries >= entriesMax || isAwaited.getAsBoolean() || nanosLeft() <= 0);
+        && (isUrgent || entries >= entriesMax || mustNotWait.getAsBoolean() || nanosLeft() <= 0);
   }
 
   /** Time until the open lump is due at the latest; {@link #WAIT_NANOS_MAX} if there is none. */
