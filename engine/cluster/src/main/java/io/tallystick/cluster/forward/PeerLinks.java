@@ -4,7 +4,7 @@ import io.tallystick.cluster.lanes.Connectivity;
 import io.tallystick.settlement.ClockReading;
 
 /**
- * What a replica's other parts know of its peers.
+ * A replica's view of its peers, for its other parts.
  *
  * @param clocks converts readings of this node's clock, and of those of peers with a direct link
  */

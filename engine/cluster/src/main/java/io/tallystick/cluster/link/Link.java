@@ -50,7 +50,7 @@ final class Link extends SimpleChannelInboundHandler<ByteBuf> {
     void received(RaftEnvelope envelope);
   }
 
-  /** What all links of a node share. */
+  /** The parts that all links of a node share. */
   record Shared(LinkSettings settings, Optional<LinkTls> tls, PeerClocks clocks, Owner owner) {}
 
   private final Shared shared;

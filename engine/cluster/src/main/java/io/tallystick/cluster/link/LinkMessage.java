@@ -2,7 +2,7 @@ package io.tallystick.cluster.link;
 
 import io.tallystick.ordering.transport.RaftEnvelope;
 
-/** What travels on a link. */
+/** A message on a direct link. */
 sealed interface LinkMessage {
   /** The first message of each side; the one that dialled begins. */
   record Hello(int from, int to, long history) implements LinkMessage {}

@@ -18,7 +18,7 @@ public final class PeerClocks implements ClockReading.Converter {
   private final long ownClock;
 
   /**
-   * What each message on a link carries.
+   * The clock readings in each message on a link.
    *
    * @param sent when the message left
    * @param receiverClock the receiver's clock as the sender knows it; 0 if it knows none

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
 
 /**
- * What waits for one receiver on another node. Once an item is due, all of them leave, in order. An
+ * The queue for one receiver on another node. Once an item is due, all of them leave, in order. An
  * idle node therefore sends each item at once, and a busy one sends many together. Thread-safe;
  * callers limit the number of items.
  *
